@@ -64,14 +64,14 @@ class BenchMainTest {
                     redisson --warm-up -1                      | --warm-up must be between 0 and 600
                     --no-such-option writes                    | Unknown option
                     """)
-    void a_mistake_gets_one_line(String args, String message) {
+    void invalid_arguments_print_a_one_line_usage_error(String args, String message) {
         assertThat(run(args.split(" "))).isEqualTo(2);
         assertThat(err.toString().lines()).singleElement().asString().contains(message);
     }
 
-    /** The first user is made by HTTP. */
+    /** The first user is created over HTTP. */
     @Test
-    void a_server_beside_one_with_users_serves_http_too() {
+    void counterpart_of_a_server_with_users_also_serves_http() {
         assertThat(ServerProcessLauncher.counterpartOf("latchkey-with-users", "latchkey"))
                 .isEqualTo("latchkey-with-http");
         assertThat(ServerProcessLauncher.counterpartOf("latchkey", "latchkey-with-users"))
@@ -80,19 +80,19 @@ class BenchMainTest {
     }
 
     @Test
-    void a_server_that_is_not_there_gets_one_line() {
+    void unreachable_target_reports_a_connection_error() {
         assertThat(run("--target", "127.0.0.1:1", "reads")).isEqualTo(1);
         assertThat(err.toString()).startsWith("latchkey-bench: cannot connect to");
     }
 
     @Test
-    void it_is_told_how_to_get_etcd() {
+    void missing_etcd_binary_prints_installation_advice() {
         assertThat(run("--target", "etcd", "--etcd", "/no/etcd", "delivery")).isEqualTo(1);
         assertThat(err.toString()).contains("cannot run '/no/etcd'", "apt-get install etcd-server", "--etcd FILE");
     }
 
     @Test
-    void a_jar_that_is_not_built_gets_one_line() {
+    void missing_jar_prints_build_advice() {
         assertThat(run("--target", "latchkey", "reads")).isEqualTo(1);
         assertThat(err.toString()).contains("missing.jar", "build it with");
     }

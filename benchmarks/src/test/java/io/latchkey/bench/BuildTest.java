@@ -45,7 +45,7 @@ class BuildTest {
     }
 
     @Test
-    void it_builds_the_commit_once_and_leaves_the_working_tree_alone() throws Exception {
+    void commit_is_built_once_without_touching_the_working_tree() throws Exception {
         Path source = Files.writeString(repository.resolve("source"), "committed");
         commit();
         Files.writeString(source, "edited");

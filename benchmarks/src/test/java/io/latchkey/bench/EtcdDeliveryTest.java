@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** At a server that answers as etcd does. */
+/** Runs against a fake etcd gRPC server. */
 class EtcdDeliveryTest {
     private static final int WATCHERS = 5;
     private static final String KEY = "/latchkey-bench-delivery-";
@@ -25,9 +25,9 @@ class EtcdDeliveryTest {
     private final Vertx vertx = Vertx.vertx();
     private final List<HttpServerResponse> watches = new CopyOnWriteArrayList<>();
     private final ConcurrentLinkedQueue<Buffer> puts = new ConcurrentLinkedQueue<>();
-    private volatile String statusOfPuts = "0";
+    private volatile String putStatus = "0";
     private final HttpServer server = vertx.createHttpServer()
-            .requestHandler(this::answer)
+            .requestHandler(this::respond)
             .listen(0, "127.0.0.1")
             .await();
 
@@ -36,7 +36,7 @@ class EtcdDeliveryTest {
         vertx.close().await();
     }
 
-    private void answer(HttpServerRequest request) {
+    private void respond(HttpServerRequest request) {
         HttpServerResponse response = request.response().setChunked(true);
         response.putHeader("content-type", "application/grpc");
         if (request.path().equals("/etcdserverpb.Watch/Watch")) {
@@ -49,11 +49,11 @@ class EtcdDeliveryTest {
                 puts.add(put);
                 Buffer event = message(1_100);
                 watches.forEach(watch -> {
-                    watch.write(event.slice(0, 3)); // a message may come in parts
+                    watch.write(event.slice(0, 3)); // a message may be fragmented
                     watch.write(event.slice(3, event.length()));
                 });
                 response.write(message(10));
-                response.putTrailer("grpc-status", statusOfPuts).end();
+                response.putTrailer("grpc-status", putStatus).end();
             });
         }
     }
@@ -62,11 +62,11 @@ class EtcdDeliveryTest {
         return Buffer.buffer().appendByte((byte) 0).appendInt(bytes).appendBytes(new byte[bytes]);
     }
 
-    private LoadGenerator open(FanOut.CompletionMode until) throws IOException {
+    private LoadGenerator open(FanOut.CompletionMode mode) throws IOException {
         return new EtcdServers("etcd")
                 .open(
                         List.of(new InetSocketAddress("127.0.0.1", server.actualPort())),
-                        new DeliveryWorkload(WATCHERS, until));
+                        new DeliveryWorkload(WATCHERS, mode));
     }
 
     @Test
@@ -86,8 +86,8 @@ class EtcdDeliveryTest {
     }
 
     @Test
-    void a_refused_put_ends_the_run() throws IOException {
-        statusOfPuts = "14";
+    void rejected_put_fails_the_run() throws IOException {
+        putStatus = "14";
         try (LoadGenerator load = open(FanOut.CompletionMode.EACH_HAS_IT)) {
             assertThatThrownBy(() -> load.run(0, 0.1, () -> 0))
                     .isInstanceOf(IOException.class)

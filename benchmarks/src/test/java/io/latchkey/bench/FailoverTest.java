@@ -14,7 +14,7 @@ class FailoverTest {
     Path dir;
 
     @Test
-    void a_leader_is_killed_and_frozen_and_all_serve_afterwards() throws Exception {
+    void all_servers_serve_again_after_the_leader_is_killed_and_frozen() throws Exception {
         // The servers do not run long enough to benefit from C2.
         Path options = Files.writeString(dir.resolve("options"), "-XX:TieredStopAtLevel=1");
         ServerProcessLauncher launcher = new ServerProcessLauncher(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class FanOutTest {
     @Test
-    void each_receiver_ends_an_operation_or_only_the_last() {
+    void completion_mode_counts_every_receiver_or_only_the_last() {
         FanOut each = new FanOut(2, FanOut.CompletionMode.EACH_HAS_IT);
         each.begin();
         assertThat(each.receive()).isTrue();
@@ -19,7 +19,7 @@ class FanOutTest {
     }
 
     @Test
-    void a_write_is_over_when_all_have_it_and_it_is_acknowledged() {
+    void write_completes_when_received_by_all_and_acknowledged() {
         FanOut fanOut = new FanOut(1, FanOut.CompletionMode.EACH_HAS_IT);
         assertThat(fanOut.isOver()).isTrue();
         fanOut.begin();

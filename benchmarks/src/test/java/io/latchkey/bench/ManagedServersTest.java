@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Against a real Apache ZooKeeper, started as the tool starts it. */
+/** Runs against a real Apache ZooKeeper server, started by the benchmark's launcher. */
 class ManagedServersTest {
     @TempDir
     static Path dir;
@@ -51,7 +51,7 @@ class ManagedServersTest {
     }
 
     @Test
-    void a_holder_has_as_many_sessions_as_it_was_asked_for() throws IOException {
+    void holder_process_opens_the_requested_number_of_sessions() throws IOException {
         ServerProcess server = zookeeper.processes().get(0);
         try (SessionsCommand.HolderProcess holder =
                 SessionsCommand.HolderProcess.start(launcher, server.address.getPort(), 1, 120)) {
@@ -64,12 +64,12 @@ class ManagedServersTest {
 
     @Test
     void a_contended_run_counts_only_changes_of_the_holder_as_handoffs() throws Exception {
-        try (LockRun alone = new LockRun(LockUser.CURATOR, List.of(zookeeper), 1, true)) {
+        try (LockRun singleClient = new LockRun(LockUser.CURATOR, List.of(zookeeper), 1, true)) {
             long operations = 0;
             while (operations < 10) {
-                operations += alone.run(0, 0.3, zookeeper::cpuSeconds).operations();
+                operations += singleClient.run(0, 0.3, zookeeper::cpuSeconds).operations();
             }
-            assertThat(alone.handoffShare()).isPositive().isLessThanOrEqualTo(0.1);
+            assertThat(singleClient.handoffShare()).isPositive().isLessThanOrEqualTo(0.1);
         }
         deleteTree("/locks");
     }
@@ -125,7 +125,7 @@ class ManagedServersTest {
 
     @ParameterizedTest
     @MethodSource("workloads")
-    void a_workload_measures_and_leaves_nothing_behind(Workload workload) throws Exception {
+    void workload_records_latencies_and_cleans_up_its_znodes(Workload workload) throws Exception {
         Slice first;
         Slice second;
         try (ZkLoadGenerator loop = ZkLoadGenerator.open(zookeeper.servers(), workload)) {
@@ -142,8 +142,8 @@ class ManagedServersTest {
     }
 
     /**
-     * On a busy machine nothing may come of so short a time: then of the next. A loop that does nothing ends with the
-     * build.
+     * Repeats until a slice has operations, because a short slice may have none on a busy machine. If the generator
+     * never makes progress, the build's timeout ends the test.
      */
     private static Slice busySlice(ZkLoadGenerator loop) throws IOException {
         Slice slice = loop.run(0.05, 0.3, zookeeper::cpuSeconds);
@@ -155,8 +155,8 @@ class ManagedServersTest {
 
     @ParameterizedTest
     @EnumSource
-    void what_grows_has_its_size_and_keeps_it(GrowthCommand.GrowthDimension growing) throws Exception {
-        GrowthCommand.GrowthWorkload workload = new GrowthCommand.GrowthWorkload(growing, 30);
+    void growth_workload_reaches_its_size_and_stays_there(GrowthCommand.GrowthDimension dimension) throws Exception {
+        GrowthCommand.GrowthWorkload workload = new GrowthCommand.GrowthWorkload(dimension, 30);
         try (ZooKeeper client = new ZooKeeper(address(), 120_000, event -> {})) {
             int before = client.getAllChildrenNumber("/");
             int grown;
@@ -164,24 +164,24 @@ class ManagedServersTest {
                 loop.runUntil(workload::isGrown);
                 grown = client.getAllChildrenNumber("/");
                 assertThat(busySlice(loop).operations()).isPositive();
-                // one write may have been the first of two
+                // the run may stop between the two writes of a pair
                 assertThat(client.getAllChildrenNumber("/")).isBetween(grown - 1, grown + 1);
             }
             assertThat(grown - before)
-                    .isGreaterThanOrEqualTo(growing == GrowthCommand.GrowthDimension.WATCHES ? 1 : 30);
-            for (String made : List.of("/growing", "/config")) {
-                if (client.exists(made, false) != null) {
-                    ZKUtil.deleteRecursive(client, made);
+                    .isGreaterThanOrEqualTo(dimension == GrowthCommand.GrowthDimension.WATCHES ? 1 : 30);
+            for (String path : List.of("/growing", "/config")) {
+                if (client.exists(path, false) != null) {
+                    ZKUtil.deleteRecursive(client, path);
                 }
             }
         }
     }
 
     @Test
-    void an_error_code_ends_the_run_with_its_name() {
-        Workload fails = new DeletesWhatIsNotThere();
+    void error_response_fails_the_run_with_the_error_name() {
+        Workload failing = new DeleteMissingZnodeWorkload();
         assertThatThrownBy(() -> {
-                    try (ZkLoadGenerator loop = ZkLoadGenerator.open(zookeeper.servers(), fails)) {
+                    try (ZkLoadGenerator loop = ZkLoadGenerator.open(zookeeper.servers(), failing)) {
                         loop.run(0.05, 0.3, zookeeper::cpuSeconds);
                     }
                 })
@@ -202,7 +202,7 @@ class ManagedServersTest {
     }
 
     @Test
-    void servers_that_do_not_start_are_named_with_their_log() throws IOException {
+    void startup_failure_reports_the_server_and_its_log_file() throws IOException {
         Path jar = Files.writeString(dir.resolve("broken.jar"), "not a jar");
         Path options = Files.writeString(dir.resolve("jvm.options"), "-Xlog:disable");
         ServerProcessLauncher broken = new ServerProcessLauncher(launcher.javaHome(), "", jar, options, "etcd", dir);
@@ -226,7 +226,7 @@ class ManagedServersTest {
         return "127.0.0.1:" + zookeeper.servers().get(0).getPort();
     }
 
-    private static final class DeletesWhatIsNotThere implements Workload {
+    private static final class DeleteMissingZnodeWorkload implements Workload {
         @Override
         public String name() {
             return "deletes";

@@ -21,13 +21,13 @@ class MeasurementSeriesTest {
 
     @Test
     void the_ratio_is_the_median_of_the_rounds_ratios() {
-        // the second round was slow for both, the third for one alone
+        // the second round was slow for both targets, the third for only one
         assertThat(of(1, 200, 20, 200, 220, 180).speedRatio(of(1, 100, 10, 10, 100, 100)))
                 .isEqualTo("**2.00** (2.00, 2.20)");
     }
 
     @Test
-    void rates_are_medians_and_processor_time_is_a_sum() {
+    void rates_are_medians_and_cpu_time_is_summed() {
         MeasurementSeries series = of(0.5, 1_000, 3_000, 500);
         assertThat(series.perSecond()).isEqualTo(1_000);
         assertThat(series.cpuPerThousand()).isCloseTo(1.5 / 4.5, within(1e-9));

@@ -11,7 +11,7 @@ class OutageStatisticsTest {
     }
 
     @Test
-    void median_least_and_most_are_of_the_times() {
+    void outages_report_median_best_and_worst_duration() {
         FailoverCommand.Outages odd = new FailoverCommand.Outages(List.of(outage(30), outage(10), outage(500)));
         assertThat(List.of(odd.medianMillis(), odd.bestMillis(), odd.worstMillis()))
                 .containsExactly(30.0, 10.0, 500.0);
@@ -20,7 +20,7 @@ class OutageStatisticsTest {
     }
 
     @Test
-    void losses_add_up() {
+    void lost_connections_and_writes_are_summed() {
         FailoverCommand.Outages all = new FailoverCommand.Outages(List.of(outage(30), outage(10), outage(500)));
         assertThat(List.of(all.connectionsLost(), all.writesLost())).containsExactly(3, 6);
     }

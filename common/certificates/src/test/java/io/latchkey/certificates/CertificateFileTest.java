@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files as OpenSSL has written them, in all forms; the password of those that have one is the same. */
+/** Reads files that OpenSSL wrote, in every format. All encrypted files use the same password. */
 class CertificateFileTest {
     private static final String PASSWORD = "geheim";
 
@@ -39,8 +39,8 @@ class CertificateFileTest {
         return new CertificateFile("some.pem", text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     }
 
-    /** Who is named by the certificates that the server would show, in their order. */
-    private static List<String> shown(KeyStore store) throws Exception {
+    /** Returns the subjects of the certificate chain that the server would present, in order. */
+    private static List<String> chainSubjects(KeyStore store) throws Exception {
         for (String alias : Collections.list(store.aliases())) {
             if (store.isKeyEntry(alias)) {
                 Certificate[] chain = store.getCertificateChain(alias);
@@ -71,27 +71,27 @@ class CertificateFileTest {
                 "rsa-pbe-3des.key",
                 "rsa-pbe-des.key"
             })
-    void an_rsa_key_is_read_in_every_form(String key) throws Exception {
-        assertThat(shown(file("rsa.crt").identity(file(key), PASSWORD))).containsExactly("CN=localhost");
+    void rsa_key_is_read_in_every_format(String key) throws Exception {
+        assertThat(chainSubjects(file("rsa.crt").identity(file(key), PASSWORD))).containsExactly("CN=localhost");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ec.key", "ec-sec1.key", "ec-short.key", "ec-aes128.key"})
-    void a_key_of_an_elliptic_curve_is_read_in_every_form(String key) throws Exception {
-        assertThat(shown(file("ec.crt").identity(file(key), PASSWORD))).containsExactly("CN=ec");
+    void ec_key_is_read_in_every_format(String key) throws Exception {
+        assertThat(chainSubjects(file("ec.crt").identity(file(key), PASSWORD))).containsExactly("CN=ec");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ed25519", "pss"})
-    void newer_kinds_of_keys_are_read(String kind) throws Exception {
-        assertThat(shown(file(kind + ".crt").identity(file(kind + ".key"), PASSWORD)))
+    void ed25519_and_rsa_pss_keys_are_read(String kind) throws Exception {
+        assertThat(chainSubjects(file(kind + ".crt").identity(file(kind + ".key"), PASSWORD)))
                 .containsExactly("CN=" + kind);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa.crt", "rsa-trusted.crt", "rsa-der.cer", "rsa.p7b", "rsa-der.p7b"})
-    void a_certificate_is_read_in_every_form(String certificate) throws Exception {
-        assertThat(shown(file(certificate).identity(file("rsa.key"), PASSWORD)))
+    void certificate_is_read_in_every_format(String certificate) throws Exception {
+        assertThat(chainSubjects(file(certificate).identity(file("rsa.key"), PASSWORD)))
                 .first()
                 .isEqualTo("CN=localhost");
         assertThat(file(certificate).trustStore(null).size()).isPositive();
@@ -99,42 +99,44 @@ class CertificateFileTest {
 
     @Test
     void pkcs12_is_read() throws Exception {
-        assertThat(shown(file("rsa.p12").identity(null, PASSWORD)))
+        assertThat(chainSubjects(file("rsa.p12").identity(null, PASSWORD)))
                 .containsExactly("CN=localhost", "CN=Sample Issuing");
     }
 
-    /** OpenSSL, and so nginx, serves such files. */
+    /** OpenSSL, and therefore nginx, accepts such files. */
     @Test
-    void the_order_of_authorities_does_not_matter_nor_does_one_that_comes_twice() throws Exception {
-        String[] usual = {"CN=localhost", "CN=Sample Issuing", "CN=Sample Root"};
+    void chain_is_ordered_despite_shuffled_duplicate_or_unrelated_certificates() throws Exception {
+        String[] expected = {"CN=localhost", "CN=Sample Issuing", "CN=Sample Root"};
         for (CertificateFile file : List.of(
                 file("rsa.crt", "middle.crt", "root.crt", "rsa.key"),
                 file("rsa.crt", "root.crt", "middle.crt", "rsa.key"),
                 file("rsa.key", "root.crt", "middle.crt", "rsa.crt"),
                 file("rsa.crt", "rsa.crt", "middle.crt", "middle.crt", "root.crt", "rsa.key"),
                 file("rsa.crt", "ec.crt", "middle.crt", "root.crt", "rsa.key"))) {
-            assertThat(shown(file.identity(null, PASSWORD))).as(file.name()).containsExactly(usual);
+            assertThat(chainSubjects(file.identity(null, PASSWORD)))
+                    .as(file.name())
+                    .containsExactly(expected);
         }
     }
 
-    /** People name the file in which they have all. */
+    /** Users often pass one bundle that contains everything. */
     @Test
-    void a_key_beside_authorities_does_not_matter() throws Exception {
+    void private_key_in_a_ca_file_is_ignored() throws Exception {
         assertThat(file("rsa-aes256.key", "root.crt").trustStore(null).size()).isEqualTo(1);
     }
 
     @Test
-    void what_cannot_be_read_is_named_for_what_it_is() throws Exception {
-        assertTrouble("ec.crt", "ec-explicit.key", PASSWORD, "uses explicit curve parameters");
-        assertTrouble("rsa.crt", "rsa-scrypt.key", PASSWORD, "an encryption scheme that the JVM does not support");
-        assertTrouble("rsa.crt", "rsa.crt", null, "rsa.crt must contain a private key, but contains a certificate");
-        assertTrouble(
+    void unusable_files_are_rejected_with_a_specific_reason() throws Exception {
+        assertRejected("ec.crt", "ec-explicit.key", PASSWORD, "uses explicit curve parameters");
+        assertRejected("rsa.crt", "rsa-scrypt.key", PASSWORD, "an encryption scheme that the JVM does not support");
+        assertRejected("rsa.crt", "rsa.crt", null, "rsa.crt must contain a private key, but contains a certificate");
+        assertRejected(
                 "rsa.crt", "public.key", null, "public.key must contain a private key, but contains a public key");
-        assertTrouble("request.csr", "rsa.key", null, "request.csr must contain a certificate, but contains a");
-        assertTrouble("rsa.key", "rsa.key", null, "rsa.key must contain a certificate, but contains a private key");
+        assertRejected("request.csr", "rsa.key", null, "request.csr must contain a certificate, but contains a");
+        assertRejected("rsa.key", "rsa.key", null, "rsa.key must contain a certificate, but contains a private key");
         for (String key : List.of("rsa-aes256.key", "rsa-des3.key", "rsa-pbe-3des.key", "rsa-pkcs1-des3.key")) {
-            assertTrouble("rsa.crt", key, null, "from " + key, "no password was provided");
-            assertTrouble("rsa.crt", key, "wrong", "from " + key, "wrong password for the key");
+            assertRejected("rsa.crt", key, null, "from " + key, "no password was provided");
+            assertRejected("rsa.crt", key, "wrong", "from " + key, "wrong password for the key");
         }
         assertThatThrownBy(() -> file("rsa.p12").identity(null, null)).hasMessageContaining("a password is required");
         assertThatThrownBy(() -> file("rsa.p12").identity(null, "wrong")).hasMessageContaining("wrong password");
@@ -149,23 +151,23 @@ class CertificateFileTest {
         assertThatThrownBy(() -> text("").trustStore(null)).hasMessageContaining("must be PEM, PKCS#12, JKS");
     }
 
-    private static void assertTrouble(String certificate, String key, String password, String... words)
+    private static void assertRejected(String certificate, String key, String password, String... fragments)
             throws IOException {
         CertificateFile keyFile = file(key);
         assertThatThrownBy(() -> file(certificate).identity(keyFile, password))
                 .as(certificate + " with " + key)
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll(words);
+                .hasMessageContainingAll(fragments);
     }
 
-    /** Each file, cut off anywhere, has a message and nothing worse. */
+    /** A file truncated at any point must fail with a meaningful message, not with a runtime exception. */
     @ParameterizedTest
     @ValueSource(strings = {"rsa-der.key", "rsa-der.cer", "rsa-der.p7b", "rsa.p12", "rsa-aes256.key", "ec-aes128.key"})
-    void half_a_file_is_refused_in_words(String name) throws Exception {
+    void truncated_file_is_rejected_with_its_name(String name) throws Exception {
         byte[] whole = file(name).content();
         for (int length = 0; length < whole.length; length += 7) {
-            CertificateFile half = new CertificateFile(name, Arrays.copyOf(whole, length));
-            assertThatThrownBy(() -> half.identity(half, PASSWORD))
+            CertificateFile truncated = new CertificateFile(name, Arrays.copyOf(whole, length));
+            assertThatThrownBy(() -> truncated.identity(truncated, PASSWORD))
                     .as("%s bytes", length)
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining(name)

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 
 public class ApiBaselineTest {
     @Test
-    void things_may_be_added_and_needs_may_go() {
+    void added_api_and_removed_requirements_pass_the_check() {
         ApiBaseline.check("cups", List.of("cup", "cup handle", "cup lid", "pot", "pot needs stove"));
     }
 
     @Test
-    void what_is_gone_or_needs_more_is_named() {
+    void removed_api_and_new_requirements_are_reported() {
         assertThatThrownBy(() -> ApiBaseline.check("cups", List.of("cup", "cup needs tea", "cup needs sugar")))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage("""
@@ -29,7 +29,7 @@ public class ApiBaselineTest {
                         """);
     }
 
-    /** Something with one of each. */
+    /** A fixture with one member of each kind. */
     public interface Offer<T extends Number> extends Closeable {
         int LIMIT = 1;
 
@@ -47,7 +47,7 @@ public class ApiBaselineTest {
         void hidden() {}
     }
 
-    /** An option and what has to be given. */
+    /** An annotation with one required and one optional element. */
     public @interface Mark {
         String name();
 
@@ -55,24 +55,25 @@ public class ApiBaselineTest {
     }
 
     @Test
-    void each_thing_that_a_program_can_rely_on_has_a_line() {
-        String at = "io.latchkey.testing.api.ApiBaselineTest$";
+    void public_api_lists_each_type_member_and_requirement() {
+        String prefix = "io.latchkey.testing.api.ApiBaselineTest$";
         assertThat(PublicApi.of(Path.of("target/test-classes"), "io.latchkey.testing.api"))
                 .contains(
-                        at + "Offer<T extends Number> is of kind interface",
-                        at + "Offer is a java.io.Closeable",
-                        at + "Offer#LIMIT: int",
-                        at + "Offer#take(Class, String[]): List",
-                        at
+                        prefix + "Offer<T extends Number> is of kind interface",
+                        prefix + "Offer is a java.io.Closeable",
+                        prefix + "Offer#LIMIT: int",
+                        prefix + "Offer#take(Class, String[]): List",
+                        prefix
                                 + "Offer#take(Class<? super T>, String...): List<T> throws java.io.IOException, InterruptedException",
-                        at + "Offer needs take(Class, String[])",
-                        at + "Offer#close(): void",
-                        at + "Base is of kind class",
-                        at + "Base may be extended",
-                        at + "Base#new(List<String>)",
-                        at + "Base#help(): void",
-                        at + "Mark needs name()",
-                        at + "Mark#count may be left out")
-                .doesNotContain(at + "Offer needs close()", at + "Mark needs count()", at + "Base#hidden(): void");
+                        prefix + "Offer needs take(Class, String[])",
+                        prefix + "Offer#close(): void",
+                        prefix + "Base is of kind class",
+                        prefix + "Base may be extended",
+                        prefix + "Base#new(List<String>)",
+                        prefix + "Base#help(): void",
+                        prefix + "Mark needs name()",
+                        prefix + "Mark#count may be left out")
+                .doesNotContain(
+                        prefix + "Offer needs close()", prefix + "Mark needs count()", prefix + "Base#hidden(): void");
     }
 }

@@ -108,7 +108,7 @@ class FaultsIT {
     }
 
     @Test
-    void a_leader_that_acknowledges_early_is_invalid() throws Exception {
+    void planted_early_acknowledgment_gives_an_invalid_verdict() throws Exception {
         // The former leader also exits when it must truncate committed writes, which may be noticed first.
         assertThat(findPlantedBug(PlantedBug.EARLY_ACK, Fault.ISOLATE_LEADER))
                 .containsPattern("invalid +(durability|no crashes)")
@@ -116,14 +116,14 @@ class FaultsIT {
     }
 
     @Test
-    void a_server_that_serves_stale_synced_reads_is_invalid() throws Exception {
+    void planted_stale_synced_read_gives_an_invalid_verdict() throws Exception {
         assertThat(findPlantedBug(PlantedBug.STALE_SYNC, Fault.ISOLATE_MINORITY))
                 .containsPattern("invalid +linearizability")
                 .contains("was committed before the read started");
     }
 
     @Test
-    void servers_that_do_not_start_are_unknown() throws Exception {
+    void cluster_that_fails_to_start_gives_an_unknown_verdict() throws Exception {
         assertThat(run(FaultsCommand.UNKNOWN, "--jvm-options=-Xmx1k"))
                 .contains("the cluster did not start", "Verdict: unknown (seed 1)");
     }

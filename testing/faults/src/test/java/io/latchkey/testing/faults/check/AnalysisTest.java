@@ -125,13 +125,13 @@ class AnalysisTest {
     }
 
     @Test
-    void too_few_operations_are_unknown() {
+    void too_few_operations_give_an_unknown_verdict() {
         write(0);
         assertThat(Analysis.of(history, replicas(), 2, List.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
     @Test
-    void an_unread_replica_or_an_incomplete_run_is_unknown() {
+    void unread_replica_or_incomplete_run_gives_an_unknown_verdict() {
         addCorrectOperations();
         assertValid();
         assertThat(Analysis.of(history, replicas(), 3, List.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -217,7 +217,7 @@ class AnalysisTest {
     }
 
     @Test
-    void a_conflict_requires_another_version() {
+    void conflict_is_valid_only_on_a_version_mismatch() {
         addCorrectOperations();
         write(1);
         respond(1, 1_000, 0, Outcome.CONFLICT, current(1));
@@ -276,7 +276,7 @@ class AnalysisTest {
     }
 
     @Test
-    void an_event_requires_a_change() {
+    void watch_event_without_a_change_is_a_violation() {
         addCorrectOperations();
         watchStep(Kind.READ_AND_WATCH, 1);
         watchStep(Kind.EVENT, 1);
@@ -284,7 +284,7 @@ class AnalysisTest {
     }
 
     @Test
-    void a_watch_fires_once() {
+    void watch_that_fires_twice_is_a_violation() {
         addCorrectOperations();
         write(0);
         watchStep(Kind.EVENT, 0);
