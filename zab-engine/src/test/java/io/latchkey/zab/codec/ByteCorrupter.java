@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Damages bytes in many ways by a fixed seed; whoever reads them may refuse them and nothing else. */
+/** Corrupts bytes in many ways with a fixed seed. A reader may reject the input, but must not fail in any other way. */
 final class ByteCorrupter {
-    /** Far more than any of the tests' inputs needs, far less than a length taken at its word would allocate. */
+    /** Far more than any test input needs, and far less than trusting a corrupt length would allocate. */
     private static final long ALLOCATION_MAX_BYTES = 16 << 20;
 
     interface Reader {
@@ -21,14 +21,14 @@ final class ByteCorrupter {
         com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
         for (int i = 0; i < times; i++) {
-            byte[] damaged = damage(bytes, random);
+            byte[] corrupted = corrupt(bytes, random);
             long before = threads.getCurrentThreadAllocatedBytes();
             try {
-                reader.read(damaged);
+                reader.read(corrupted);
             } catch (FormatException | EOFException e) {
-                // what it is to do
+                // the expected rejection
             } catch (IOException | RuntimeException | Error e) {
-                throw new AssertionError("case " + i + ": " + Arrays.toString(damaged), e);
+                throw new AssertionError("case " + i + ": " + Arrays.toString(corrupted), e);
             }
             long allocated = threads.getCurrentThreadAllocatedBytes() - before;
             if (allocated > ALLOCATION_MAX_BYTES) {
@@ -37,18 +37,19 @@ final class ByteCorrupter {
         }
     }
 
-    private static byte[] damage(byte[] bytes, Random random) {
-        byte[] damaged = bytes.clone();
+    private static byte[] corrupt(byte[] bytes, Random random) {
+        byte[] corrupted = bytes.clone();
         for (int i = random.nextInt(3); i >= 0; i--) {
-            int at = random.nextInt(damaged.length);
+            int offset = random.nextInt(corrupted.length);
             switch (random.nextInt(5)) {
-                case 0 -> damaged[at] ^= (byte) (1 << random.nextInt(8));
-                case 1 -> damaged[at] = (byte) random.nextInt();
-                case 2 -> damaged[at] = (byte) 0xff;
-                case 3 -> Arrays.fill(damaged, at, Math.min(damaged.length, at + 9), (byte) 0xff);
-                default -> System.arraycopy(damaged, at / 2, damaged, at, Math.min(8, damaged.length - at));
+                case 0 -> corrupted[offset] ^= (byte) (1 << random.nextInt(8));
+                case 1 -> corrupted[offset] = (byte) random.nextInt();
+                case 2 -> corrupted[offset] = (byte) 0xff;
+                case 3 -> Arrays.fill(corrupted, offset, Math.min(corrupted.length, offset + 9), (byte) 0xff);
+                default ->
+                    System.arraycopy(corrupted, offset / 2, corrupted, offset, Math.min(8, corrupted.length - offset));
             }
         }
-        return random.nextInt(5) == 0 ? Arrays.copyOf(damaged, random.nextInt(damaged.length)) : damaged;
+        return random.nextInt(5) == 0 ? Arrays.copyOf(corrupted, random.nextInt(corrupted.length)) : corrupted;
     }
 }

@@ -72,42 +72,42 @@ class SubmissionFormatTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void a_submission_comes_back_as_it_was(Request request) {
+    void submission_round_trips(Request request) {
         Submission submission = submission(request);
-        Submission back = SubmissionFormat.decode(SubmissionFormat.encode(submission));
-        assertThat(back).usingRecursiveComparison().isEqualTo(submission);
+        Submission decoded = SubmissionFormat.decode(SubmissionFormat.encode(submission));
+        assertThat(decoded).usingRecursiveComparison().isEqualTo(submission);
     }
 
     @Test
-    void every_kind_of_request_has_a_format() {
+    void test_data_covers_every_request_type() {
         Set<Class<?>> kinds = new HashSet<>(List.of(Request.class.getPermittedSubclasses()));
         kinds.remove(Request.OfNode.class);
         kinds.addAll(List.of(Request.OfNode.class.getPermittedSubclasses()));
-        kinds.remove(Request.StoreMembers.class); // the leader makes it, and it never travels
+        kinds.remove(Request.StoreMembers.class); // created by the leader and never sent
         assertThat(requests().<Class<?>>map(Object::getClass).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(kinds);
     }
 
     @Test
-    void the_servers_own_come_back_trusted_and_without_a_note() {
+    void server_submission_round_trips_as_trusted_without_a_note() {
         Submission submission = Submission.ofServer(new Request.Sync());
         assertThat(SubmissionFormat.decode(SubmissionFormat.encode(submission))).isEqualTo(submission);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "plain", "ä中", "\ud83d\ude00", "\ud800", "a\udc00\ud800b", "\ufffd", "\0"})
-    void text_comes_back_as_it_was_even_if_it_is_no_unicode(String text) {
+    void strings_round_trip_even_with_unpaired_surrogates(String text) {
         Submission submission = new Submission(0, 0, CALLER, new Note(text, text), new Request.Delete(text, 1));
         assertThat(SubmissionFormat.decode(SubmissionFormat.encode(submission))).isEqualTo(submission);
     }
 
     @ParameterizedTest
     @MethodSource("requests")
-    void a_submission_that_ends_early_or_late_is_refused(Request request) {
+    void truncated_submission_or_trailing_bytes_are_rejected(Request request) {
         byte[] bytes = SubmissionFormat.encode(submission(request));
         for (int length = 0; length < bytes.length; length++) {
-            byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> SubmissionFormat.decode(cut)).isInstanceOf(FormatException.class);
+            byte[] truncated = Arrays.copyOf(bytes, length);
+            assertThatThrownBy(() -> SubmissionFormat.decode(truncated)).isInstanceOf(FormatException.class);
         }
         assertThatThrownBy(() -> SubmissionFormat.decode(Arrays.copyOf(bytes, bytes.length + 1)))
                 .isInstanceOf(FormatException.class);
@@ -115,19 +115,19 @@ class SubmissionFormatTest {
 
     @ParameterizedTest
     @MethodSource("requests")
-    void damage_is_refused_or_read_as_something_else_but_never_worse(Request request) {
+    void corrupt_submission_is_decoded_or_rejected_without_crashing(Request request) {
         ByteCorrupter.each(SubmissionFormat.encode(submission(request)), 2_000, SubmissionFormat::decode);
     }
 
     @Test
-    void a_multi_within_a_multi_is_refused() {
+    void nested_multi_is_rejected() {
         Request nested = new Request.Multi(List.of(new Request.Multi(List.of())));
         byte[] bytes = SubmissionFormat.encode(submission(nested));
         assertThatThrownBy(() -> SubmissionFormat.decode(bytes)).isInstanceOf(FormatException.class);
     }
 
     @Test
-    void text_that_is_no_utf8_is_refused() {
+    void invalid_utf8_is_rejected() {
         byte[] bytes = SubmissionFormat.encode(new Submission(0, 0, CALLER, null, new Request.ReapContainer("abc")));
         bytes[bytes.length - 1] = (byte) 0xc3;
         assertThatThrownBy(() -> SubmissionFormat.decode(bytes))

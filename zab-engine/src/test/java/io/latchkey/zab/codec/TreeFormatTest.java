@@ -32,7 +32,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class TreeFormatTest {
-    /** Where the first chunk starts, behind its head. */
+    /** Offset of the first chunk's payload, after its header. */
     private static final int FIRST_CHUNK = 7 + ChunkWriter.HEADER_BYTES;
 
     private static byte[] write(DataTree tree) throws IOException {
@@ -63,39 +63,39 @@ class TreeFormatTest {
         return leader;
     }
 
-    private static void assertSame(DataTree back, DataTree tree) {
-        assertThat(back.zxid()).isEqualTo(tree.zxid());
-        assertThat(back.digest()).isEqualTo(tree.digest());
-        assertThat(back.nodeCount()).isEqualTo(tree.nodeCount());
-        assertThat(back.dataBytes()).isEqualTo(tree.dataBytes());
-        assertThat(back.ephemeralCount()).isEqualTo(tree.ephemeralCount());
-        assertThat(back.reapableContainers(99)).isEqualTo(tree.reapableContainers(99));
-        assertThat(back.timeToLivePaths()).containsExactlyInAnyOrderElementsOf(tree.timeToLivePaths());
-        assertThat(back.quotaUse("/a")).isEqualTo(tree.quotaUse("/a"));
-        assertThat(back.sessions()).hasSameSizeAs(tree.sessions());
+    private static void assertSame(DataTree decoded, DataTree tree) {
+        assertThat(decoded.zxid()).isEqualTo(tree.zxid());
+        assertThat(decoded.digest()).isEqualTo(tree.digest());
+        assertThat(decoded.nodeCount()).isEqualTo(tree.nodeCount());
+        assertThat(decoded.dataBytes()).isEqualTo(tree.dataBytes());
+        assertThat(decoded.ephemeralCount()).isEqualTo(tree.ephemeralCount());
+        assertThat(decoded.reapableContainers(99)).isEqualTo(tree.reapableContainers(99));
+        assertThat(decoded.timeToLivePaths()).containsExactlyInAnyOrderElementsOf(tree.timeToLivePaths());
+        assertThat(decoded.quotaUse("/a")).isEqualTo(tree.quotaUse("/a"));
+        assertThat(decoded.sessions()).hasSameSizeAs(tree.sessions());
         for (Session session : tree.sessions()) {
-            assertThat(back.session(session.id())).usingRecursiveComparison().isEqualTo(session);
-            assertThat(back.ephemerals(session.id())).isEqualTo(tree.ephemerals(session.id()));
+            assertThat(decoded.session(session.id())).usingRecursiveComparison().isEqualTo(session);
+            assertThat(decoded.ephemerals(session.id())).isEqualTo(tree.ephemerals(session.id()));
         }
     }
 
     @Test
-    void a_tree_comes_back_as_it_was() throws IOException {
+    void tree_round_trips() throws IOException {
         DataTree tree = sample().tree();
         byte[] bytes = write(tree);
-        DataTree back = read(bytes);
-        assertSame(back, tree);
-        assertThat(write(back)).isEqualTo(bytes);
-        assertThat(back.node("/a/n").stat()).isEqualTo(tree.node("/a/n").stat());
-        assertThat(back.node("/a/n").acl()).isEqualTo(tree.node("/a/n").acl());
-        assertThat(back.node("/a/n").data()).isNull();
-        assertThat(back.node("/a").data()).isEqualTo(Leader.bytes("x"));
-        assertThat(back.node("/a").acl()).isSameAs(Acl.OPEN);
-        assertThat(back.node("/a/e-0000000000").kind()).isEqualTo(NodeKind.EPHEMERAL);
+        DataTree decoded = read(bytes);
+        assertSame(decoded, tree);
+        assertThat(write(decoded)).isEqualTo(bytes);
+        assertThat(decoded.node("/a/n").stat()).isEqualTo(tree.node("/a/n").stat());
+        assertThat(decoded.node("/a/n").acl()).isEqualTo(tree.node("/a/n").acl());
+        assertThat(decoded.node("/a/n").data()).isNull();
+        assertThat(decoded.node("/a").data()).isEqualTo(Leader.bytes("x"));
+        assertThat(decoded.node("/a").acl()).isSameAs(Acl.OPEN);
+        assertThat(decoded.node("/a/e-0000000000").kind()).isEqualTo(NodeKind.EPHEMERAL);
     }
 
     @Test
-    void what_namespaces_have_is_counted_with_every_change_and_alike_when_the_tree_is_read() throws IOException {
+    void namespace_usage_tracks_changes_and_is_recomputed_on_read() throws IOException {
         Leader leader = new Leader().as(new Caller(List.of(), true));
         for (String path : List.of("/config/app", "/latchkey/history/app", "/latchkey/history/gone", "/config/x")) {
             leader.create(path);
@@ -118,12 +118,12 @@ class TreeFormatTest {
     }
 
     @Test
-    void the_first_tree_comes_back_too() throws IOException {
+    void empty_tree_round_trips() throws IOException {
         assertSame(read(write(DataTree.empty())), DataTree.empty());
     }
 
     @Test
-    void equal_trees_give_equal_bytes_whatever_their_history() throws IOException {
+    void equal_trees_serialize_identically_regardless_of_creation_order() throws IOException {
         Leader one = new Leader();
         Leader other = new Leader();
         Request[] names = new Request[200];
@@ -138,31 +138,31 @@ class TreeFormatTest {
     }
 
     @Test
-    void many_nodes_and_large_ones_span_chunks() throws IOException {
+    void tree_that_spans_several_chunks_round_trips() throws IOException {
         Leader leader = new Leader();
         for (int i = 0; i < 3_000; i++) {
             leader.submit(new Request.Create("/config/" + i, new byte[i % 100], Acl.OPEN, CreateMode.PERSISTENT));
         }
         leader.submit(new Request.Create("/big", new byte[1_000_000], Acl.OPEN, CreateMode.PERSISTENT));
-        DataTree back = read(write(leader.tree()));
-        assertSame(back, leader.tree());
-        assertThat(back.node("/big").data()).hasSize(1_000_000);
+        DataTree decoded = read(write(leader.tree()));
+        assertSame(decoded, leader.tree());
+        assertThat(decoded.node("/big").data()).hasSize(1_000_000);
     }
 
     @Test
-    void the_deepest_path_comes_back() throws IOException {
+    void path_of_maximum_depth_round_trips() throws IOException {
         Leader leader = new Leader();
         StringBuilder path = new StringBuilder();
         for (int i = 0; i < ZPath.LENGTH_MAX / 2; i++) {
             assertThat(leader.create(path.append("/d").toString())).isInstanceOf(Result.Created.class);
         }
-        DataTree back = read(write(leader.tree()));
-        assertSame(back, leader.tree());
-        assertThat(back.node(path.toString())).isNotNull();
+        DataTree decoded = read(write(leader.tree()));
+        assertSame(decoded, leader.tree());
+        assertThat(decoded.node(path.toString())).isNotNull();
     }
 
     @Test
-    void reading_stops_where_the_tree_ends() throws IOException {
+    void read_does_not_consume_bytes_after_the_tree() throws IOException {
         byte[] bytes = write(sample().tree());
         ByteArrayInputStream in = new ByteArrayInputStream(Arrays.copyOf(bytes, bytes.length + 5));
         TreeFormat.read(in);
@@ -170,47 +170,47 @@ class TreeFormatTest {
     }
 
     @Test
-    void a_tree_that_ends_early_is_refused_wherever_it_ends() throws IOException {
+    void tree_truncated_at_any_offset_is_rejected() throws IOException {
         byte[] bytes = write(sample().tree());
         for (int length = 0; length < bytes.length; length++) {
-            byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> read(cut)).isInstanceOf(EOFException.class);
+            byte[] truncated = Arrays.copyOf(bytes, length);
+            assertThatThrownBy(() -> read(truncated)).isInstanceOf(EOFException.class);
         }
     }
 
     @Test
-    void every_single_changed_byte_is_found() throws IOException {
+    void corruption_of_any_single_byte_is_detected() throws IOException {
         byte[] bytes = write(sample().tree());
         for (int i = 0; i < bytes.length; i++) {
-            byte[] damaged = bytes.clone();
-            damaged[i] ^= 0x10;
-            assertThatThrownBy(() -> read(damaged)).isInstanceOfAny(FormatException.class, EOFException.class);
+            byte[] corrupted = bytes.clone();
+            corrupted[i] ^= 0x10;
+            assertThatThrownBy(() -> read(corrupted)).isInstanceOfAny(FormatException.class, EOFException.class);
         }
     }
 
     @Test
-    void damage_with_a_right_checksum_is_refused_and_nothing_worse() throws IOException {
+    void corrupt_chunk_with_a_valid_checksum_does_not_crash_the_reader() throws IOException {
         byte[] body = body(sample().tree());
-        ByteCorrupter.each(body, 20_000, damaged -> read(wrapped(damaged, damaged.length)));
+        ByteCorrupter.each(body, 20_000, corrupted -> read(wrapped(corrupted, corrupted.length)));
     }
 
     @Test
-    void damage_to_what_is_compressed_is_refused_and_nothing_worse() throws IOException {
+    void corrupt_compressed_chunk_does_not_crash_the_reader() throws IOException {
         Leader leader = sample();
         leader.submit(new Request.Create("/zeros", new byte[5_000], Acl.OPEN, CreateMode.PERSISTENT));
         byte[] bytes = write(leader.tree());
         int plain = ByteBuffer.wrap(bytes).getInt(11);
         byte[] stored = Arrays.copyOfRange(bytes, FIRST_CHUNK, bytes.length - ChunkWriter.HEADER_BYTES);
         assertThat(stored.length).isLessThan(plain);
-        ByteCorrupter.each(stored, 20_000, damaged -> read(wrapped(damaged, plain)));
+        ByteCorrupter.each(stored, 20_000, corrupted -> read(wrapped(corrupted, plain)));
     }
 
-    /** What the one chunk of a small tree holds. */
+    /** Returns the payload of a small tree's only chunk. */
     private static byte[] body(DataTree tree) throws IOException {
         return new ChunkReader(new ByteArrayInputStream(write(tree))).next();
     }
 
-    /** One chunk, and the end. */
+    /** Returns a snapshot with one chunk and the end marker. */
     private static byte[] wrapped(byte[] stored, int plain) {
         return ByteBuffer.allocate(FIRST_CHUNK + stored.length + ChunkWriter.HEADER_BYTES)
                 .put(ChunkWriter.MAGIC)
@@ -223,26 +223,26 @@ class TreeFormatTest {
     }
 
     @Test
-    void what_can_not_be_compressed_is_stored_as_it_is_and_what_follows_is_tried_again() throws IOException {
+    void compression_resumes_after_incompressible_data() throws IOException {
         Leader leader = new Leader();
-        Random luck = new Random(1);
+        Random random = new Random(1);
         for (int i = 0; i < 100; i++) {
             byte[] data = new byte[10_000];
-            luck.nextBytes(data);
+            random.nextBytes(data);
             leader.submit(new Request.Create("/a" + i, data, Acl.OPEN, CreateMode.PERSISTENT));
         }
-        int alone = write(leader.tree()).length;
-        assertThat(alone).isGreaterThan(1_000_000);
+        int incompressibleSize = write(leader.tree()).length;
+        assertThat(incompressibleSize).isGreaterThan(1_000_000);
         for (int i = 0; i < 300; i++) {
             leader.submit(new Request.Create("/b" + i, new byte[10_000], Acl.OPEN, CreateMode.PERSISTENT));
         }
         byte[] bytes = write(leader.tree());
-        assertThat(bytes.length).isLessThan(alone + 2_000_000);
+        assertThat(bytes.length).isLessThan(incompressibleSize + 2_000_000);
         assertSame(read(bytes), leader.tree());
     }
 
     @Test
-    void what_the_first_version_wrote_is_read() throws IOException {
+    void format_version_1_is_readable() throws IOException {
         DataTree tree = sample().tree();
         byte[] body = body(tree);
         CRC32C crc = new CRC32C();
@@ -259,7 +259,7 @@ class TreeFormatTest {
     }
 
     @Test
-    void a_later_version_is_refused_by_its_name() throws IOException {
+    void newer_format_version_is_rejected_with_both_version_numbers() throws IOException {
         byte[] bytes = write(sample().tree());
         bytes[6] = 3;
         assertThatThrownBy(() -> read(bytes))
@@ -269,7 +269,7 @@ class TreeFormatTest {
     }
 
     @Test
-    void a_chunk_that_would_become_huge_is_refused_before_anything_is_allocated() {
+    void chunk_with_an_invalid_uncompressed_length_is_rejected() {
         byte[] stored = new byte[100];
         assertThatThrownBy(() -> read(wrapped(stored, Integer.MAX_VALUE))).isInstanceOf(FormatException.class);
         assertThatThrownBy(() -> read(wrapped(stored, -1))).isInstanceOf(FormatException.class);
@@ -277,15 +277,15 @@ class TreeFormatTest {
     }
 
     @Test
-    void a_length_that_is_not_there_allocates_nothing_of_that_size() throws IOException {
+    void corrupt_chunk_length_does_not_cause_a_huge_allocation() throws IOException {
         byte[] bytes = write(DataTree.empty());
         bytes[7] = 0x7f;
-        ByteCorrupter.each(bytes, 1, damaged -> read(bytes));
+        ByteCorrupter.each(bytes, 1, corrupted -> read(bytes));
         assertThatThrownBy(() -> read(bytes)).isInstanceOf(EOFException.class);
     }
 
     @Test
-    void a_stream_that_fails_says_so() {
+    void write_propagates_an_io_error_from_the_stream() {
         OutputStream full = new OutputStream() {
             @Override
             public void write(int b) throws IOException {
@@ -311,37 +311,37 @@ class TreeFormatTest {
     }
 
     @Test
-    void what_is_no_tree_is_refused() {
+    void loader_rejects_structurally_invalid_trees() {
         Named a = node("a", NodeKind.PERSISTENT, 0, 0);
         Named b = node("b", NodeKind.PERSISTENT, 0, 0);
-        assertRefused("out of order", node("", NodeKind.PERSISTENT, 0, 2), b, a);
-        assertRefused("out of order", node("", NodeKind.PERSISTENT, 0, 2), a, a);
-        assertRefused("missing", node("", NodeKind.PERSISTENT, 0, 2), a);
-        assertRefused("no parent", node("", NodeKind.PERSISTENT, 0, 1), a, b);
-        assertRefused("no parent", a);
-        assertRefused(
+        assertRejected("out of order", node("", NodeKind.PERSISTENT, 0, 2), b, a);
+        assertRejected("out of order", node("", NodeKind.PERSISTENT, 0, 2), a, a);
+        assertRejected("missing", node("", NodeKind.PERSISTENT, 0, 2), a);
+        assertRejected("no parent", node("", NodeKind.PERSISTENT, 0, 1), a, b);
+        assertRejected("no parent", a);
+        assertRejected(
                 "invalid or too deeply nested",
                 node("", NodeKind.PERSISTENT, 0, 1),
                 node("..", NodeKind.PERSISTENT, 0, 0));
-        assertRefused(
+        assertRejected(
                 "invalid or too deeply nested",
                 node("", NodeKind.PERSISTENT, 0, 1),
                 node("", NodeKind.PERSISTENT, 0, 0));
-        assertRefused("session", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.EPHEMERAL, 7, 0));
-        assertRefused("owner", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.PERSISTENT, 7, 0));
-        assertRefused("negative", node("", NodeKind.PERSISTENT, 0, -1));
-        assertRefused("digest", node("", NodeKind.PERSISTENT, 0, 1), a);
-        assertRefused("missing");
+        assertRejected("session", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.EPHEMERAL, 7, 0));
+        assertRejected("owner", node("", NodeKind.PERSISTENT, 0, 1), node("e", NodeKind.PERSISTENT, 7, 0));
+        assertRejected("negative", node("", NodeKind.PERSISTENT, 0, -1));
+        assertRejected("digest", node("", NodeKind.PERSISTENT, 0, 1), a);
+        assertRejected("missing");
     }
 
-    private static void assertRefused(String why, Named... nodes) {
+    private static void assertRejected(String reason, Named... nodes) {
         assertThatThrownBy(() -> load(nodes))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
     }
 
     @Test
-    void a_session_that_comes_twice_is_refused() {
+    void loader_rejects_a_duplicate_session() {
         TreeLoader loader = TestNodeSpec.loader(1);
         loader.session(new Session(5, new byte[16], 1_000, 1));
         assertThatThrownBy(() -> loader.session(new Session(5, new byte[16], 1_000, 1)))

@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.util.zip.CRC32C;
 
 /**
- * Trees as programs of other versions write them: of version 1, which did not compress, and of one that is yet to come,
- * which is the present one under another number.
+ * Writes and reads trees in other format versions: version 1, which is uncompressed, and a future version, which is the
+ * current format with a different version number.
  */
 public final class TreeVersions {
-    private static final int FIRST = 1;
-    private static final int VERSION_AT = 6;
+    private static final int VERSION_1 = 1;
+    private static final int VERSION_OFFSET = 6;
 
     private TreeVersions() {}
 
@@ -21,33 +21,33 @@ public final class TreeVersions {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         TreeFormat.write(tree, out);
         byte[] bytes = out.toByteArray();
-        if (version == FIRST) {
-            return first(bytes);
+        if (version == VERSION_1) {
+            return toVersion1(bytes);
         }
-        bytes[VERSION_AT] = (byte) version;
+        bytes[VERSION_OFFSET] = (byte) version;
         return bytes;
     }
 
     /**
-     * @param newest that the program reads; it knows what the present one does, at least
-     * @throws FormatException if a later one wrote it
+     * @param newest the newest version that the simulated reader supports; it can parse at least the current format
+     * @throws FormatException if the tree was written in a newer version
      */
     public static DataTree read(byte[] bytes, int newest) throws IOException {
-        byte[] present = bytes.clone();
-        if (bytes[VERSION_AT] > newest) {
-            present[VERSION_AT] = ChunkWriter.VERSION + 1; // to a program of before, the present one is such
-        } else if (bytes[VERSION_AT] > ChunkWriter.VERSION) {
-            present[VERSION_AT] = ChunkWriter.VERSION;
+        byte[] current = bytes.clone();
+        if (bytes[VERSION_OFFSET] > newest) {
+            current[VERSION_OFFSET] = ChunkWriter.VERSION + 1; // make the current reader reject it like an old one
+        } else if (bytes[VERSION_OFFSET] > ChunkWriter.VERSION) {
+            current[VERSION_OFFSET] = ChunkWriter.VERSION;
         }
-        return TreeFormat.read(new ByteArrayInputStream(present));
+        return TreeFormat.read(new ByteArrayInputStream(current));
     }
 
-    private static byte[] first(byte[] bytes) throws IOException {
+    private static byte[] toVersion1(byte[] bytes) throws IOException {
         ChunkReader chunks = new ChunkReader(new ByteArrayInputStream(bytes));
         ByteArrayOutputStream old = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(old);
         out.write(ChunkWriter.MAGIC);
-        out.write(FIRST);
+        out.write(VERSION_1);
         for (byte[] chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
             CRC32C crc = new CRC32C();
             crc.update(chunk);

@@ -54,20 +54,20 @@ class TxnFormatTest {
 
     @ParameterizedTest
     @MethodSource("txns")
-    void a_record_comes_back_as_it_was(Txn txn) {
+    void record_round_trips(Txn txn) {
         TxnRecord record = record(txn);
-        TxnRecord back = TxnFormat.decode(TxnFormat.encode(record));
-        assertThat(back).usingRecursiveComparison().isEqualTo(record);
+        TxnRecord decoded = TxnFormat.decode(TxnFormat.encode(record));
+        assertThat(decoded).usingRecursiveComparison().isEqualTo(record);
     }
 
     @Test
-    void every_kind_of_transaction_has_a_format() {
+    void test_data_covers_every_transaction_type() {
         assertThat(txns().<Class<?>>map(Object::getClass).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(List.of(Txn.class.getPermittedSubclasses()));
     }
 
     @Test
-    void who_encodes_many_gets_the_same_bytes() {
+    void reused_encoder_produces_the_same_bytes() {
         Encoder encoder = new Encoder();
         TxnRecord large = record(new Txn.SetData("/large", new byte[100_000], 7));
         for (Txn txn : txns().toList()) {
@@ -77,7 +77,7 @@ class TxnFormatTest {
     }
 
     @Test
-    void data_that_is_still_here_is_not_copied() {
+    void decode_reuses_the_submitted_data_array_if_it_is_equal() {
         byte[] sent = {1, 2, 3};
         byte[] bytes = TxnFormat.encode(record(new Txn.SetData("/a", sent.clone(), 7)));
 
@@ -90,7 +90,7 @@ class TxnFormatTest {
     }
 
     @Test
-    void a_small_write_is_small() {
+    void set_data_of_100_bytes_encodes_to_less_than_160_bytes() {
         byte[] bytes = TxnFormat.encode(record(new Txn.SetData("/config/app/key", new byte[100], 7)));
         assertThat(bytes.length).isLessThan(160);
     }
@@ -100,12 +100,12 @@ class TxnFormatTest {
     }
 
     @Test
-    void how_much_a_transaction_changes_is_known_before_it_is_decoded() {
-        Txn end = new Txn.CloseSession(5, List.of("/a", "/b/c", "/d"), true, List.of(0, 2));
+    void change_count_is_estimated_without_decoding() {
+        Txn close = new Txn.CloseSession(5, List.of("/a", "/b/c", "/d"), true, List.of(0, 2));
         assertThat(changes(create())).isEqualTo(1);
-        assertThat(changes(end)).isEqualTo(4);
+        assertThat(changes(close)).isEqualTo(4);
         assertThat(changes(new Txn.Multi(List.of(create(), create())))).isEqualTo(2);
-        assertThat(changes(new Txn.Extended(end, List.of(create())))).isGreaterThanOrEqualTo(5);
+        assertThat(changes(new Txn.Extended(close, List.of(create())))).isGreaterThanOrEqualTo(5);
         assertThat(changes(new Txn.CloseCrowdedSession(5, true, List.of())))
                 .as("unknown, but many")
                 .isGreaterThan(1_000);
@@ -113,11 +113,11 @@ class TxnFormatTest {
 
     @ParameterizedTest
     @MethodSource("txns")
-    void a_record_that_ends_early_or_late_is_refused(Txn txn) {
+    void truncated_record_or_trailing_bytes_are_rejected(Txn txn) {
         byte[] bytes = TxnFormat.encode(record(txn));
         for (int length = 0; length < bytes.length; length++) {
-            byte[] cut = Arrays.copyOf(bytes, length);
-            assertThatThrownBy(() -> TxnFormat.decode(cut)).isInstanceOf(FormatException.class);
+            byte[] truncated = Arrays.copyOf(bytes, length);
+            assertThatThrownBy(() -> TxnFormat.decode(truncated)).isInstanceOf(FormatException.class);
         }
         assertThatThrownBy(() -> TxnFormat.decode(Arrays.copyOf(bytes, bytes.length + 1)))
                 .isInstanceOf(FormatException.class)
@@ -126,12 +126,12 @@ class TxnFormatTest {
 
     @ParameterizedTest
     @MethodSource("txns")
-    void damage_is_refused_or_read_as_something_else_but_never_worse(Txn txn) {
+    void corrupt_record_is_decoded_or_rejected_without_crashing(Txn txn) {
         ByteCorrupter.each(TxnFormat.encode(record(txn)), 2_000, TxnFormat::decode);
     }
 
     @Test
-    void another_version_is_refused() {
+    void unknown_format_version_is_rejected() {
         byte[] bytes = TxnFormat.encode(record(new Txn.Noop()));
         bytes[0] = 2;
         assertThatThrownBy(() -> TxnFormat.decode(bytes))
@@ -140,7 +140,7 @@ class TxnFormatTest {
     }
 
     @Test
-    void what_is_nested_too_deeply_is_refused() {
+    void too_deeply_nested_multi_is_rejected() {
         Txn three = new Txn.Multi(List.of(new Txn.Multi(List.of(new Txn.Multi(List.of(new Txn.Noop()))))));
         byte[] bytes = TxnFormat.encode(record(three));
         assertThatThrownBy(() -> TxnFormat.decode(bytes))

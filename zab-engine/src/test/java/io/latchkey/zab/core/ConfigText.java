@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configurations as transcripts write them: {@code config 1,2,3}, on the way {@code config 1,2,3=>1,2,4}. A voter with
- * a weight is {@code 3*2}, one with another disk than it had first {@code 3@77}, an observer {@code 3o}.
+ * Quorum configurations in transcript syntax: {@code config 1,2,3}, or {@code config 1,2,3=>1,2,4} while joint. A
+ * weighted voter is {@code 3*2}, a voter with a replaced disk is {@code 3@77}, and an observer is {@code 3o}.
  */
 final class ConfigText {
     private ConfigText() {}
@@ -29,7 +29,7 @@ final class ConfigText {
         return text.toString();
     }
 
-    /** The configuration that comes next, if one does. */
+    /** Parses the configuration at the current position, or returns null if there is none. */
     static @Nullable QuorumConfig optional(TranscriptTokens w) {
         return w.nextIs("config") ? parse(w.after("config")) : null;
     }

@@ -3,7 +3,7 @@ package io.latchkey.zab.core;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a server asks of the world, one line for each effect, as transcripts write it. */
+/** Records a server's effects in transcript syntax, one per line. */
 final class EffectsText implements Effects {
     private final List<String> lines = new ArrayList<>();
     private long lastTicket;
@@ -15,20 +15,20 @@ final class EffectsText implements Effects {
         return taken;
     }
 
-    /** A line that is no effect. */
+    /** Adds a line that is not an effect. */
     void note(String line) {
         lines.add(line);
     }
 
-    /** The last write asked for. */
+    /** Returns the ticket of the last requested write. */
     long lastTicket() {
         return lastTicket;
     }
 
-    private void write(long ticket, String what) {
+    private void write(long ticket, String description) {
         Invariants.that(ticket == lastTicket + 1, "tickets rise by one");
         lastTicket = ticket;
-        lines.add("write " + ticket + ": " + what);
+        lines.add("write " + ticket + ": " + description);
     }
 
     @Override

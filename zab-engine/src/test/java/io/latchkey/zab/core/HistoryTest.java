@@ -26,13 +26,13 @@ class HistoryTest {
     }
 
     @Test
-    void an_epoch_of_no_proposals_commits_all_before_it() {
+    void commit_at_the_start_of_a_later_epoch_commits_everything_before_it() {
         history.commitTo(zxid(9, 0), out::deliver);
         assertThat(history.committed()).isEqualTo(history.last()).isEqualTo(zxid(4, 1));
     }
 
     @Test
-    void the_ends_of_the_epochs_above_the_committed_fall() {
+    void epoch_ends_list_uncommitted_epochs_in_descending_order() {
         assertThat(history.epochEnds()).containsExactly(zxid(4, 1), zxid(2, 2), zxid(1, 2));
         history.commitTo(zxid(2, 1), out::deliver);
         assertThat(history.epochEnds()).containsExactly(zxid(4, 1), zxid(2, 2));
@@ -41,16 +41,16 @@ class HistoryTest {
     }
 
     @Test
-    void truncation_keeps_what_is_committed() {
+    void truncation_rejects_committed_and_unknown_zxids() {
         history.commitTo(zxid(1, 2), out::deliver);
         history.truncateAfter(zxid(2, 1));
         assertThat(history.last()).isEqualTo(zxid(2, 1));
-        stops("a committed proposal is never truncated", () -> history.truncateAfter(zxid(1, 1)));
-        stops("TRUNC refers to a zxid in this history", () -> history.truncateAfter(zxid(2, 9)));
+        assertViolates("a committed proposal is never truncated", () -> history.truncateAfter(zxid(1, 1)));
+        assertViolates("TRUNC refers to a zxid in this history", () -> history.truncateAfter(zxid(2, 9)));
     }
 
     @Test
-    void no_more_is_kept_below_a_snapshot_than_its_bytes_allow() {
+    void compaction_limits_the_retained_bytes() {
         History tens = new History(
                 zxid(1, 0),
                 List.of(
@@ -68,7 +68,7 @@ class HistoryTest {
     }
 
     @Test
-    void what_is_committed_takes_no_more_memory_than_it_may() {
+    void memory_limit_evicts_only_committed_proposals() {
         History large = history(0, 0);
         for (int i = 1; i <= 10; i++) {
             large.append(new Proposal(zxid(1, i), new byte[1 << 20]));
@@ -82,7 +82,7 @@ class HistoryTest {
     }
 
     @Test
-    void a_snapshot_drops_what_it_covers_but_for_what_is_kept() {
+    void compaction_drops_covered_proposals_except_the_retained_count() {
         history.commitTo(zxid(2, 2), out::deliver);
         history.compact(zxid(2, 1), 1, Long.MAX_VALUE);
         assertThat(history.floor()).isEqualTo(zxid(1, 2));
@@ -92,14 +92,16 @@ class HistoryTest {
         assertThat(history.floorOf(zxid(1, 9))).isEqualTo(zxid(1, 2));
         history.compact(zxid(1, 1), 0, Long.MAX_VALUE);
         assertThat(history.floor()).as("one below the floor says nothing").isEqualTo(zxid(1, 2));
-        stops("a snapshot covers committed proposals only", () -> history.compact(zxid(4, 1), 0, Long.MAX_VALUE));
-        stops("only proposals above the floor are retained", () -> history.between(zxid(1, 1), history.last()));
+        assertViolates(
+                "a snapshot covers committed proposals only", () -> history.compact(zxid(4, 1), 0, Long.MAX_VALUE));
+        assertViolates(
+                "only proposals above the floor are retained", () -> history.between(zxid(1, 1), history.last()));
     }
 
     @Test
-    void a_whole_tree_takes_the_place_of_the_history() {
+    void reset_to_a_snapshot_replaces_the_history() {
         history.commitTo(zxid(2, 1), out::deliver);
-        stops("a snapshot is never older than the previous one", () -> history.reset(zxid(1, 2), null));
+        assertViolates("a snapshot is never older than the previous one", () -> history.reset(zxid(1, 2), null));
         history.reset(zxid(3, 7), null);
         assertThat(history.floor()).isEqualTo(zxid(3, 7));
         assertThat(history.last()).isEqualTo(history.committed()).isEqualTo(zxid(3, 7));
@@ -107,36 +109,38 @@ class HistoryTest {
     }
 
     @Test
-    void a_snapshot_may_outlive_the_end_of_the_log_that_it_covers() {
+    void recovery_with_a_snapshot_beyond_the_log_end_gives_an_empty_history() {
         History recovered = history(0, zxid(1, 9), zxid(1, 1), zxid(1, 2));
         assertThat(recovered.floor()).isEqualTo(zxid(1, 9));
         assertThat(recovered.size()).isZero();
     }
 
     @Test
-    void nothing_follows_with_a_gap_and_no_counter_is_zero() {
-        stops("a history has no gap", () -> history.append(new Proposal(zxid(4, 3), new byte[0])));
-        stops("a history has no gap", () -> history.append(new Proposal(zxid(5, 2), new byte[0])));
-        stops("a history has no gap", () -> history.append(new Proposal(zxid(4, 1), new byte[0])));
-        stops("a history has no gap", () -> history.append(new Proposal(zxid(3, 1), new byte[0])));
+    void append_rejects_gaps_duplicates_and_counter_zero() {
+        assertViolates("a history has no gap", () -> history.append(new Proposal(zxid(4, 3), new byte[0])));
+        assertViolates("a history has no gap", () -> history.append(new Proposal(zxid(5, 2), new byte[0])));
+        assertViolates("a history has no gap", () -> history.append(new Proposal(zxid(4, 1), new byte[0])));
+        assertViolates("a history has no gap", () -> history.append(new Proposal(zxid(3, 1), new byte[0])));
         History full = history(zxid(1, Zxid.COUNTER_MAX), zxid(1, Zxid.COUNTER_MAX));
-        stops("a history has no gap", () -> full.append(new Proposal(zxid(2, 0), new byte[0])));
+        assertViolates("a history has no gap", () -> full.append(new Proposal(zxid(2, 0), new byte[0])));
     }
 
     @Test
-    void an_epoch_begins_with_its_first_counter_or_shortly_before_its_last() {
+    void epoch_starts_at_counter_one_or_at_the_late_start_counter() {
         History late = history(0, 0, zxid(1, 1), zxid(2, Zxid.LATE_START + 1), zxid(2, Zxid.LATE_START + 2));
         late.append(new Proposal(zxid(4, 1), new byte[0]));
         late.append(new Proposal(zxid(5, Zxid.LATE_START + 1), new byte[0]));
         assertThat(late.epochEnds())
                 .containsExactly(zxid(5, 0xffff_ff01L), zxid(4, 1), zxid(2, 0xffff_ff02L), zxid(1, 1));
         assertThat(late.floorOf(zxid(2, Zxid.COUNTER_MAX))).isEqualTo(zxid(2, Zxid.LATE_START + 2));
-        stops("a history has no gap", () -> late.append(new Proposal(zxid(6, Zxid.LATE_START), new byte[0])));
-        stops("a history has no gap", () -> late.append(new Proposal(zxid(6, Zxid.LATE_START + 2), new byte[0])));
-        stops("a history has no gap", () -> late.append(new Proposal(zxid(5, Zxid.LATE_START + 1), new byte[0])));
+        assertViolates("a history has no gap", () -> late.append(new Proposal(zxid(6, Zxid.LATE_START), new byte[0])));
+        assertViolates(
+                "a history has no gap", () -> late.append(new Proposal(zxid(6, Zxid.LATE_START + 2), new byte[0])));
+        assertViolates(
+                "a history has no gap", () -> late.append(new Proposal(zxid(5, Zxid.LATE_START + 1), new byte[0])));
     }
 
-    private static void stops(String invariant, ThrowingCallable step) {
+    private static void assertViolates(String invariant, ThrowingCallable step) {
         assertThatThrownBy(step).isInstanceOf(InvariantViolationError.class).hasMessage(invariant);
     }
 

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Messages as transcripts write them. */
+/** Messages in transcript syntax. */
 final class MessageText implements Message.Receiver {
     private String text = "";
 
@@ -53,7 +53,7 @@ final class MessageText implements Message.Receiver {
         };
     }
 
-    /** An acceptedEpoch that is not given is that of the vote. */
+    /** The acceptedEpoch defaults to the vote's epoch. */
     private static Notification notification(TranscriptTokens w) {
         long round = w.number("round");
         long epoch = w.number("epoch");

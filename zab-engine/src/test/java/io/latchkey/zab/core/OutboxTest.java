@@ -10,7 +10,7 @@ import io.latchkey.zab.core.Outbox.Effect;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What must wait for the disk waits, and nobody can send it before. */
+/** A message that depends on a disk write must not be sent before that write is durable. */
 class OutboxTest {
     private static final int SELF = 1;
 
@@ -18,7 +18,7 @@ class OutboxTest {
     private final EffectsText effects = new EffectsText();
 
     @Test
-    void a_message_leaves_when_its_write_and_every_earlier_one_is_durable() {
+    void deferred_message_is_sent_once_its_write_is_durable() {
         long first = append(1);
         long second = append(2);
         out.sendAfter(first, 2, new Ping(1, 0));
@@ -34,7 +34,7 @@ class OutboxTest {
     }
 
     @Test
-    void one_report_covers_all_before_it() {
+    void durable_notification_covers_all_earlier_tickets() {
         append(1);
         long last = append(2);
         out.sendAfter(1, 2, new Ping(1, 0));
@@ -44,7 +44,7 @@ class OutboxTest {
     }
 
     @Test
-    void of_acks_of_one_bond_that_leave_together_only_the_last_does() {
+    void consecutive_acks_of_one_follower_session_are_coalesced() {
         out.sendAfter(append(1), 2, new Ack(1, Zxid.of(1, 1)));
         out.sendAfter(append(2), 2, new Ack(1, Zxid.of(1, 2)));
         out.sendAfter(append(3), 2, new Ack(2, Zxid.of(1, 3)));
@@ -62,7 +62,7 @@ class OutboxTest {
     }
 
     @Test
-    void a_later_commit_takes_the_place_of_one_that_has_not_left_and_stands_behind_the_proposals() {
+    void later_commit_replaces_an_unsent_one_and_is_sent_last() {
         out.sendCommit(2, new Commit(1, Zxid.of(1, 1)));
         out.send(2, new Ping(1, 0));
         out.sendCommit(2, new Commit(1, Zxid.of(1, 2)));
@@ -72,7 +72,7 @@ class OutboxTest {
     }
 
     @Test
-    void messages_to_oneself_pass_the_same_gate() {
+    void loopback_messages_also_wait_for_durability() {
         out.sendAfter(append(1), SELF, new Ack(0, Zxid.of(1, 1)));
         drain();
         assertThat(out.pollLoopback()).isNull();
@@ -81,7 +81,7 @@ class OutboxTest {
     }
 
     @Test
-    void what_an_ended_role_meant_to_say_is_never_said() {
+    void dropped_deferred_messages_are_never_sent() {
         out.sendAfter(append(1), 2, new Ping(1, 0));
         out.sendAfter(append(2), SELF, new Ping(1, 0));
         drain();
@@ -92,7 +92,7 @@ class OutboxTest {
     }
 
     @Test
-    void a_drain_that_ends_early_goes_on_where_it_was() {
+    void interrupted_drain_resumes_where_it_stopped() {
         append(1);
         out.deliver(new Proposal(Zxid.of(1, 1), new byte[0]));
         out.sendCommit(2, new Message.Commit(1, Zxid.of(1, 1)));
@@ -108,7 +108,7 @@ class OutboxTest {
     }
 
     @Test
-    void tickets_that_cannot_be_stop_the_server() {
+    void unknown_or_out_of_order_tickets_violate_an_invariant() {
         assertThatThrownBy(() -> out.sendAfter(1, 2, new Ping(1, 0)))
                 .isInstanceOf(InvariantViolationError.class)
                 .hasMessage("a deferred message waits for a requested write");
@@ -121,7 +121,7 @@ class OutboxTest {
     }
 
     @Test
-    void an_epoch_is_promised_once_and_entered_as_promised() {
+    void epoch_is_accepted_once_and_only_the_accepted_epoch_is_entered() {
         Epochs epochs = new Epochs(out, 3, 2, 0);
         assertThatThrownBy(() -> epochs.promise(3)).hasMessage("an epoch is accepted only once");
         epochs.promise(4);

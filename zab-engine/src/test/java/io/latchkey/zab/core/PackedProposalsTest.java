@@ -15,13 +15,13 @@ class PackedProposalsTest {
     private final List<Proposal> plain = new ArrayList<>();
 
     @Test
-    void they_come_out_as_they_went_in_whatever_their_size() {
+    void proposals_of_any_size_round_trip() {
         Random random = new Random(7);
         for (long zxid = 1; zxid <= 20_000; zxid++) {
             byte[] txn = new byte[random.nextInt(500) == 0 ? random.nextInt(3 << 20) : random.nextInt(300)];
             random.nextBytes(txn);
             QuorumConfig config = random.nextInt(1_000) == 0 ? CONFIG : null;
-            add(zxid % 1_000 < 300 ? new Elsewhere(zxid, txn, config) : new Proposal(zxid, txn, config));
+            add(zxid % 1_000 < 300 ? new ExternalProposal(zxid, txn, config) : new Proposal(zxid, txn, config));
             if (random.nextInt(2_000) == 0) {
                 compare(random);
                 drop(random.nextInt(plain.size() + 1));
@@ -32,7 +32,7 @@ class PackedProposalsTest {
     }
 
     @Test
-    void an_empty_one_can_be_filled_again() {
+    void cleared_buffer_can_be_refilled() {
         add(new Proposal(1, new byte[10]));
         packed.clear();
         plain.clear();
@@ -45,9 +45,9 @@ class PackedProposalsTest {
     }
 
     @Test
-    void what_is_elsewhere_takes_no_memory() {
+    void external_proposals_do_not_count_as_memory() {
         for (int zxid = 1; zxid <= 100; zxid++) {
-            add(new Elsewhere(zxid, new byte[1 << 20], null));
+            add(new ExternalProposal(zxid, new byte[1 << 20], null));
         }
         assertThat(packed.memoryBytes()).isZero();
         assertThat(packed.countToEvict(0)).isZero();
@@ -62,25 +62,25 @@ class PackedProposalsTest {
     }
 
     @Test
-    void what_was_got_stays_when_its_place_is_used_again() {
+    void returned_proposal_is_unaffected_by_buffer_reuse() {
         byte[] old = {7, 7, 7};
-        byte[] young = new byte[3];
+        byte[] fresh = new byte[3];
         int count = 1 << 20;
         for (int zxid = 1; zxid <= count; zxid++) {
             packed.add(new Proposal(zxid, old));
         }
-        Proposal got = packed.get(count - 1);
+        Proposal actual = packed.get(count - 1);
         packed.dropFirst(count);
         for (int zxid = 1; zxid <= count; zxid++) {
-            packed.add(new Proposal(count + zxid, young));
+            packed.add(new Proposal(count + zxid, fresh));
         }
-        assertThat(got.txn()).isEqualTo(old);
-        assertThat(packed.get(count - 1).txn()).isEqualTo(young);
+        assertThat(actual.txn()).isEqualTo(old);
+        assertThat(packed.get(count - 1).txn()).isEqualTo(fresh);
     }
 
-    /** Its bytes are not the packed ones. */
-    private static final class Elsewhere extends Proposal {
-        Elsewhere(long zxid, byte[] txn, @Nullable QuorumConfig config) {
+    /** A proposal whose bytes are stored outside the packed buffer. */
+    private static final class ExternalProposal extends Proposal {
+        ExternalProposal(long zxid, byte[] txn, @Nullable QuorumConfig config) {
             super(zxid, txn, config);
         }
 
@@ -104,10 +104,10 @@ class PackedProposalsTest {
         assertThat(packed.size()).isEqualTo(plain.size());
         for (int i = 0; i < plain.size(); i++) {
             Proposal expected = plain.get(i);
-            Proposal got = packed.get(i);
-            assertThat(got.zxid()).isEqualTo(packed.zxid(i)).isEqualTo(expected.zxid());
-            assertThat(got.txn()).isEqualTo(expected.txn());
-            assertThat(got.config()).isEqualTo(expected.config());
+            Proposal actual = packed.get(i);
+            assertThat(actual.zxid()).isEqualTo(packed.zxid(i)).isEqualTo(expected.zxid());
+            assertThat(actual.txn()).isEqualTo(expected.txn());
+            assertThat(actual.config()).isEqualTo(expected.config());
         }
         int end = random.nextInt(plain.size() + 1);
         int from = random.nextInt(end + 1);

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who counts, and how far a quorum has got. */
+/** Tests quorum membership and commit tracking. */
 class QuorumTest {
     private final QuorumConfig three = QuorumConfig.majorityOf(7, 2, 200);
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 2", "3, 2", "4, 3", "5, 3"})
-    void a_quorum_is_more_than_half(int voters, int needed) {
+    void quorum_is_a_strict_majority(int voters, int needed) {
         int[] ids = new int[voters];
         for (int i = 0; i < voters; i++) {
             ids[i] = i + 1;
@@ -26,20 +26,20 @@ class QuorumTest {
     }
 
     @Test
-    void voters_are_known_by_id_and_by_disk() {
+    void voter_is_identified_by_server_id_and_disk() {
         assertThat(three.ids()).containsExactly(2, 7, 200);
         assertThat(three.isVoter(7)).isTrue();
         assertThat(three.isVoter(8)).isFalse();
         assertThat(three.isVoter(7, 0)).isTrue();
         assertThat(three.isVoter(7, 1)).as("another disk").isFalse();
-        QuorumConfig watched = QuorumConfig.of(List.of(Member.voter(1, "a"), Member.observer(2, "b")));
-        assertThat(watched.isVoter(2)).isFalse();
-        assertThat(watched.member(2)).isEqualTo(Member.observer(2, "b"));
-        assertThat(watched.member(3)).isNull();
+        QuorumConfig withObserver = QuorumConfig.of(List.of(Member.voter(1, "a"), Member.observer(2, "b")));
+        assertThat(withObserver.isVoter(2)).isFalse();
+        assertThat(withObserver.member(2)).isEqualTo(Member.observer(2, "b"));
+        assertThat(withObserver.member(3)).isNull();
     }
 
     @Test
-    void weights_count_and_observers_do_not() {
+    void quorum_uses_weights_and_ignores_observers() {
         QuorumConfig weighted = QuorumConfig.of(List.of(
                 Member.voter(1, ""),
                 Member.voter(2, ""),
@@ -51,7 +51,7 @@ class QuorumTest {
     }
 
     @Test
-    void a_quorum_of_a_joint_configuration_is_one_of_each_side() {
+    void joint_quorum_requires_a_majority_of_both_configurations() {
         QuorumConfig joint = three.jointWith(List.of(Member.voter(1, ""), Member.voter(2, ""), Member.voter(3, "")));
         assertThat(joint.isJoint()).isTrue();
         assertThat(joint.isQuorum(m -> m.id() <= 2))
@@ -71,7 +71,7 @@ class QuorumTest {
     }
 
     @Test
-    void ids_that_cannot_be_are_refused_with_the_reason() {
+    void empty_out_of_range_and_duplicate_server_ids_are_rejected() {
         assertThatThrownBy(QuorumConfig::majorityOf)
                 .hasMessage("a cluster must have at least one voter with a positive weight");
         assertThatThrownBy(() -> QuorumConfig.majorityOf(1, 0))
@@ -82,7 +82,7 @@ class QuorumTest {
     }
 
     @Test
-    void what_a_quorum_has_reached_is_the_median() {
+    void value_reached_by_a_quorum_is_the_median() {
         assertThat(three.reachedByQuorum(m -> m.id() == 2 ? 5 : m.id() == 7 ? 9 : 1))
                 .isEqualTo(5);
         assertThat(three.reachedByQuorum(m -> m.id() == 7 ? 9 : -1)).isEqualTo(-1);
@@ -105,7 +105,7 @@ class QuorumTest {
     }
 
     @Test
-    void who_is_gone_counts_no_more_but_what_is_committed_stays_so() {
+    void forgetting_a_voter_drops_its_ack_but_keeps_the_commit_point() {
         CommitTracker tracker = new CommitTracker(three);
         tracker.ack(2, 0, 5);
         tracker.ack(7, 0, 5);
@@ -117,7 +117,7 @@ class QuorumTest {
     }
 
     @Test
-    void an_ack_of_someone_without_a_vote_or_of_another_disk_does_not_count() {
+    void ack_from_a_non_voter_or_a_replaced_disk_does_not_count() {
         CommitTracker tracker = new CommitTracker(three);
         tracker.ack(2, 0, 5);
         assertThat(tracker.ack(3, 0, 5)).as("no member").isFalse();
@@ -130,7 +130,7 @@ class QuorumTest {
     }
 
     @Test
-    void a_change_of_members_counts_from_then_on() {
+    void membership_change_applies_to_later_acks() {
         CommitTracker tracker = new CommitTracker(three);
         tracker.ack(2, 0, 5);
         tracker.ack(7, 0, 5);
@@ -152,7 +152,7 @@ class QuorumTest {
     }
 
     @Test
-    void limits_that_make_no_sense_are_refused_with_the_reason() {
+    void invalid_zab_config_values_are_rejected() {
         assertThatThrownBy(() -> ZabConfig.of(0, three)).hasMessageContaining("server ID must be between");
         assertThatThrownBy(() -> new ZabConfig(7, three, 0, 2, 2, 2, 0, 0, 1, 0))
                 .hasMessage("electionQuietTicks is 0, but must be at least 1");

@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of the protocol, each as a transcript that a reader of the ZAB paper can follow: resources/scenarios. */
+/** Replays the transcripts in resources/scenarios. Each states a protocol rule in the terms of the ZAB paper. */
 class ScenariosTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("scenarios")
-    void the_server_does_what_the_scenario_says(String name, Path file) throws IOException {
+    void replay_matches_the_scenario_transcript(String name, Path file) throws IOException {
         List<String> scenario = Files.readAllLines(file);
         assertThat(String.join("\n", Transcript.replay(scenario))).as(name).isEqualTo(String.join("\n", scenario));
     }

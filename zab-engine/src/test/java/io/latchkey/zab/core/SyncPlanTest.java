@@ -12,43 +12,43 @@ class SyncPlanTest {
             history(zxid(1, 2), zxid(1, 2), zxid(1, 3), zxid(1, 4), zxid(3, 1), zxid(3, 2));
 
     @Test
-    void a_shorter_history_of_the_same_epoch_is_kept_whole() {
+    void learner_with_a_prefix_of_the_leader_history_keeps_it() {
         assertThat(plan(zxid(1, 2), zxid(1, 3))).isEqualTo(new SyncPlan.Truncate(zxid(1, 3)));
         assertThat(plan(zxid(1, 3), zxid(3, 1), zxid(1, 4))).isEqualTo(new SyncPlan.Truncate(zxid(3, 1)));
     }
 
     @Test
-    void a_longer_one_of_the_same_epoch_loses_its_tail() {
+    void learner_ahead_in_the_same_epoch_is_truncated() {
         assertThat(plan(zxid(1, 3), zxid(3, 9), zxid(1, 4))).isEqualTo(new SyncPlan.Truncate(zxid(3, 2)));
     }
 
     @Test
-    void one_of_an_epoch_that_the_leader_knows_nothing_of_is_kept_up_to_where_they_part() {
+    void learner_with_an_unknown_epoch_is_truncated_to_the_divergence_point() {
         assertThat(plan(zxid(1, 3), zxid(2, 7), zxid(1, 9))).isEqualTo(new SyncPlan.Truncate(zxid(1, 4)));
         assertThat(plan(zxid(1, 3), zxid(2, 7))).isEqualTo(new SyncPlan.Truncate(zxid(1, 3)));
     }
 
     @Test
-    void what_is_committed_needs_no_search() {
+    void learner_without_uncommitted_proposals_syncs_from_its_commit_point() {
         assertThat(plan(zxid(3, 1))).isEqualTo(new SyncPlan.Truncate(zxid(3, 1)));
         assertThat(plan(zxid(1, 2))).isEqualTo(new SyncPlan.Truncate(zxid(1, 2)));
     }
 
     @Test
-    void below_the_floor_only_a_snapshot_helps() {
+    void learner_below_the_history_floor_gets_a_snapshot() {
         assertThat(plan(zxid(1, 1))).isEqualTo(new SyncPlan.Snapshot());
         assertThat(plan(Zxid.NONE)).isEqualTo(new SyncPlan.Snapshot());
-        // its tail is of an epoch that the leader's history begins after
+        // the learner's log ends before the leader's retained history starts
         assertThat(plan(Zxid.NONE, zxid(1, 1))).isEqualTo(new SyncPlan.Snapshot());
     }
 
     @Test
-    void a_tail_that_reaches_the_floor_saves_the_snapshot() {
+    void learner_whose_log_reaches_the_floor_needs_no_snapshot() {
         assertThat(plan(Zxid.NONE, zxid(1, 2))).isEqualTo(new SyncPlan.Truncate(zxid(1, 2)));
     }
 
     @Test
-    void two_empty_histories_have_nothing_in_common_but_the_beginning() {
+    void empty_leader_history_truncates_the_learner_to_nothing() {
         History empty = history(Zxid.NONE, Zxid.NONE);
         assertThat(SyncPlan.of(List.of(), Zxid.NONE, empty, Long.MAX_VALUE))
                 .isEqualTo(new SyncPlan.Truncate(Zxid.NONE));
@@ -57,7 +57,7 @@ class SyncPlanTest {
     }
 
     @Test
-    void much_that_is_missing_comes_as_a_snapshot_unless_the_learner_has_what_it_would_void() {
+    void large_diff_becomes_a_snapshot_unless_it_would_discard_newer_proposals() {
         History leader = new History(
                 zxid(1, 0),
                 List.of(tenBytes(1), tenBytes(2), tenBytes(3), tenBytes(4)),
@@ -69,7 +69,7 @@ class SyncPlanTest {
         assertThat(SyncPlan.of(List.of(), zxid(1, 1), leader, 19)).isEqualTo(new SyncPlan.Snapshot());
         assertThat(SyncPlan.of(List.of(zxid(1, 2)), zxid(1, 0), leader, 10))
                 .isEqualTo(new SyncPlan.Truncate(zxid(1, 2)));
-        // beyond what the leader knows to be committed: it may be one of few copies
+        // beyond the leader's known commit point, so the learner may hold one of the few copies
         assertThat(SyncPlan.of(List.of(zxid(1, 4)), zxid(1, 0), leader, 0))
                 .isEqualTo(new SyncPlan.Truncate(zxid(1, 4)));
     }

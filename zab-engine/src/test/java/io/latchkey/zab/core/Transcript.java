@@ -27,7 +27,7 @@ final class Transcript {
         zab = server(server);
     }
 
-    /** What the scenario's inputs lead to, as a scenario. */
+    /** Replays the scenario's inputs and returns the resulting transcript. */
     static List<String> replay(List<String> scenario) {
         List<String> replayed = new ArrayList<>();
         Transcript transcript = null;
@@ -96,8 +96,8 @@ final class Transcript {
     }
 
     private void perform(TranscriptTokens w) {
-        String what = w.next();
-        switch (what) {
+        String command = w.next();
+        switch (command) {
             case "link" -> {
                 int peer = Integer.parseInt(w.next());
                 if (w.next().equals("up")) {
@@ -133,11 +133,11 @@ final class Transcript {
                 String from = w.next();
                 zab.onMessage(Integer.parseInt(from.substring(0, from.length() - 1)), MessageText.parse(w));
             }
-            default -> throw new IllegalArgumentException("nothing is called " + what);
+            default -> throw new IllegalArgumentException("nothing is called " + command);
         }
     }
 
-    /** To the members given, or whatever is due. */
+    /** Proposes the given members, or otherwise the next pending configuration. */
     private void reconfigure(TranscriptTokens w) {
         QuorumConfig next =
                 w.isEmpty() ? zab.nextConfig() : zab.nextConfigTowards(ConfigText.parseMembers(w.after("to")));

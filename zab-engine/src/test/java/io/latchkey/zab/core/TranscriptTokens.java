@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 
-/** The words of one line of a transcript, taken from left to right. */
+/** The tokens of one transcript line, consumed from left to right. */
 final class TranscriptTokens {
     private final String line;
     private final Deque<String> words;
@@ -30,17 +30,17 @@ final class TranscriptTokens {
         return word;
     }
 
-    /** A number after a word that names it. */
+    /** Reads the keyword and the number that follows it. */
     long number(String name) {
         return Long.parseLong(after(name));
     }
 
-    /** The same, or {@code otherwise} if the word is not there. */
-    long optionalNumber(String name, long otherwise) {
-        return nextIs(name) ? number(name) : otherwise;
+    /** Like {@link #number}, but returns {@code fallback} if the keyword is absent. */
+    long optionalNumber(String name, long fallback) {
+        return nextIs(name) ? number(name) : fallback;
     }
 
-    /** A zxid, {@code epoch:counter}, after a word that names it. */
+    /** Reads the keyword and the zxid ({@code epoch:counter}) that follows it. */
     long zxid(String name) {
         return zxidOf(after(name));
     }

@@ -2,45 +2,51 @@ package io.latchkey.zab.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What came of the lives of a server in one directory, one after the other. */
+/** Checks and summarizes consecutive runs of a server on one data directory. */
 final class CrashStatistics {
-    private final String end;
+    private final String crashKind;
     private final int rounds;
-    private int lives;
-    private int early;
-    private int told;
-    private long safe = -1;
+    private int runs;
+    private int crashedBeforeServing;
+    private int withStopReason;
+    private long lastAcknowledged = -1;
 
-    /** @param end what ends a life */
-    CrashStatistics(String end, int rounds) {
-        this.end = end;
+    /**
+     * @param crashKind the kind of crash that ends each run
+     */
+    CrashStatistics(String crashKind, int rounds) {
+        this.crashKind = crashKind;
         this.rounds = rounds;
     }
 
-    /** @param acknowledged the last write that is safe, -1 if there is none */
-    void add(ServerRun life, long acknowledged) {
-        lives++;
-        check(life);
-        early += life.serves() ? 0 : 1;
-        told += life.lastWords() == null ? 0 : 1;
-        safe = Math.max(safe, acknowledged);
+    /**
+     * @param acknowledged the last acknowledged write, or -1 if there is none
+     */
+    void add(ServerRun run, long acknowledged) {
+        runs++;
+        check(run);
+        crashedBeforeServing += run.serves() ? 0 : 1;
+        withStopReason += run.stopReason() == null ? 0 : 1;
+        lastAcknowledged = Math.max(lastAcknowledged, acknowledged);
         System.out.printf(
                 "%s %d of %d: %s, acknowledged up to %d%s%n",
-                end,
-                lives,
+                crashKind,
+                runs,
                 rounds,
-                life.serves() ? "recovered up to " + life.recovered() : "did not serve yet",
+                run.serves() ? "recovered up to " + run.recovered() : "did not serve yet",
                 acknowledged,
-                life.lastWords() == null ? "" : "; " + life.lastWords());
+                run.stopReason() == null ? "" : "; " + run.stopReason());
     }
 
-    boolean isLoss(ServerRun life) {
-        return life.serves() && life.recovered() < safe;
+    boolean isLoss(ServerRun run) {
+        return run.serves() && run.recovered() < lastAcknowledged;
     }
 
-    void check(ServerRun life) {
-        assertThat(isLoss(life))
-                .as("%s %d: write %d was acknowledged, and is not there. %s", end, lives, safe, life.log())
+    void check(ServerRun run) {
+        assertThat(isLoss(run))
+                .as(
+                        "%s %d: write %d was acknowledged, and is not there. %s",
+                        crashKind, runs, lastAcknowledged, run.log())
                 .isFalse();
     }
 
@@ -48,6 +54,6 @@ final class CrashStatistics {
         System.out.printf(
                 "RESULT %d ends by a %s, %d of them before the server served: %d writes acknowledged, none lost; %d"
                         + " servers could say why they stopped%n",
-                lives, end, early, safe + 1, told);
+                runs, crashKind, crashedBeforeServing, lastAcknowledged + 1, withStopReason);
     }
 }

@@ -27,25 +27,27 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process with one server, alone in its ensemble, that writes without a pause. On standard output it says {@code
- * begins}, {@code recovered N} when it serves, {@code acked N} for what it has acknowledged, and {@code stopped WHY}
- * when it has to stop; it exits with {@link #EXIT_STOPPED} then.
+ * A process that runs a single-server cluster and writes continuously. It prints {@code begins} at startup, {@code
+ * recovered N} when it serves, {@code acked N} for each acknowledged write, and {@code stopped REASON} on a fatal
+ * error, after which it exits with {@link #EXIT_STOPPED}.
  */
 public class LoadedServer implements Subscriber {
     static final int EXIT_STOPPED = 3;
 
-    /** A flag: the disk is never asked to make anything durable. */
+    /** A command-line flag that disables fsync. */
     static final String NO_SYNC = "no-sync";
 
     private static final int OUTSTANDING_MAX = 64;
 
-    /** Snapshots often, so that they are cut short too, and segments go. */
+    /** Frequent snapshots, so that crashes also interrupt snapshots and segments are purged. */
     private static final int SNAPSHOT_TXNS = 2_000;
 
     private final CompletableFuture<DataTree> recovered = new CompletableFuture<>();
     private final Semaphore room;
 
-    /** @param outstandingMax writes that wait for their acknowledgement */
+    /**
+     * @param outstandingMax the maximum number of unacknowledged writes
+     */
     protected LoadedServer(int outstandingMax) {
         room = new Semaphore(outstandingMax);
     }
@@ -60,8 +62,8 @@ public class LoadedServer implements Subscriber {
         System.out.println("begins");
         try {
             Storage storage = DiskStorage.open(new DiskConfig(dir, dir, 1 << 20, 64 << 10, false, 0));
-            boolean lies = List.of(arguments).contains(NO_SYNC);
-            run(lies ? new UnsyncedStorage(storage) : storage);
+            boolean skipsFsync = List.of(arguments).contains(NO_SYNC);
+            run(skipsFsync ? new UnsyncedStorage(storage) : storage);
         } catch (IOException | RuntimeException | ExecutionException e) {
             stop(e);
         }
@@ -86,7 +88,7 @@ public class LoadedServer implements Subscriber {
         return EngineEnvironment.of(config, storage, PeerTransport.none());
     }
 
-    /** In the order of the calls. */
+    /** Submits writes in call order. */
     protected void submit(ReplicatedServer server, Submission write, ReplyTo pending) {
         while (!server.submit(write, pending)) {
             Thread.onSpinWait();

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
 /**
- * A server under load, on a real file system, whose power is cut or that is killed, again and again in one directory:
- * whatever it acknowledged is there at the next start, which nobody has to help. Run by {@code bin/test --disk}.
+ * Repeatedly cuts the power of, or kills, a loaded server on a real file system. Every acknowledged write must be
+ * present after the next start, without manual repair. Run by {@code bin/test --disk}.
  */
 @Tag("disk")
 public class RealDiskTest {
@@ -23,11 +23,11 @@ public class RealDiskTest {
     private static final int KILLS = 30;
     private static final long DISK_BYTES = 512 << 20;
 
-    /** So many writes a server acknowledges before its end, at most. */
+    /** The maximum number of writes that a server acknowledges before it crashes. */
     private static final int WRITES_MAX = 12_000;
 
-    /** One end in so many comes before the server serves. */
-    private static final int EARLY = 5;
+    /** Every n-th crash happens before the server serves. */
+    private static final int EARLY_CRASH_INTERVAL = 5;
 
     private static final int RECOVERY_MS_MAX = 400;
     private static final int FIRST_STARTS = 15;
@@ -38,40 +38,40 @@ public class RealDiskTest {
 
     private final Random random = new Random(22);
 
-    /** It has a main method. */
+    /** Returns the server's main class. */
     protected Class<? extends LoadedServer> server() {
         return LoadedServer.class;
     }
 
     @Test
-    void no_cut_of_power_loses_what_was_acknowledged() throws Exception {
-        CrashStatistics tally = new CrashStatistics("cut", CUTS);
-        try (LoopDisk disk = makeDisk()) {
+    void power_loss_loses_no_acknowledged_write() throws Exception {
+        CrashStatistics statistics = new CrashStatistics("cut", CUTS);
+        try (LoopDisk disk = createDisk()) {
             for (int cut = 1; cut <= CUTS; cut++) {
-                try (ServerRun life = new ServerRun(server(), data(disk))) {
-                    awaitItsTime(life, cut);
+                try (ServerRun run = new ServerRun(server(), data(disk))) {
+                    awaitCrashPoint(run, cut);
                     long[] acknowledged = {-1};
-                    disk.cutPower(() -> acknowledged[0] = life.acknowledged());
-                    int exit = life.await();
+                    disk.cutPower(() -> acknowledged[0] = run.acknowledged());
+                    int exit = run.await();
                     assertThat(exit).as("exit code of a server without a disk").isNotZero();
-                    tally.add(life, acknowledged[0]);
+                    statistics.add(run, acknowledged[0]);
                 }
                 disk.unmount();
                 disk.mount();
             }
-            checkLast(tally, data(disk));
+            checkFinalRecovery(statistics, data(disk));
         }
-        tally.print();
+        statistics.print();
     }
 
-    /** ZooKeeper refuses its own data then: a log without the snapshot that it never synced. */
+    /** In this case ZooKeeper rejects its own data: it finds a log without the snapshot, which it never fsynced. */
     @Test
-    void a_cut_at_the_first_start_needs_no_help() throws Exception {
-        try (LoopDisk disk = makeDisk()) {
+    void power_loss_during_the_first_start_needs_no_manual_repair() throws Exception {
+        try (LoopDisk disk = createDisk()) {
             for (int cut = 1; cut <= FIRST_STARTS; cut++) {
                 Path data = disk.path().resolve("data-" + cut);
                 try (ServerRun first = new ServerRun(server(), data)) {
-                    first.awaitBegin();
+                    first.awaitStart();
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(FIRST_START_MS_MAX)));
                     long[] acknowledged = {-1};
                     disk.cutPower(() -> acknowledged[0] = first.acknowledged());
@@ -94,25 +94,25 @@ public class RealDiskTest {
         System.out.printf("RESULT %d cuts at a first start, and each second start needed no help%n", FIRST_STARTS);
     }
 
-    /** Otherwise the cuts would prove nothing. */
+    /** Negative control: otherwise the power loss tests would prove nothing. */
     @Test
-    void without_syncs_the_same_cuts_lose_it() throws Exception {
-        CrashStatistics tally = new CrashStatistics("cut without syncs", CUTS_WITHOUT_SYNC_MAX);
+    void power_loss_without_fsync_loses_acknowledged_writes() throws Exception {
+        CrashStatistics statistics = new CrashStatistics("cut without syncs", CUTS_WITHOUT_SYNC_MAX);
         boolean lost = false;
-        try (LoopDisk disk = makeDisk()) {
+        try (LoopDisk disk = createDisk()) {
             for (int cut = 1; cut <= CUTS_WITHOUT_SYNC_MAX && !lost; cut++) {
-                try (ServerRun life = new ServerRun(server(), data(disk), LoadedServer.NO_SYNC)) {
-                    if (life.serves()) {
-                        life.awaitAcknowledged(life.recovered() + 1 + random.nextInt(WRITES_MAX));
+                try (ServerRun run = new ServerRun(server(), data(disk), LoadedServer.NO_SYNC)) {
+                    if (run.serves()) {
+                        run.awaitAcknowledged(run.recovered() + 1 + random.nextInt(WRITES_MAX));
                         long[] acknowledged = {-1};
-                        disk.cutPower(() -> acknowledged[0] = life.acknowledged());
-                        life.await();
-                        lost = tally.isLoss(life);
+                        disk.cutPower(() -> acknowledged[0] = run.acknowledged());
+                        run.await();
+                        lost = statistics.isLoss(run);
                         if (!lost) {
-                            tally.add(life, acknowledged[0]);
+                            statistics.add(run, acknowledged[0]);
                         }
                     } else {
-                        System.out.println("it can't start: " + life.lastWords());
+                        System.out.println("it can't start: " + run.stopReason());
                         lost = true;
                     }
                 }
@@ -124,39 +124,39 @@ public class RealDiskTest {
     }
 
     @Test
-    void no_kill_loses_what_was_acknowledged() throws Exception {
-        CrashStatistics tally = new CrashStatistics("kill", KILLS);
+    void kill_loses_no_acknowledged_write() throws Exception {
+        CrashStatistics statistics = new CrashStatistics("kill", KILLS);
         for (int kill = 1; kill <= KILLS; kill++) {
-            try (ServerRun life = new ServerRun(server(), dir)) {
-                awaitItsTime(life, kill);
-                life.kill();
-                life.await();
-                tally.add(life, life.acknowledged());
+            try (ServerRun run = new ServerRun(server(), dir)) {
+                awaitCrashPoint(run, kill);
+                run.kill();
+                run.await();
+                statistics.add(run, run.acknowledged());
             }
         }
-        checkLast(tally, dir);
-        tally.print();
+        checkFinalRecovery(statistics, dir);
+        statistics.print();
     }
 
-    /** When it ends: at some point of its start, or when it has acknowledged some writes. */
-    private void awaitItsTime(ServerRun life, int round) throws InterruptedException {
-        life.awaitBegin();
-        if (round > 1 && round % EARLY == 0) {
+    /** Waits for a random point during startup, or for a random number of acknowledged writes. */
+    private void awaitCrashPoint(ServerRun run, int round) throws InterruptedException {
+        run.awaitStart();
+        if (round > 1 && round % EARLY_CRASH_INTERVAL == 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(RECOVERY_MS_MAX)));
         } else {
-            life.awaitAcknowledged(life.recovered() + 1 + random.nextInt(WRITES_MAX));
+            run.awaitAcknowledged(run.recovered() + 1 + random.nextInt(WRITES_MAX));
         }
-        assertThat(life.lastWords())
-                .as("it must not end by itself: %s", life.log())
+        assertThat(run.stopReason())
+                .as("it must not end by itself: %s", run.log())
                 .isNull();
     }
 
-    private void checkLast(CrashStatistics tally, Path data) throws Exception {
+    private void checkFinalRecovery(CrashStatistics statistics, Path data) throws Exception {
         try (ServerRun last = new ServerRun(server(), data)) {
             last.recovered();
             last.kill();
             last.await();
-            tally.check(last);
+            statistics.check(last);
         }
     }
 
@@ -164,7 +164,7 @@ public class RealDiskTest {
         return disk.path().resolve("data");
     }
 
-    private LoopDisk makeDisk() throws InterruptedException {
+    private LoopDisk createDisk() throws InterruptedException {
         try {
             return LoopDisk.make(dir, DISK_BYTES);
         } catch (IOException e) {

@@ -14,20 +14,20 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** One life of a {@link LoadedServer}, followed by what it says. */
+/** One run of a {@link LoadedServer} process, tracked through its standard output. */
 final class ServerRun implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 300;
+    private static final long TIMEOUT_SECONDS = 300;
 
     private final Process process;
     private final Thread reader;
-    private final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final CompletableFuture<Long> recovered = new CompletableFuture<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition change = lock.newCondition();
     private volatile long acknowledged = -1;
     private volatile boolean ended;
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
-    private volatile @Nullable String lastWords;
+    private volatile @Nullable String stopReason;
 
     ServerRun(Class<? extends LoadedServer> server, Path dir, String... flags) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(dir.toString()));
@@ -40,60 +40,60 @@ final class ServerRun implements AutoCloseable {
     private void read() {
         try (var lines = process.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                hear(line.split(" ", 2));
+                parseLine(line.split(" ", 2));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            IllegalStateException end = new IllegalStateException("it ended too early: " + lastWords);
-            begun.completeExceptionally(end);
+            IllegalStateException end = new IllegalStateException("it ended too early: " + stopReason);
+            started.completeExceptionally(end);
             recovered.completeExceptionally(end);
-            note(() -> ended = true);
+            updateAndSignal(() -> ended = true);
         }
     }
 
-    private void hear(String[] words) {
+    private void parseLine(String[] words) {
         switch (words[0]) {
-            case "begins" -> begun.complete(null);
+            case "begins" -> started.complete(null);
             case "recovered" -> recovered.complete(Long.valueOf(words[1]));
-            case "acked" -> note(() -> acknowledged = Long.parseLong(words[1]));
-            case "stopped" -> lastWords = words[1];
+            case "acked" -> updateAndSignal(() -> acknowledged = Long.parseLong(words[1]));
+            case "stopped" -> stopReason = words[1];
             default -> log.add(String.join(" ", words));
         }
     }
 
-    private void note(Runnable what) {
+    private void updateAndSignal(Runnable update) {
         lock.lock();
         try {
-            what.run();
+            update.run();
             change.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Returns when it is about to open its disk. */
-    void awaitBegin() {
-        begun.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    /** Waits until the server is about to open its storage. */
+    void awaitStart() {
+        started.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    /** Returns when that write is acknowledged. */
+    /** Waits until the given write is acknowledged. */
     void awaitAcknowledged(long number) throws InterruptedException {
         lock.lock();
         try {
-            long left = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long left = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (acknowledged < number && !ended && left > 0) {
                 left = change.awaitNanos(left);
             }
             if (acknowledged < number) {
-                throw new IllegalStateException("it acknowledged no more than " + acknowledged + ": " + lastWords);
+                throw new IllegalStateException("it acknowledged no more than " + acknowledged + ": " + stopReason);
             }
         } finally {
             lock.unlock();
         }
     }
 
-    /** Whether it came so far, or will yet. */
+    /** Waits until the server serves or exits, and returns whether it served. */
     boolean serves() {
         try {
             recovered();
@@ -103,37 +103,37 @@ final class ServerRun implements AutoCloseable {
         }
     }
 
-    /** The last write that was there when it began to serve, all before it being there too; -1 if none was. */
+    /** Returns the last write that was recovered, together with all earlier ones, or -1 if there was none. */
     long recovered() {
-        return recovered.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        return recovered.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    /** The last write that it has acknowledged so far, -1 before. */
+    /** Returns the last acknowledged write, or -1 if there is none yet. */
     long acknowledged() {
         return acknowledged;
     }
 
-    /** Why it had to stop, if it could say so. */
+    /** Returns the reason for a fatal stop, if the server printed one. */
     @Nullable
-    String lastWords() {
-        return lastWords;
+    String stopReason() {
+        return stopReason;
     }
 
     void kill() {
-        // Not through the Process, which would close what is still to be read.
+        // Process.destroyForcibly() would close the output that has not been read yet.
         process.toHandle().destroyForcibly();
     }
 
-    /** Its exit code; all that it said is heard when this returns. */
+    /** Waits until the process has exited and all its output is read, and returns the exit code. */
     int await() throws InterruptedException {
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new AssertionError("the process goes on and on");
         }
         reader.join();
         return process.exitValue();
     }
 
-    /** What it logged. */
+    /** Returns the server's log output. */
     String log() {
         return String.join("\n", log);
     }

@@ -10,7 +10,7 @@ import io.latchkey.zab.storage.Storage;
 import java.io.IOException;
 import java.util.List;
 
-/** A storage that lies: nothing is synced when it says so. */
+/** A storage that reports success without calling fsync. */
 final class UnsyncedStorage implements Storage {
     private final Storage storage;
 
@@ -29,8 +29,8 @@ final class UnsyncedStorage implements Storage {
     }
 
     @Override
-    public void quarantine(String why) throws IOException {
-        storage.quarantine(why);
+    public void quarantine(String reason) throws IOException {
+        storage.quarantine(reason);
     }
 
     @Override
@@ -61,7 +61,7 @@ final class UnsyncedStorage implements Storage {
 
         @Override
         public void force() {
-            // the lie
+            // deliberately skips the fsync
         }
 
         @Override

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Writes numbered from 0, of which a tree shows whether it holds all of them up to one, and none beyond. */
+/** Writes numbered from 0, designed so that a tree shows whether it contains exactly a prefix of them. */
 final class Writes {
     private static final int NODES = 500;
     private static final int BYTES_MAX = 3_000;
@@ -24,9 +24,9 @@ final class Writes {
     }
 
     /**
-     * The number of the last write in the tree, -1 if there is none.
+     * Returns the number of the last write in the tree, or -1 if there is none.
      *
-     * @throws IllegalStateException if any before it is missing, or not as it was written
+     * @throws IllegalStateException if an earlier write is missing or corrupt
      */
     static long lastOf(DataTree tree) {
         long last = -1;

@@ -1,3 +1,3 @@
-/** Servers on real file systems that are cut off, killed and filled: slow, and not a part of the plain test run. */
+/** Power loss, kill and full-disk tests on real file systems. They are slow and not part of the default test run. */
 @org.jspecify.annotations.NullMarked
 package io.latchkey.zab.disk;

@@ -10,7 +10,7 @@ class PlatformTest {
     @ValueSource(
             strings = {"a:b", "con.txt", "CON", "nul", "lpt1.tar.gz", "com\u00b9", "end.", "end ", "a\\b", "a*", "tab\t"
             })
-    void windows_can_not_name_all_files(String name) {
+    void reserved_names_and_characters_are_invalid_only_on_windows(String name) {
         assertThat(Platform.WINDOWS.isValidFileName(name)).isFalse();
         assertThat(Platform.UNIX.isValidFileName(name)).isTrue();
     }
@@ -18,7 +18,7 @@ class PlatformTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"a", "console.txt", "com10", "com", ".gitignore", "a.con", "Größe und Maß.yaml", "a..b", "中文"})
-    void windows_can_name_most(String name) {
+    void ordinary_file_names_are_valid_on_windows(String name) {
         assertThat(Platform.WINDOWS.isValidFileName(name)).isTrue();
     }
 }

@@ -14,36 +14,36 @@ import org.junit.jupiter.api.Test;
 class RetryingFileOpsTest {
     private static final Path FILE = Path.of("segment");
 
-    private final AtomicInteger tries = new AtomicInteger();
+    private final AtomicInteger attempts = new AtomicInteger();
 
-    /** Somebody has the file open so many times that it is tried. */
-    private void free(Platform platform, int after, FileSystemException otherwise) throws IOException {
+    /** Simulates a file that another process has open during the first {@code failures} attempts. */
+    private void failThenSucceed(Platform platform, int failures, FileSystemException failure) throws IOException {
         RetryingFileOps.retry(platform, FILE, () -> {
-            if (tries.incrementAndGet() <= after) {
-                throw otherwise;
+            if (attempts.incrementAndGet() <= failures) {
+                throw failure;
             }
         });
     }
 
     @Test
-    void a_scanner_that_has_a_file_open_only_delays_it() throws IOException {
-        free(Platform.WINDOWS, 3, new AccessDeniedException("segment"));
-        assertThat(tries).hasValue(4);
+    void transient_access_denied_on_windows_is_retried() throws IOException {
+        failThenSucceed(Platform.WINDOWS, 3, new AccessDeniedException("segment"));
+        assertThat(attempts).hasValue(4);
     }
 
     @Test
-    void who_never_lets_go_is_told_of() {
+    void file_that_stays_in_use_fails_with_advice() {
         FileSystemException inUse = new FileSystemException("segment", null, "used by another process");
-        assertThatThrownBy(() -> free(Platform.WINDOWS, Integer.MAX_VALUE, inUse))
+        assertThatThrownBy(() -> failThenSucceed(Platform.WINDOWS, Integer.MAX_VALUE, inUse))
                 .hasMessageContaining("segment: used by another process; close the program that has it open");
     }
 
     @Test
-    void what_no_patience_helps_with_fails_at_once() {
-        assertThatThrownBy(() -> free(Platform.WINDOWS, 1, new NoSuchFileException("segment")))
+    void missing_file_and_unix_errors_are_not_retried() {
+        assertThatThrownBy(() -> failThenSucceed(Platform.WINDOWS, 1, new NoSuchFileException("segment")))
                 .isInstanceOf(NoSuchFileException.class);
-        assertThatThrownBy(() -> free(Platform.UNIX, 2, new AccessDeniedException("segment")))
+        assertThatThrownBy(() -> failThenSucceed(Platform.UNIX, 2, new AccessDeniedException("segment")))
                 .isInstanceOf(AccessDeniedException.class);
-        assertThat(tries).hasValue(2);
+        assertThat(attempts).hasValue(2);
     }
 }

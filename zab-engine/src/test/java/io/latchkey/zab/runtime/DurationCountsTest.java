@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.zab.runtime.EngineStatus.DurationCounts;
 import org.junit.jupiter.api.Test;
 
-/** Into which bucket a duration falls. */
+/** Tests the histogram's bucket boundaries. */
 class DurationCountsTest {
     @Test
-    void each_falls_into_the_first_bucket_whose_bound_is_not_below_it() {
+    void bucket_upper_bounds_are_inclusive() {
         for (int bucket = 0; bucket < DurationCounts.BUCKETS - 1; bucket++) {
             DurationCounts counts = new DurationCounts();
             long bound = Math.round(DurationCounts.boundSeconds(bucket) * 1e9);
@@ -21,7 +21,7 @@ class DurationCountsTest {
     }
 
     @Test
-    void a_clock_that_stood_still_and_an_hour_have_their_buckets_too() {
+    void zero_and_one_hour_fall_into_the_first_and_last_bucket() {
         DurationCounts counts = new DurationCounts();
         counts.record(0);
         counts.record(3_600_000_000_000L);

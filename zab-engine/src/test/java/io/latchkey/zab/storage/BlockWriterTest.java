@@ -30,13 +30,13 @@ class BlockWriterTest {
 
     @ParameterizedTest
     @MethodSource("ways")
-    void the_file_has_all_that_was_forced_and_zeros_behind_it(OpenOption way) throws IOException {
+    void file_contains_all_forced_bytes_followed_by_zeros(OpenOption option) throws IOException {
         Random random = new Random(1);
         byte[] expected = new byte[FILE_BYTES];
         Path path = Files.write(dir.resolve("file"), expected);
         int position = 0;
         while (position < FILE_BYTES - (3 << 20)) {
-            try (BlockWriter writer = BlockWriter.open(path, position, way)) {
+            try (BlockWriter writer = BlockWriter.open(path, position, option)) {
                 for (int i = 0; i < 40; i++) {
                     byte[] piece = new byte[random.nextInt(10) == 0 ? random.nextInt(70_000) : random.nextInt(300)];
                     random.nextBytes(piece);
@@ -57,14 +57,14 @@ class BlockWriterTest {
 
     @ParameterizedTest
     @MethodSource("ways")
-    void a_piece_may_be_longer_than_the_buffer(OpenOption way) throws IOException {
+    void write_may_be_larger_than_the_buffer(OpenOption option) throws IOException {
         byte[] expected = new byte[FILE_BYTES];
         Path path = Files.write(dir.resolve("file"), expected);
         byte[] piece = new byte[3_000_001];
         new Random(2).nextBytes(piece);
         System.arraycopy(piece, 0, expected, 0, piece.length);
         System.arraycopy(piece, 0, expected, piece.length, piece.length);
-        try (BlockWriter writer = BlockWriter.open(path, 0, way)) {
+        try (BlockWriter writer = BlockWriter.open(path, 0, option)) {
             writer.write(ByteBuffer.wrap(piece));
             writer.write(ByteBuffer.wrap(piece));
             writer.force();
@@ -73,7 +73,7 @@ class BlockWriterTest {
     }
 
     @Test
-    void an_event_loop_writes_the_same() throws IOException {
+    void asynchronous_and_blocking_forces_produce_the_same_file() throws IOException {
         Random random = new Random(3);
         byte[] expected = new byte[FILE_BYTES];
         Path path = Files.write(dir.resolve("file"), expected);
@@ -108,7 +108,7 @@ class BlockWriterTest {
     }
 
     @Test
-    void a_file_that_the_loop_cannot_open_is_written_as_before() throws IOException {
+    void writer_falls_back_to_blocking_io_if_the_loop_cannot_open_the_file() throws IOException {
         Path path = Files.write(dir.resolve("file"), new byte[FILE_BYTES]);
         try (BlockWriter writer = BlockWriter.open(path, 0, ExtendedOpenOption.DIRECT)) {
             writer.lendTo(AsyncDiskIo.NONE);

@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Another JVM with the class path and the flags of this one. */
+/** Starts a JVM with the class path and flags of this one. */
 public final class ChildJvm {
     private ChildJvm() {}
 

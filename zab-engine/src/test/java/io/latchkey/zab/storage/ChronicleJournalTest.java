@@ -30,13 +30,13 @@ class ChronicleJournalTest {
     private Path dir;
 
     @Test
-    void a_new_directory_is_empty() throws IOException {
+    void new_directory_recovers_as_empty() throws IOException {
         assertThat(Disk.stateOf(dir)).isEqualTo(DurableState.EMPTY);
         assertThat(Disk.stateOf(dir)).isEqualTo(DurableState.EMPTY);
     }
 
     @Test
-    void what_was_appended_is_there_after_reopening() throws IOException {
+    void appended_records_survive_reopening() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.journal().append(new JournalRecord.Epochs(1, 1, 0));
@@ -51,7 +51,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void chronicle_reads_what_was_written() throws IOException {
+    void segment_is_readable_by_chronicle_queue() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             append(storage.journal(), 1, 100, 101);
@@ -80,7 +80,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void a_journal_that_fails_between_two_segments_can_be_closed() throws IOException {
+    void journal_can_be_closed_after_a_failed_segment_roll() throws IOException {
         DiskStorage storage = Disk.open(dir);
         storage.recover();
         String next = Disk.files(dir, ".cq4").get(0).getFileName().toString().replace(".cq4", ".sealed");
@@ -91,7 +91,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void segments_follow_one_another_and_repeat_where_the_history_stands() throws IOException {
+    void epochs_and_floor_survive_segment_rolls_and_purging() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.journal().append(new JournalRecord.Epochs(3, 1, 0));
@@ -110,7 +110,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void no_file_ever_grows_beyond_what_was_prepared() throws IOException {
+    void segment_files_never_grow_beyond_their_preallocated_size() throws IOException {
         long prepared = SegmentGeometry.of(Disk.small(dir)).fileBytes();
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
@@ -131,7 +131,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void truncations_installs_and_epochs_fold_over_segments() throws IOException {
+    void truncate_install_and_epoch_records_replay_across_segments() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             Journal journal = storage.journal();
@@ -146,7 +146,7 @@ class ChronicleJournalTest {
         assertThat(state.log().get(500).zxid()).isEqualTo(Zxid.of(2, 1));
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
-            Disk.enter(storage.journal(), 4);
+            Disk.enterEpoch(storage.journal(), 4);
             storage.snapshots().write(Zxid.of(4, 7), out -> out.write(1));
             storage.journal().append(new JournalRecord.Install(Zxid.of(4, 7)));
             storage.journal().append(new JournalRecord.Append(new Proposal(Zxid.of(4, 8), new byte[0])));
@@ -157,10 +157,10 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void a_snapshot_beyond_the_end_of_the_journal_is_where_the_history_goes_on() throws IOException {
+    void journal_continues_from_a_snapshot_beyond_its_end() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
-            Disk.enter(storage.journal(), 1);
+            Disk.enterEpoch(storage.journal(), 1);
             append(storage.journal(), 1, 3, 10);
             storage.snapshots().write(z(5), out -> out.write(1));
         }
@@ -174,10 +174,10 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void purging_deletes_whole_segments_and_no_more_than_both_bounds_allow() throws IOException {
+    void purge_deletes_only_whole_segments_below_both_bounds() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
-            Disk.enter(storage.journal(), 1);
+            Disk.enterEpoch(storage.journal(), 1);
             append(storage.journal(), 1, 1000, 1000);
             storage.journal().force();
             long before = storage.journal().sizeBytes();
@@ -196,7 +196,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void restarts_take_next_to_no_room() throws IOException {
+    void restarts_use_little_disk_space() throws IOException {
         for (int i = 1; i <= 10; i++) {
             try (DiskStorage storage = Disk.open(dir)) {
                 storage.recover();
@@ -227,7 +227,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void a_closed_journal_takes_nothing() throws IOException {
+    void closed_journal_rejects_append_and_force() throws IOException {
         DiskStorage storage = Disk.open(dir);
         storage.recover();
         Journal journal = storage.journal();
@@ -237,7 +237,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void the_shortest_start_prepares_one_block_and_the_longest_record_of_the_default_fits() throws IOException {
+    void default_config_starts_with_a_small_segment_and_fits_maximum_size_records() throws IOException {
         DiskConfig config = DiskConfig.of(dir);
         try (DiskStorage storage = DiskStorage.open(config)) {
             storage.recover();
@@ -261,7 +261,7 @@ class ChronicleJournalTest {
     }
 
     @Test
-    void the_library_links_to_nothing_of_the_system() throws IOException {
+    void chronicle_uses_no_native_posix_library() throws IOException {
         DiskStorage.warmUp();
         assertThat(PosixAPI.posix()).isInstanceOf(NoOpPosixAPI.class);
     }

@@ -16,9 +16,8 @@ import java.util.Random;
 import org.assertj.core.api.Assertions;
 
 /**
- * Does the same at random to a {@link DiskStorage} and, in its mind, to a {@link MemoryStorage}. At a crash, any part
- * of what was not forced may be on the disk, page by page; the recovered state must then be one that the memory can
- * have.
+ * Applies the same random operations to a {@link DiskStorage} and to a {@link MemoryStorage} model. After a crash, any
+ * subset of the unforced pages may be on disk. The recovered state must be one that the model allows.
  */
 final class CrashModel {
     private final Path root;
@@ -27,7 +26,7 @@ final class CrashModel {
     private final List<JournalRecord> unforced = new ArrayList<>();
     private final List<Long> snapshots = new ArrayList<>();
 
-    private int lives;
+    private int restarts;
     private int crashes;
     private Path dir;
     private DiskStorage disk;
@@ -55,23 +54,23 @@ final class CrashModel {
         disk.close();
     }
 
-    private void step(int dice) throws IOException {
-        if (dice < 45) {
+    private void step(int roll) throws IOException {
+        if (roll < 45) {
             appendSome();
-        } else if (dice < 60) {
+        } else if (roll < 60) {
             force();
-        } else if (dice < 66) {
+        } else if (roll < 66) {
             append(new JournalRecord.Epochs(
                     history.epochs().acceptedEpoch() + 1, history.epochs().currentEpoch() + random.nextInt(2), 0));
-        } else if (dice < 72) {
+        } else if (roll < 72) {
             truncate();
-        } else if (dice < 78) {
+        } else if (roll < 78) {
             snapshotAndPurge();
-        } else if (dice < 80) {
+        } else if (roll < 80) {
             install();
-        } else if (dice < 87) {
+        } else if (roll < 87) {
             stopAndStart();
-        } else if (dice < 93) {
+        } else if (roll < 93) {
             crash(false);
         } else {
             crash(true);
@@ -79,18 +78,18 @@ final class CrashModel {
     }
 
     private void appendSome() throws IOException {
-        boolean ofNewEpoch = random.nextInt(4) == 0;
+        boolean newEpoch = random.nextInt(4) == 0;
         for (int i = random.nextInt(60); i >= 0; i--) {
-            append(new JournalRecord.Append(Disk.proposal(nextZxid(ofNewEpoch), random.nextInt(2000))));
-            ofNewEpoch = false;
+            append(new JournalRecord.Append(Disk.proposal(nextZxid(newEpoch), random.nextInt(2000))));
+            newEpoch = false;
         }
     }
 
-    /** The counters of every third epoch are the last that there are. */
-    private long nextZxid(boolean ofNewEpoch) {
+    /** Every third epoch uses the highest possible counters. */
+    private long nextZxid(boolean newEpoch) {
         long epoch = Zxid.epoch(history.last());
         boolean full = Zxid.counter(history.last()) == Zxid.COUNTER_MAX;
-        return epoch == 0 || full || ofNewEpoch
+        return epoch == 0 || full || newEpoch
                 ? Zxid.of(epoch + 1, (epoch % 3 == 0 ? Zxid.LATE_START : 0) + 1)
                 : history.last() + 1;
     }
@@ -124,7 +123,7 @@ final class CrashModel {
         }
     }
 
-    /** As a server does: what a snapshot holds is committed, and is durable here before the journal is purged. */
+    /** Like a server: a snapshot contains only committed proposals, and is durable before the journal is purged. */
     private void snapshotAndPurge() throws IOException {
         force();
         if (history.last() > committed) {
@@ -158,23 +157,23 @@ final class CrashModel {
         start(dir);
     }
 
-    private void crash(boolean ofPower) throws IOException {
+    private void crash(boolean powerLoss) throws IOException {
         crashes++;
         if (random.nextBoolean()) {
-            disk.journal().force(); // it happens in the middle of that
+            disk.journal().force(); // the crash happens during this force
         }
-        Path next = root.resolve(Integer.toString(++lives));
+        Path next = root.resolve(Integer.toString(++restarts));
         Disk.copy(dir, next);
-        if (ofPower) {
+        if (powerLoss) {
             power.cut(next.resolve("journal"), random);
         }
-        // The life that ended must let go of its files; what it still writes goes to the old place.
+        // The crashed storage must release its files. Anything that it still writes goes to the old directory.
         disk.close();
         start(next);
     }
 
-    private void start(Path where) throws IOException {
-        dir = where;
+    private void start(Path directory) throws IOException {
+        dir = directory;
         disk = Disk.open(dir);
         DurableState state = disk.recover();
         int survived = matching(state);
@@ -191,7 +190,7 @@ final class CrashModel {
         deleteOthers();
     }
 
-    /** How many of the unforced records survived, if the state is one that can be. */
+    /** Returns the number of unforced records that survived, or fails if the model does not allow the state. */
     private int matching(DurableState state) throws IOException {
         for (int survived = unforced.size(); survived >= 0; survived--) {
             if (inMemory(survived).acceptedEpoch() == state.acceptedEpoch() && equal(inMemory(survived), state)) {
@@ -219,7 +218,7 @@ final class CrashModel {
         return memory.recover();
     }
 
-    /** The disk may have been purged; the memory has not. */
+    /** The disk may have been purged, but the model has not. */
     private static boolean equal(DurableState memory, DurableState disk) {
         return memory.currentEpoch() == disk.currentEpoch()
                 && memory.snapshotZxid() == disk.snapshotZxid()

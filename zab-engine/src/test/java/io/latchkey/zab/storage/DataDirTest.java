@@ -24,7 +24,7 @@ class DataDirTest {
     private Path root;
 
     @Test
-    void it_is_made_for_its_owner_alone() throws IOException {
+    void directories_are_created_with_owner_only_permissions() throws IOException {
         Path dir = root.resolve("a/b");
         try (DataDir data = DataDir.open(dir)) {
             for (Path p : new Path[] {dir, root.resolve("a"), data.child("c")}) {
@@ -35,7 +35,7 @@ class DataDirTest {
     }
 
     @Test
-    void a_second_server_in_this_process_is_refused_until_the_first_is_gone() throws Exception {
+    void second_open_is_rejected_until_the_first_is_closed() throws Exception {
         DiskConfig config = Disk.small(root);
         try (DiskStorage first = DiskStorage.open(config)) {
             for (int i = 0; i < 2; i++) {
@@ -46,7 +46,7 @@ class DataDirTest {
                                 "in use by process " + ProcessHandle.current().pid())
                         .withMessageContaining("use a different directory");
             }
-            // A refusal must not cost the first one its lock.
+            // The rejected attempt must not release the first server's lock.
             assertThat(openInAnotherProcess(config.dataDir())).contains("in use by process");
             first.recover();
         }
@@ -55,7 +55,7 @@ class DataDirTest {
     }
 
     @Test
-    void a_shared_journal_directory_is_refused_too_and_releases_the_data_directory() throws IOException {
+    void shared_journal_directory_is_rejected_and_the_data_directory_unlocked() throws IOException {
         Path logs = root.resolve("logs");
         DiskConfig one = new DiskConfig(root.resolve("one"), logs, Disk.SEGMENT_BYTES, Disk.RECORD_BYTES_MAX, false, 0);
         DiskConfig two = new DiskConfig(root.resolve("two"), logs, Disk.SEGMENT_BYTES, Disk.RECORD_BYTES_MAX, false, 0);
@@ -68,31 +68,31 @@ class DataDirTest {
     }
 
     @Test
-    void what_a_killed_process_left_does_not_stand_in_the_way() throws IOException {
+    void stale_lock_and_pid_files_do_not_block_startup() throws IOException {
         Files.writeString(root.resolve("latchkey.lock"), "");
         Files.writeString(root.resolve("latchkey.pid"), ProcessHandle.current().pid() + " 1970-01-01T00:00:00Z");
         DataDir.open(root).close();
     }
 
     @Test
-    void servers_that_make_the_same_missing_directories_at_once_do_not_hinder_each_other() throws Exception {
+    void concurrent_creation_of_the_same_parent_directories_succeeds() throws Exception {
         int servers = 4;
         ExecutorService threads = Executors.newFixedThreadPool(servers);
         try {
-            CyclicBarrier together = new CyclicBarrier(servers);
+            CyclicBarrier barrier = new CyclicBarrier(servers);
             for (int round = 0; round < 200; round++) {
                 Path home = root.resolve("home-" + round).resolve("a/b/c");
-                List<Future<?>> made = new ArrayList<>();
+                List<Future<?>> creations = new ArrayList<>();
                 for (int server = 0; server < servers; server++) {
                     Path dir = home.resolve("node-" + server);
-                    made.add(threads.submit(() -> {
-                        together.await(300, TimeUnit.SECONDS);
+                    creations.add(threads.submit(() -> {
+                        barrier.await(300, TimeUnit.SECONDS);
                         Directories.create(dir);
                         return null;
                     }));
                 }
-                for (Future<?> one : made) {
-                    one.get(300, TimeUnit.SECONDS);
+                for (Future<?> creation : creations) {
+                    creation.get(300, TimeUnit.SECONDS);
                 }
                 assertThat(Directories.list(home)).hasSize(servers);
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home)))
@@ -103,9 +103,9 @@ class DataDirTest {
         }
     }
 
-    /** A dangling mount may look like this too. */
+    /** A dangling mount can fail in the same way. */
     @Test
-    void a_place_that_takes_no_directories_is_named_as_such() {
+    void file_system_that_forbids_directories_is_reported() {
         Path proc = Path.of("/proc/latchkey");
         assumeTrue(Files.isDirectory(proc.getParent()), "only Linux has such a place at hand");
         assertThatIOException()
@@ -115,7 +115,7 @@ class DataDirTest {
     }
 
     @Test
-    void a_file_in_its_place_is_named() throws IOException {
+    void regular_file_at_the_directory_path_is_reported() throws IOException {
         Path file = Files.createFile(root.resolve("file"));
         assertThatIOException()
                 .isThrownBy(() -> DataDir.open(file))
@@ -127,7 +127,7 @@ class DataDirTest {
     }
 
     @Test
-    void an_unwritable_one_is_named() throws IOException {
+    void unwritable_directory_is_reported() throws IOException {
         Path dir = Files.createDirectory(root.resolve("locked"));
         Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("r-x------"));
         assumeFalse(Files.isWritable(dir), "this user may write everywhere, so nothing is unwritable");
@@ -151,7 +151,7 @@ class DataDirTest {
         }
     }
 
-    /** Tries to take a data directory, and says what came of it. */
+    /** Tries to lock a data directory and prints the outcome. */
     static final class LockChild {
         private LockChild() {}
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damage, when other servers have what this one lost. */
+/** Tests corruption on a cluster member, whose peers still have the lost data. */
 class DataQuarantineTest {
     @TempDir
     private Path root;
@@ -32,7 +32,7 @@ class DataQuarantineTest {
         dir = root.resolve("data");
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
-            Disk.enter(storage.journal(), 1);
+            Disk.enterEpoch(storage.journal(), 1);
             append(storage.journal(), 1, 600, 1000);
             storage.journal().force();
             storage.snapshots().write(z(500), out -> out.write(1));
@@ -41,7 +41,7 @@ class DataQuarantineTest {
     }
 
     @Test
-    void damage_of_which_nobody_can_tell_what_it_was_leaves_an_empty_disk_and_keeps_all_files() throws IOException {
+    void unrepairable_corruption_quarantines_all_files_and_starts_empty() throws IOException {
         Path file = Disk.files(dir, ".cq4").get(0);
         Disk.flipBit(file, Disk.offsetOf(file, z(600)) + 50);
         Map<String, byte[]> before = contents(dir);
@@ -54,7 +54,7 @@ class DataQuarantineTest {
     }
 
     @Test
-    void a_missing_segment_does_too() throws IOException {
+    void missing_segment_starts_empty() throws IOException {
         Files.delete(Disk.files(dir, ".cq4").get(0));
         try (Stream<Path> leftovers = Files.list(dir.resolve("journal"))) {
             assertThat(leftovers.filter(p -> p.toString().contains("segment-"))).isNotEmpty();
@@ -63,7 +63,7 @@ class DataQuarantineTest {
     }
 
     @Test
-    void a_journal_that_is_gone_does_too() throws IOException {
+    void missing_journal_is_quarantined_and_starts_empty() throws IOException {
         for (Path file : Disk.files(dir, "")) {
             Files.delete(file);
         }
@@ -72,14 +72,14 @@ class DataQuarantineTest {
     }
 
     @Test
-    void a_snapshot_that_is_damaged_and_needed_does_too() throws IOException {
+    void corrupt_required_snapshot_is_quarantined_and_starts_empty() throws IOException {
         Disk.flipBit(snapshot(500), 16);
         assertStartsEmpty();
         assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("no snapshot matches the journal");
     }
 
     @Test
-    void a_server_without_others_refuses_and_changes_nothing() throws IOException {
+    void standalone_server_rejects_corrupt_data_and_changes_nothing() throws IOException {
         Disk.flipBit(snapshot(500), 16);
         Map<String, byte[]> before = contents(dir);
         assertThatExceptionOfType(CorruptDataException.class)
@@ -89,28 +89,28 @@ class DataQuarantineTest {
     }
 
     @Test
-    void what_is_written_afterwards_is_there_at_the_next_start() throws IOException {
+    void writes_after_a_quarantine_survive_a_restart() throws IOException {
         Disk.flipBit(snapshot(500), 16);
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             storage.recover();
             append(storage.journal(), 1, 10, 100);
         }
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             assertThat(storage.recover().log()).hasSize(10);
         }
         assertThat(dir.resolve("damaged-2")).doesNotExist();
     }
 
     @Test
-    void the_next_damage_gets_the_next_number_and_there_is_an_end_to_it() throws IOException {
+    void quarantine_directories_are_numbered_and_limited() throws IOException {
         for (int i = 1; i <= DataQuarantine.KEPT_MAX; i++) {
-            try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+            try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
                 storage.recover();
                 storage.quarantine("round " + i);
             }
             assertThat(dir.resolve("damaged-" + i + "/reason.txt")).hasContent(i + "\nround " + i);
         }
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             storage.recover();
             assertThatIOException()
                     .isThrownBy(() -> storage.quarantine("the last straw"))
@@ -120,7 +120,7 @@ class DataQuarantineTest {
     }
 
     @Test
-    void data_of_a_running_server_can_be_set_aside_too() throws IOException {
+    void open_storage_can_be_quarantined() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             assertThat(storage.recover().snapshotZxid()).isEqualTo(z(500));
             Journal old = storage.journal();
@@ -135,7 +135,7 @@ class DataQuarantineTest {
     }
 
     @Test
-    void a_journal_on_a_disk_of_its_own_stays_on_it() throws IOException {
+    void separate_journal_directory_is_quarantined_in_place() throws IOException {
         Path logs = root.resolve("logs");
         Path data = root.resolve("data-alone");
         DiskConfig config = new DiskConfig(data, logs, Disk.SEGMENT_BYTES, Disk.RECORD_BYTES_MAX, true, 0);
@@ -152,7 +152,7 @@ class DataQuarantineTest {
     // ---- crashes
 
     @Test
-    void a_crash_at_any_step_leaves_it_to_the_next_start() throws IOException {
+    void quarantine_interrupted_at_any_step_is_completed_at_the_next_start() throws IOException {
         Path file = Disk.files(dir, ".cq4").get(0);
         Disk.flipBit(file, Disk.offsetOf(file, z(600)) + 50);
         Map<String, byte[]> before = contents(dir);
@@ -170,11 +170,11 @@ class DataQuarantineTest {
         assertThat(steps).as("steps, and one round without a crash").isEqualTo(5);
     }
 
-    /** Stops before or after the step of that number; false if there are not so many. */
+    /** Crashes before or after the given step. Returns false if there are fewer steps. */
     private static boolean crashes(Path copy, int step, boolean afterwards) throws IOException {
-        int[] step0 = {step};
-        DataQuarantine aside = new DataQuarantine(copy, copy, (from, to) -> {
-            boolean now = step0[0]-- == 0;
+        int[] remaining = {step};
+        DataQuarantine quarantine = new DataQuarantine(copy, copy, (from, to) -> {
+            boolean now = remaining[0]-- == 0;
             if (!now || afterwards) {
                 Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             }
@@ -183,7 +183,7 @@ class DataQuarantineTest {
             }
         });
         try {
-            aside.move("a test says so");
+            quarantine.move("a test says so");
             return false;
         } catch (IOException e) {
             assertThat(e).hasMessage("the power is gone");
@@ -192,7 +192,7 @@ class DataQuarantineTest {
     }
 
     @Test
-    void a_decision_that_nobody_can_read_stops_the_start() throws IOException {
+    void unreadable_quarantine_marker_fails_the_start() throws IOException {
         Files.writeString(dir.resolve("latchkey.setting-aside"), "somewhere\n");
         assertThatIOException()
                 .isThrownBy(() -> Disk.stateOf(dir))
@@ -200,7 +200,7 @@ class DataQuarantineTest {
                 .withMessageContaining("somewhere");
     }
 
-    // ---- what they share
+    // ---- helpers
 
     private void assertStartsEmpty() throws IOException {
         assertStartsEmpty(dir);
@@ -208,7 +208,7 @@ class DataQuarantineTest {
 
     private static void assertStartsEmpty(Path dir) throws IOException {
         for (int i = 0; i < 2; i++) {
-            try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+            try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
                 assertEmpty(storage.recover());
                 assertThat(storage.snapshots().list()).isEmpty();
             }
@@ -226,7 +226,7 @@ class DataQuarantineTest {
         assertThat(state.disk()).isEqualTo(DurableState.UNLABELLED);
     }
 
-    /** Journal and snapshots, by their path below. */
+    /** Returns the journal and snapshot files by relative path. */
     private static Map<String, byte[]> contents(Path root) throws IOException {
         Map<String, byte[]> contents = new TreeMap<>();
         for (String child : new String[] {"journal", "snapshots"}) {

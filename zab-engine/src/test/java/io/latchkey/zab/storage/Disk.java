@@ -14,9 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What tests do to data directories. */
+/** Test operations on data directories. */
 final class Disk {
-    /** The least that Chronicle can work with. */
+    /** The minimum that Chronicle supports. */
     static final int RECORD_BYTES_MAX = 8 << 10;
 
     static final long SEGMENT_BYTES = 1 << 18;
@@ -27,8 +27,8 @@ final class Disk {
         return new DiskConfig(dir, dir, SEGMENT_BYTES, RECORD_BYTES_MAX, false, 0);
     }
 
-    /** As a server of an ensemble has it. */
-    static DiskStorage openOneOfMany(Path dir) throws IOException {
+    /** Opens the storage as a server with peers does. */
+    static DiskStorage openAsClusterMember(Path dir) throws IOException {
         return DiskStorage.open(new DiskConfig(dir, dir, SEGMENT_BYTES, RECORD_BYTES_MAX, true, 0));
     }
 
@@ -46,7 +46,7 @@ final class Disk {
         return Zxid.of(1, counter);
     }
 
-    /** Each transaction tells its zxid, and is as long as asked. */
+    /** Returns a proposal of the given size whose payload contains its zxid. */
     static Proposal proposal(long zxid, int bytes) {
         byte[] txn = new byte[Math.max(bytes, Long.BYTES)];
         Arrays.fill(txn, (byte) zxid);
@@ -60,8 +60,8 @@ final class Disk {
         }
     }
 
-    /** A snapshot is of an epoch that the journal knows. */
-    static void enter(Journal journal, long epoch) throws IOException {
+    /** Records the epoch, which the journal must contain before a snapshot of that epoch exists. */
+    static void enterEpoch(Journal journal, long epoch) throws IOException {
         journal.append(new JournalRecord.Epochs(epoch, epoch, 0));
         journal.force();
     }
@@ -73,7 +73,7 @@ final class Disk {
                 .toList();
     }
 
-    /** The data files as a process that is killed now leaves them. */
+    /** Copies the data files in the state that a kill would leave now. */
     static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> all = Files.walk(from)) {
             for (Path source : all.sorted().toList()) {
@@ -110,12 +110,12 @@ final class Disk {
         }
     }
 
-    /** Where the transaction of that zxid lies in the file. */
+    /** Returns the file offset of the transaction with this zxid. */
     static long offsetOf(Path file, long zxid) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         for (int at = JournalCodec.HEADER_BYTES; at + Long.BYTES <= bytes.length; at += 4) {
-            // The zxid stands at the end of the head, and again at the start of the transaction.
+            // The zxid appears at the end of the header and again at the start of the transaction.
             if (buffer.getLong(at) == zxid && buffer.getLong(at - Long.BYTES) == zxid) {
                 return at;
             }

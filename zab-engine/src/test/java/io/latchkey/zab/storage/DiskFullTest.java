@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that fills up, which only the superuser can make: elsewhere this says so and is left out. */
+/** Tests a full disk. Mounting one requires root, so the tests are otherwise skipped with a message. */
 class DiskFullTest {
     private static final String REPORT = "refused at ";
 
@@ -35,12 +35,12 @@ class DiskFullTest {
 
     @AfterEach
     void unmount() throws Exception {
-        // Lazily: Chronicle gives its mappings back on a thread of its own.
+        // Lazy unmount, because Chronicle releases its mappings on a background thread.
         run("umount", "-l", mount.toString());
     }
 
     @Test
-    void is_an_error_and_not_the_end_of_the_process_and_nothing_durable_is_lost() throws Exception {
+    void full_disk_fails_the_append_without_a_jvm_crash_or_data_loss() throws Exception {
         Process child = ChildJvm.start(Filler.class, dir.toString());
         String report;
         try {
@@ -68,7 +68,7 @@ class DiskFullTest {
     }
 
     @Test
-    void a_start_on_it_says_what_to_do() throws Exception {
+    void start_on_a_full_disk_fails_with_advice() throws Exception {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             Disk.append(storage.journal(), 1, 10, 1000);
@@ -107,7 +107,7 @@ class DiskFullTest {
         return process.waitFor() == 0;
     }
 
-    /** Appends, has the disk filled by something else, and appends until it is refused. */
+    /** Appends, fills the disk with another file, and continues until an append fails. */
     static final class Filler {
         private Filler() {}
 

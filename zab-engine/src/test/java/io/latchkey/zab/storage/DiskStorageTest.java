@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which snapshot a start takes. */
+/** Tests which snapshot recovery selects. */
 class DiskStorageTest {
     @TempDir
     private Path dir;
@@ -27,7 +27,7 @@ class DiskStorageTest {
     void fill() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
-            Disk.enter(storage.journal(), 1);
+            Disk.enterEpoch(storage.journal(), 1);
             append(storage.journal(), 1, 1000, 1000);
             storage.journal().force();
             storage.snapshots().write(z(600), out -> out.write(1));
@@ -36,19 +36,19 @@ class DiskStorageTest {
     }
 
     @Test
-    void a_file_system_that_tells_no_size_is_not_taken_for_a_full_disk() {
+    void file_system_without_a_size_is_not_treated_as_full() {
         assumeTrue(Files.isDirectory(Path.of("/proc")), "only Linux has such a place at hand");
         assertThat(DiskStorage.freeBytes(Path.of("/proc"))).isEqualTo(Long.MAX_VALUE);
         assertThat(DiskStorage.freeBytes(Path.of("target"))).isBetween(1L, Long.MAX_VALUE - 1);
     }
 
     @Test
-    void the_newest_is_taken() throws IOException {
+    void recovery_uses_the_newest_snapshot() throws IOException {
         assertThat(Disk.stateOf(dir).snapshotZxid()).isEqualTo(z(900));
     }
 
     @Test
-    void a_damaged_one_is_set_aside_for_an_older_one() throws IOException {
+    void corrupt_snapshot_is_quarantined_and_an_older_one_is_used() throws IOException {
         Disk.flipBit(snapshot(900), 16);
         DurableState state = Disk.stateOf(dir);
         assertThat(state.snapshotZxid()).isEqualTo(z(600));
@@ -61,7 +61,7 @@ class DiskStorageTest {
     }
 
     @Test
-    void without_any_the_whole_journal_does() throws IOException {
+    void recovery_uses_the_whole_journal_if_all_snapshots_are_corrupt() throws IOException {
         Disk.flipBit(snapshot(900), 16);
         Disk.flipBit(snapshot(600), 16);
         DurableState state = Disk.stateOf(dir);
@@ -70,7 +70,7 @@ class DiskStorageTest {
     }
 
     @Test
-    void when_the_journal_does_not_reach_back_to_a_sound_one_that_is_damage() throws IOException {
+    void purged_journal_without_a_valid_snapshot_is_corrupt() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.journal().purge(z(900), z(900));
@@ -92,7 +92,7 @@ class DiskStorageTest {
     }
 
     @Test
-    void an_installed_history_without_its_snapshot_is_damage() throws IOException {
+    void install_record_without_its_snapshot_is_corrupt() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.snapshots().write(z(5000), out -> out.write(1));
@@ -105,7 +105,7 @@ class DiskStorageTest {
     }
 
     @Test
-    void recovery_happens_once_and_first() throws IOException {
+    void recover_must_be_called_first_and_only_once() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             assertThatIllegalStateException().isThrownBy(storage::journal);
             storage.recover();
@@ -114,7 +114,7 @@ class DiskStorageTest {
     }
 
     @Test
-    void a_storage_that_was_never_recovered_can_be_closed_twice() throws IOException {
+    void unrecovered_storage_can_be_closed_twice() throws IOException {
         DiskStorage storage = Disk.open(dir);
         storage.close();
         storage.close();
@@ -122,7 +122,7 @@ class DiskStorageTest {
     }
 
     @Test
-    void limits_are_checked() {
+    void out_of_range_segment_and_record_sizes_are_rejected() {
         for (long bytes : List.of(0L, (1L << 30) + 1)) {
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> new DiskConfig(dir, dir, bytes, 1 << 20, false, 0))

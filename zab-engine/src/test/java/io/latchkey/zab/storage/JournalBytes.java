@@ -9,40 +9,40 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal as bytes in memory: segments of documents as {@link ChronicleJournal} writes them, sectors that a power cut
- * takes or leaves, and recovery as {@link JournalRecovery} does it, by the same codec and fold. One thread.
+ * An in-memory journal at the byte level: segments in the layout of {@link ChronicleJournal}, sectors that a power loss
+ * keeps or discards, and recovery like {@link JournalRecovery}, with the same codec and replayer. Not thread-safe.
  */
 public final class JournalBytes {
-    /** What one might do wrong with these bytes. */
+    /** A bug that can be planted in the journal. */
     public enum Mistake {
         NONE,
-        /** The directory is not synced when a segment has begun. */
+        /** The directory is not fsynced after a segment is created. */
         NAMES_NOT_SYNCED,
-        /** A segment begins before the one before it is durable. */
+        /** A segment is started before the previous one is durable. */
         ROLLS_UNSYNCED,
-        /** A start does not sync what it has read. */
+        /** Recovery does not fsync what it has read. */
         RECOVERED_UNSYNCED,
-        /** Recovery goes on behind a record that is not whole. */
+        /** Recovery continues after a torn record. */
         HOLES_SKIPPED,
-        /** Recovery takes for its own what an older segment has left, and somebody has forged. */
+        /** Recovery accepts forged records that remain from an older segment in a reused file. */
         MARKS_IGNORED
     }
 
     /**
-     * What a crash made of what was not synced.
+     * The effect of a crash on the unsynced records.
      *
-     * @param survivors how many of the records recovery will find
-     * @param hole whether a whole one stands behind one that is not
-     * @param headless whether a segment that had just begun has not even its head
+     * @param survivors the number of records that recovery will find
+     * @param hole whether an intact record follows a torn one
+     * @param headless whether a new segment has lost even its header
      */
     public record Left(int survivors, boolean hole, boolean headless) {}
 
-    /** Draws a number from 0 to one below the bound. */
+    /** A source of random numbers from 0 to the bound, exclusive. */
     public interface Dice {
         int below(int bound);
     }
 
-    /** A record that was written and not synced. */
+    /** A record that was written but not fsynced. */
     private record Unsynced(SegmentBytes segment, int start, int end) {}
 
     private final Mistake mistake;
@@ -50,15 +50,15 @@ public final class JournalBytes {
     private final int segmentBytes;
     private final List<SegmentBytes> segments = new ArrayList<>();
     private final List<Unsynced> unsynced = new ArrayList<>();
-    private final List<SegmentBytes> begun = new ArrayList<>(); // since the last sync
-    private @Nullable SegmentBytes spare; // no longer needed, to be written over
+    private final List<SegmentBytes> started = new ArrayList<>(); // since the last fsync
+    private @Nullable SegmentBytes spare; // purged, and available for reuse
     private long marked;
     private long last;
     private JournalRecord.Epochs epochs = JournalRecord.Epochs.NONE;
 
     /**
-     * @param sectorBytes what a power cut takes or leaves as a whole
-     * @param segmentBytes of one segment, unless its only record is longer
+     * @param sectorBytes the unit that a power loss keeps or discards atomically
+     * @param segmentBytes the size of a segment, unless its only record is larger
      */
     public JournalBytes(Mistake mistake, int sectorBytes, int segmentBytes) {
         this.mistake = mistake;
@@ -66,14 +66,14 @@ public final class JournalBytes {
         this.segmentBytes = segmentBytes;
     }
 
-    // A life: open, then write and force, until a crash.
+    // One run: open, then write and force until a crash.
 
     /**
-     * Reads; changes nothing.
+     * Reads the journal without modifying it.
      *
-     * @param newest the last format that the program reads
-     * @throws CorruptDataException if something is missing that was durable
-     * @throws IOException {@link #isOfLaterVersion} if the program is too old
+     * @param newest the newest format that the server can read
+     * @throws CorruptDataException if a durable record is missing
+     * @throws IOException for which {@link #isOfLaterVersion} is true, if the server is too old
      */
     public DurableState read(int newest) throws IOException {
         Recovered recovered = recover(newest);
@@ -85,11 +85,11 @@ public final class JournalBytes {
     }
 
     /**
-     * Recovers and begins the next segment.
+     * Recovers and starts the next segment.
      *
-     * @param newest the last format that the program reads
-     * @param format that it writes
-     * @param snapshot zxid of the newest; if it is ahead of the journal, the journal goes on from there
+     * @param newest the newest format that the server can read
+     * @param format the format that the server writes
+     * @param snapshot the zxid of the newest snapshot; the journal continues from it if it is ahead
      */
     public void open(int newest, int format, long snapshot) throws IOException {
         Recovered recovered = recover(newest);
@@ -97,13 +97,13 @@ public final class JournalBytes {
         if (!segments.isEmpty()) {
             lastSegment().cut(recovered.lastPosition, recovered.lastRecords);
             if (mistake != Mistake.RECOVERED_UNSYNCED) {
-                lastSegment().force(); // it may be in memory only
+                lastSegment().force(); // it may be only in the page cache
             }
         }
         last = recovered.fold.last();
         epochs = recovered.fold.epochs();
         unsynced.clear();
-        begun.clear();
+        started.clear();
         begin(format, recovered.lastRecords);
         if (snapshot > last) {
             write(new JournalRecord.Install(snapshot), format);
@@ -117,13 +117,13 @@ public final class JournalBytes {
         byte[] remains = spare == null ? new byte[0] : spare.remainsFor(number);
         spare = null;
         SegmentBytes segment = new SegmentBytes(number, last, segmentBytes, ++marked, sectorBytes, remains);
-        SegmentHeader head = new SegmentHeader(previousRecords, last, epochs);
-        segment.add(JournalFormats.encode(new JournalCodec.Position(number, 0, 0), head, format));
+        SegmentHeader header = new SegmentHeader(previousRecords, last, epochs);
+        segment.add(JournalFormats.encode(new JournalCodec.Position(number, 0, 0), header, format));
         segment.force();
         segments.add(segment);
     }
 
-    /** Written, and volatile until {@link #force}. */
+    /** Writes a record, which is volatile until {@link #force}. */
     public void write(JournalRecord record, int format) {
         SegmentBytes segment = lastSegment();
         int bytes = JournalCodec.bytes(record);
@@ -133,15 +133,15 @@ public final class JournalBytes {
             }
             begin(format, segment.records());
             segment = lastSegment();
-            begun.add(segment);
+            started.add(segment);
         }
         int start = segment.written();
-        segment.add(JournalFormats.encode(segment.nextPlace(), record, format));
+        segment.add(JournalFormats.encode(segment.nextPosition(), record, format));
         unsynced.add(new Unsynced(segment, start, segment.written()));
-        note(record);
+        track(record);
     }
 
-    private void note(JournalRecord record) {
+    private void track(JournalRecord record) {
         if (record instanceof JournalRecord.Append append) {
             last = append.proposal().zxid();
         } else if (record instanceof JournalRecord.Truncate truncate) {
@@ -156,20 +156,20 @@ public final class JournalBytes {
     public void force() {
         lastSegment().force();
         unsynced.clear();
-        begun.clear();
+        started.clear();
     }
 
-    /** As {@link Journal#purge}: the segment that is in use has its name durably by then. */
-    public void purge(long needless) {
-        while (segments.size() > 1 && segments.get(1).base() <= needless) {
+    /** Like {@link Journal#purge}. The active segment's directory entry is durable by then. */
+    public void purge(long purgeUpTo) {
+        while (segments.size() > 1 && segments.get(1).base() <= purgeUpTo) {
             spare = segments.remove(0);
-            begun.clear();
+            started.clear();
         }
     }
 
-    // Power cuts, and damage.
+    // Power loss and corruption.
 
-    /** Power is lost, while what is not synced was being written or after that. */
+    /** Simulates a power loss during or after the unsynced writes. */
     public Left crash(Dice dice) {
         int written = written(dice);
         loseFrom(written, dice);
@@ -183,18 +183,18 @@ public final class JournalBytes {
         }
         boolean hole = unsynced.subList(survivors, written).stream()
                 .anyMatch(record ->
-                        segments.contains(record.segment()) && record.segment().isWholeAt(record.start()));
+                        segments.contains(record.segment()) && record.segment().isIntactAt(record.start()));
         unsynced.clear();
-        begun.clear();
-        return new Left(survivors, hole, !segments.isEmpty() && !lastSegment().hasHead());
+        started.clear();
+        return new Left(survivors, hole, !segments.isEmpty() && !lastSegment().hasHeader());
     }
 
-    /** How many were written by then: mostly all. The beginning of a segment is worth a closer look. */
+    /** Chooses how many records were written before the crash: usually all, with a bias toward a segment's start. */
     private int written(Dice dice) {
         int all = unsynced.size();
-        if (!begun.isEmpty() && dice.below(2) == 0) {
+        if (!started.isEmpty() && dice.below(2) == 0) {
             for (int i = 0; i < all; i++) {
-                if (unsynced.get(i).segment() == begun.get(0)) {
+                if (unsynced.get(i).segment() == started.get(0)) {
                     return i;
                 }
             }
@@ -203,9 +203,9 @@ public final class JournalBytes {
         return dice.below(3) == 0 ? sealed + dice.below(all - sealed + 1) : all;
     }
 
-    /** How many of them are in segments whose successor is there for good, and so durable. */
+    /** Returns the number of unsynced records that are durable because their segment has a durable successor. */
     private int sealed() {
-        int open = begun.isEmpty() ? lastSegment().number() : begun.get(0).number() - 1;
+        int open = started.isEmpty() ? lastSegment().number() : started.get(0).number() - 1;
         int count = 0;
         while (count < unsynced.size() && unsynced.get(count).segment().number() < open) {
             count++;
@@ -215,35 +215,33 @@ public final class JournalBytes {
 
     private boolean survives(Unsynced record) {
         SegmentBytes segment = record.segment();
-        return segments.contains(segment) && record.end() <= segment.wholeBytes();
+        return segments.contains(segment) && record.end() <= segment.intactBytes();
     }
 
-    /**
-     * These were not written by then. If a segment was just to begin for them, it may have got to any point of that.
-     */
+    /** Discards the records that were not written. A segment roll for them may have stopped at any step. */
     private void loseFrom(int written, Dice dice) {
         if (written == unsynced.size()) {
             return;
         }
         for (int i = unsynced.size() - 1; i >= written; i--) {
-            unsynced.get(i).segment().takeBack(unsynced.get(i).start());
+            unsynced.get(i).segment().undoLastRecord(unsynced.get(i).start());
         }
         SegmentBytes next = null;
-        while (begun.contains(lastSegment()) && lastSegment().records() == 1) {
+        while (started.contains(lastSegment()) && lastSegment().records() == 1) {
             next = segments.remove(segments.size() - 1);
         }
         if (next == null) {
             return;
         }
         if (unsynced.get(written).segment() != next) {
-            lastSegment().unseal(); // it had not come to that
+            lastSegment().unseal(); // the roll had not started
             return;
         }
         switch (dice.below(4)) {
             case 0 -> lastSegment().unseal();
-            case 1 -> {} // it has no name yet
+            case 1 -> {} // the file has no name yet
             case 2 -> {
-                next.loseHead();
+                next.loseHeader();
                 segments.add(next);
             }
             default -> segments.add(next);
@@ -251,17 +249,17 @@ public final class JournalBytes {
     }
 
     /**
-     * A bit of a durable record changes. Only if that can be told from a write that was cut short: because a later
-     * record says that it was durable, or a later segment, and no power cut can take back what says so.
+     * Flips a bit in a durable record, but only if that is distinguishable from a torn write: a later record or
+     * segment, which no power loss can discard, must prove that the record was durable.
      */
     public boolean damage(long zxid, Dice dice) {
         for (int i = 0; i < segments.size(); i++) {
             SegmentBytes segment = segments.get(i);
             SegmentBytes next = i + 1 < segments.size() ? segments.get(i + 1) : null;
-            boolean damaged = next != null && begun.contains(next)
-                    ? segment.damage(zxid, segment.beforeSeal(), false, dice)
-                    : segment.damage(zxid, segment.durable(), next != null && next.hasHead(), dice);
-            if (damaged) {
+            boolean corrupted = next != null && started.contains(next)
+                    ? segment.corrupt(zxid, segment.beforeSeal(), false, dice)
+                    : segment.corrupt(zxid, segment.durable(), next != null && next.hasHeader(), dice);
+            if (corrupted) {
                 return true;
             }
         }
@@ -269,7 +267,7 @@ public final class JournalBytes {
     }
 
     public boolean isDamaged() {
-        return segments.stream().anyMatch(SegmentBytes::isDamaged);
+        return segments.stream().anyMatch(SegmentBytes::isCorrupt);
     }
 
     private SegmentBytes lastSegment() {
@@ -278,7 +276,7 @@ public final class JournalBytes {
 
     // Recovery.
 
-    /** What {@link JournalRecovery} knows when it has read everything. */
+    /** The state of {@link JournalRecovery} after it has read everything. */
     private static final class Recovered {
         JournalReplayer fold = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
         int lastNumber;
@@ -286,17 +284,17 @@ public final class JournalBytes {
         int lastPosition;
     }
 
-    private Recovered recover(int program) throws IOException {
-        List<SegmentHeader> heads = heads(program);
+    private Recovered recover(int newestFormat) throws IOException {
+        List<SegmentHeader> headers = readHeaders(newestFormat);
         Recovered recovered = new Recovered();
-        for (int i = 0; i < heads.size(); i++) {
+        for (int i = 0; i < headers.size(); i++) {
             SegmentBytes segment = segments.get(i);
-            SegmentHeader head = heads.get(i);
+            SegmentHeader header = headers.get(i);
             if (i == 0) {
-                recovered.fold = new JournalReplayer(head.base(), head.epochs());
+                recovered.fold = new JournalReplayer(header.base(), header.epochs());
             }
-            SegmentHeader next = i + 1 < heads.size() ? heads.get(i + 1) : null;
-            SegmentBytes.Scan scan = segment.scan(program, mistake);
+            SegmentHeader next = i + 1 < headers.size() ? headers.get(i + 1) : null;
+            SegmentBytes.Scan scan = segment.scan(newestFormat, mistake);
             int count = next == null ? Integer.MAX_VALUE : next.previousRecords();
             while (scan.records() < count) {
                 ByteBuffer record = scan.next();
@@ -308,10 +306,10 @@ public final class JournalBytes {
             if (next == null) {
                 scan.checkEnd();
             } else if (scan.records() < count) {
-                throw scan.damage("the next segment's header counts " + count + " records");
+                throw scan.corrupt("the next segment's header counts " + count + " records");
             } else if (recovered.fold.last() != next.base()
                     || !recovered.fold.epochs().equals(next.epochs())) {
-                throw scan.damage("the next segment starts after " + Zxid.toString(next.base()));
+                throw scan.corrupt("the next segment starts after " + Zxid.toString(next.base()));
             }
             recovered.lastNumber = segment.number();
             recovered.lastRecords = scan.records();
@@ -320,22 +318,22 @@ public final class JournalBytes {
         return recovered;
     }
 
-    /** Of all segments but one that had just begun. */
-    private List<SegmentHeader> heads(int program) throws IOException {
-        List<SegmentHeader> heads = new ArrayList<>();
+    /** Returns the headers of all segments, except for one that was only just started. */
+    private List<SegmentHeader> readHeaders(int newestFormat) throws IOException {
+        List<SegmentHeader> headers = new ArrayList<>();
         for (SegmentBytes segment : segments) {
-            SegmentBytes.Scan scan = segment.scan(program, Mistake.NONE);
+            SegmentBytes.Scan scan = segment.scan(newestFormat, Mistake.NONE);
             ByteBuffer record = scan.next();
             if (record != null && JournalCodec.isSegmentHeader(record)) {
-                heads.add(JournalCodec.head(record));
+                headers.add(JournalCodec.head(record));
                 continue;
             }
             scan.checkEnd();
-            if (segment != lastSegment() || (heads.isEmpty() && segment.number() != SegmentFiles.FIRST_NUMBER)) {
-                throw scan.damage("it is not the last segment, or the only one");
+            if (segment != lastSegment() || (headers.isEmpty() && segment.number() != SegmentFiles.FIRST_NUMBER)) {
+                throw scan.corrupt("it is not the last segment, or the only one");
             }
         }
-        return heads;
+        return headers;
     }
 
     private static void take(JournalReplayer fold, SegmentBytes.Scan scan, ByteBuffer record) throws IOException {
@@ -344,11 +342,11 @@ public final class JournalBytes {
         }
         JournalRecord step = JournalCodec.decode(record);
         if (step == null) {
-            throw scan.damage("it says nothing that is known");
+            throw scan.corrupt("it says nothing that is known");
         }
-        String whyRefused = fold.rejectionReason(step);
-        if (whyRefused != null) {
-            throw scan.damage(whyRefused);
+        String rejection = fold.rejectionReason(step);
+        if (rejection != null) {
+            throw scan.corrupt(rejection);
         }
         fold.apply(step);
     }

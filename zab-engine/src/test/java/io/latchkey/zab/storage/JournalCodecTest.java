@@ -12,16 +12,16 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 class JournalCodecTest {
-    private static final JournalCodec.Position PLACE = new JournalCodec.Position(100_001, 7, 5);
+    private static final JournalCodec.Position POSITION = new JournalCodec.Position(100_001, 7, 5);
 
     @Test
-    void records_come_back() {
+    void truncate_install_and_epochs_records_round_trip() {
         List<JournalRecord> records = List.of(
                 new JournalRecord.Truncate(Zxid.of(3, 9)),
                 new JournalRecord.Install(Zxid.of(-1L >>> 33, Zxid.COUNTER_MAX)),
                 new JournalRecord.Epochs(8, 7, 0));
         for (JournalRecord record : records) {
-            ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(PLACE, record));
+            ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(POSITION, record));
             assertThat(JournalCodec.isIntact(bytes, 100_001)).isTrue();
             assertThat(JournalCodec.ordinal(bytes)).isEqualTo(7);
             assertThat(JournalCodec.forced(bytes)).isEqualTo(5);
@@ -30,13 +30,13 @@ class JournalCodecTest {
     }
 
     @Test
-    void a_transaction_with_a_configuration_comes_back_with_it() {
+    void proposal_with_a_quorum_config_round_trips() {
         QuorumConfig config = QuorumConfig.of(
                         List.of(Member.voter(1, "a:1"), Member.voter(2, "b:2").withDisk(99)))
                 .jointWith(List.of(Member.voter(3, "c:3")));
         Proposal proposal = new Proposal(Zxid.of(2, 3), new byte[] {1, 2, 3}, config);
         JournalRecord append = new JournalRecord.Append(proposal);
-        byte[] encoded = JournalCodec.encode(PLACE, append);
+        byte[] encoded = JournalCodec.encode(POSITION, append);
         assertThat(encoded).hasSize(JournalCodec.bytes(append));
         assertThat(JournalCodec.decode(ByteBuffer.wrap(encoded)))
                 .isInstanceOfSatisfying(JournalRecord.Append.class, decoded -> {
@@ -47,27 +47,27 @@ class JournalCodecTest {
     }
 
     @Test
-    void a_configuration_that_makes_no_sense_is_not_guessed_at() {
+    void record_with_an_invalid_config_length_is_not_decoded() {
         QuorumConfig config = QuorumConfig.majorityOf(1);
-        byte[] bytes =
-                JournalCodec.encode(PLACE, new JournalRecord.Append(new Proposal(Zxid.of(2, 3), new byte[5], config)));
+        byte[] bytes = JournalCodec.encode(
+                POSITION, new JournalRecord.Append(new Proposal(Zxid.of(2, 3), new byte[5], config)));
         for (int configBytes : new int[] {-1, 0, 1, bytes.length}) {
             ByteBuffer record = ByteBuffer.wrap(bytes.clone()).putInt(32, configBytes);
             assertThat(JournalCodec.decode(record)).as("%d bytes", configBytes).isNull();
         }
     }
 
-    /** As a build of before the labels wrote them. */
+    /** The format from before disk labels were introduced. */
     @Test
-    void version_1_is_read_as_a_voter_of_the_first_hour_wrote_it() {
+    void version_1_records_are_read_as_those_of_a_founding_voter() {
         ByteBuffer epochs = versionOne(5, 16, 0).putLong(32, 8).putLong(40, 7);
         assertThat(JournalCodec.decode(sealed(epochs))).isEqualTo(new JournalRecord.Epochs(8, 7, 0));
         ByteBuffer fresh = versionOne(5, 16, 0);
         assertThat(JournalCodec.decode(sealed(fresh))).isEqualTo(JournalRecord.Epochs.NONE);
-        ByteBuffer head =
+        ByteBuffer header =
                 versionOne(1, 20, Zxid.of(8, 9)).putInt(32, 12).putLong(36, 8).putLong(44, 7);
-        assertThat(JournalCodec.isSegmentHeader(sealed(head))).isTrue();
-        assertThat(JournalCodec.head(head))
+        assertThat(JournalCodec.isSegmentHeader(sealed(header))).isTrue();
+        assertThat(JournalCodec.head(header))
                 .isEqualTo(new SegmentHeader(12, Zxid.of(8, 9), new JournalRecord.Epochs(8, 7, 0)));
         ByteBuffer append = versionOne(2, 3, Zxid.of(8, 10)).put(33, (byte) 5);
         assertThat(JournalCodec.decode(sealed(append))).isInstanceOfSatisfying(JournalRecord.Append.class, decoded -> {
@@ -97,10 +97,10 @@ class JournalCodecTest {
     }
 
     @Test
-    void transactions_come_back_whatever_their_length() {
+    void proposals_of_any_length_round_trip() {
         for (int bytes : new int[] {0, 1, 7, 8, 1000}) {
             Proposal proposal = new Proposal(Zxid.of(2, bytes), new byte[bytes]);
-            byte[] encoded = JournalCodec.encode(PLACE, new JournalRecord.Append(proposal));
+            byte[] encoded = JournalCodec.encode(POSITION, new JournalRecord.Append(proposal));
             assertThat(JournalCodec.decode(ByteBuffer.wrap(encoded)))
                     .isInstanceOfSatisfying(JournalRecord.Append.class, decoded -> {
                         assertThat(decoded.proposal().zxid()).isEqualTo(proposal.zxid());
@@ -110,16 +110,16 @@ class JournalCodecTest {
     }
 
     @Test
-    void heads_come_back() {
-        SegmentHeader head = new SegmentHeader(12, Zxid.of(4, 5), new JournalRecord.Epochs(6, 5, 77));
-        ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(PLACE, head));
+    void segment_header_round_trips() {
+        SegmentHeader header = new SegmentHeader(12, Zxid.of(4, 5), new JournalRecord.Epochs(6, 5, 77));
+        ByteBuffer bytes = ByteBuffer.wrap(JournalCodec.encode(POSITION, header));
         assertThat(JournalCodec.isSegmentHeader(bytes)).isTrue();
-        assertThat(JournalCodec.head(bytes)).isEqualTo(head);
+        assertThat(JournalCodec.head(bytes)).isEqualTo(header);
     }
 
     @Test
-    void every_flipped_bit_and_every_other_segment_is_seen() {
-        byte[] bytes = JournalCodec.encode(PLACE, new JournalRecord.Append(Disk.proposal(Disk.z(3), 50)));
+    void any_flipped_bit_or_wrong_segment_number_is_detected() {
+        byte[] bytes = JournalCodec.encode(POSITION, new JournalRecord.Append(Disk.proposal(Disk.z(3), 50)));
         assertThat(JournalCodec.isIntact(ByteBuffer.wrap(bytes), 100_002)).isFalse();
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             bytes[bit / 8] ^= (byte) (1 << bit % 8);
@@ -131,8 +131,8 @@ class JournalCodecTest {
     }
 
     @Test
-    void a_type_of_a_later_version_is_not_guessed_at() {
-        byte[] bytes = JournalCodec.encode(PLACE, new JournalRecord.Truncate(1));
+    void unknown_record_type_is_not_decoded() {
+        byte[] bytes = JournalCodec.encode(POSITION, new JournalRecord.Truncate(1));
         bytes[7] = 77;
         assertThat(JournalCodec.decode(sealed(ByteBuffer.wrap(bytes)))).isNull();
     }

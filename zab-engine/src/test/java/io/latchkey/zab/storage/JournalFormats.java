@@ -6,20 +6,20 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Journal records as programs of other versions write them: of version 1, which knew no labels of disks and no
- * configurations, and of one that is yet to come, which is the present one under another number.
+ * Journal records in other format versions: version 1, which had no disk labels or configurations, and a future
+ * version, which is the current format with a different version number.
  */
 final class JournalFormats {
-    private static final byte FIRST = 1;
-    private static final int VERSION_AT = 6;
-    private static final int NUMBER_AT = 8;
-    private static final int LENGTH_AT = 12;
+    private static final byte VERSION_1 = 1;
+    private static final int VERSION_OFFSET = 6;
+    private static final int NUMBER_OFFSET = 8;
+    private static final int LENGTH_OFFSET = 12;
     private static final int DISK_BYTES = 8;
 
     private JournalFormats() {}
 
-    static byte[] encode(JournalCodec.Position position, SegmentHeader head, int version) {
-        return of(JournalCodec.encode(position, head), version, head.epochs());
+    static byte[] encode(JournalCodec.Position position, SegmentHeader header, int version) {
+        return of(JournalCodec.encode(position, header), version, header.epochs());
     }
 
     static byte[] encode(JournalCodec.Position position, JournalRecord record, int version) {
@@ -32,16 +32,16 @@ final class JournalFormats {
         return of(bytes, bytes.length, isNew ? Math.max(version, JournalCodec.VERSION) : version);
     }
 
-    /** What version 1 can't say is written as now. */
+    /** Falls back to the current format for what version 1 cannot express. */
     private static byte[] of(byte[] record, int version, JournalRecord.Epochs epochs) {
-        if (version == FIRST) {
-            return isOfFirst(epochs) ? of(record, record.length - DISK_BYTES, FIRST) : record;
+        if (version == VERSION_1) {
+            return fitsVersion1(epochs) ? of(record, record.length - DISK_BYTES, VERSION_1) : record;
         }
         return of(record, record.length, version);
     }
 
-    /** Whether version 1, which says nothing of the disk, says just that. */
-    private static boolean isOfFirst(JournalRecord.Epochs epochs) {
+    /** Returns whether the disk label is the one that version 1, which stores none, implies. */
+    private static boolean fitsVersion1(JournalRecord.Epochs epochs) {
         return epochs.disk() == (epochs.acceptedEpoch() == 0 ? DurableState.UNLABELLED : 0);
     }
 
@@ -50,8 +50,8 @@ final class JournalFormats {
             return record;
         }
         byte[] other = Arrays.copyOf(record, length);
-        other[VERSION_AT] = (byte) version;
-        ByteBuffer.wrap(other).putInt(LENGTH_AT, length);
+        other[VERSION_OFFSET] = (byte) version;
+        ByteBuffer.wrap(other).putInt(LENGTH_OFFSET, length);
         return sealed(other);
     }
 
@@ -62,21 +62,21 @@ final class JournalFormats {
         return record;
     }
 
-    /** As if somebody had written it into a transaction, for a segment that he knows will come. */
+    /** Forges a record for a future segment, as a client could do inside a transaction's data. */
     static void forge(byte[] segment, int start, int length, int number) {
         byte[] record = Arrays.copyOfRange(segment, start, start + length);
-        ByteBuffer.wrap(record).putInt(NUMBER_AT, number);
+        ByteBuffer.wrap(record).putInt(NUMBER_OFFSET, number);
         System.arraycopy(sealed(record), 0, segment, start, length);
     }
 
-    /** As the present program would have written it, if a later one did. */
-    static ByteBuffer present(ByteBuffer record) {
+    /** Converts a record of a newer version to the current format. */
+    static ByteBuffer toCurrentVersion(ByteBuffer record) {
         if (JournalCodec.version(record) <= JournalCodec.VERSION) {
             return record;
         }
         byte[] bytes = new byte[record.remaining()];
         record.duplicate().get(bytes);
-        bytes[VERSION_AT] = JournalCodec.VERSION;
+        bytes[VERSION_OFFSET] = JournalCodec.VERSION;
         return ByteBuffer.wrap(sealed(bytes));
     }
 }

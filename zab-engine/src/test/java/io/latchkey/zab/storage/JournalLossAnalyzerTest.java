@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Any damage to any journal that a follower may write: what is got back from others leads to the state that was there,
- * or the journal says that it is not certain what was lost. Never to another state: a promise that is forgotten is a
- * vote too many.
+ * For any corruption of any journal that a follower can write, repair from peers must restore the original state, or
+ * the journal must report that the loss is uncertain. It must never produce another state, because a forgotten epoch
+ * promise allows a second vote.
  */
 class JournalLossAnalyzerTest {
     private static final int JOURNALS = 20;
-    private static final int DAMAGES = 50; // of each
-    private static final int RECORDS_MAX = 5; // lost in one place
-    private static final int GUARD = 4; // proposals at the end, without which damage would look like a torn write
+    private static final int CORRUPTIONS = 50; // per journal
+    private static final int RECORDS_MAX = 5; // lost in one range
+    private static final int GUARD = 4; // trailing proposals, so that corruption cannot look like a torn write
 
     @TempDir
     private Path root;
@@ -32,18 +32,18 @@ class JournalLossAnalyzerTest {
     private int uncertain;
 
     @Test
-    void a_repaired_journal_leads_to_the_state_that_was_there() throws IOException {
+    void repair_of_random_corruption_restores_the_original_state_or_gives_up() throws IOException {
         for (int seed = 1; seed <= JOURNALS; seed++) {
-            Random luck = new Random(seed);
+            Random random = new Random(seed);
             Path killed = root.resolve("killed-" + seed);
-            long guard = write(killed, luck);
+            long guard = write(killed, random);
             JournalReplayer expected = JournalRecovery.of(journal(killed)).fold();
             List<Long> snapshots = SnapshotDir.open(killed.resolve("snapshots")).list();
-            for (int i = 0; i < DAMAGES; i++) {
+            for (int i = 0; i < CORRUPTIONS; i++) {
                 Path copy = root.resolve("damaged");
                 Disk.copy(killed, copy);
-                damage(copy, guard, luck);
-                JournalReplayer found = recover(journal(copy), snapshots, luck.nextBoolean());
+                corrupt(copy, guard, random);
+                JournalReplayer found = recover(journal(copy), snapshots, random.nextBoolean());
                 if (found != null) {
                     assertSame("journal " + seed + ", damage " + i, found, expected);
                 }
@@ -51,22 +51,22 @@ class JournalLossAnalyzerTest {
             }
             Disk.delete(killed);
         }
-        assertThat(repaired).isGreaterThan(JOURNALS * DAMAGES / 4);
+        assertThat(repaired).isGreaterThan(JOURNALS * CORRUPTIONS / 4);
         assertThat(uncertain).isPositive();
     }
 
-    private long write(Path killed, Random luck) throws IOException {
+    private long write(Path killed, Random random) throws IOException {
         Path live = root.resolve("live");
         long guard = 0;
         try (DiskStorage storage = Disk.open(live)) {
             storage.recover();
-            RandomJournalWriter life = new RandomJournalWriter(storage, luck);
-            life.run(30);
-            if (luck.nextBoolean()) {
-                life.endBehindSnapshot();
+            RandomJournalWriter writer = new RandomJournalWriter(storage, random);
+            writer.run(30);
+            if (random.nextBoolean()) {
+                writer.endAfterInstalledSnapshot();
             }
             for (int i = 0; i < GUARD; i++) {
-                long zxid = life.appendOne();
+                long zxid = writer.appendOne();
                 guard = i == 0 ? zxid : guard;
             }
             Disk.copy(live, killed);
@@ -75,20 +75,20 @@ class JournalLossAnalyzerTest {
         return guard;
     }
 
-    /** Some records one after the other, or a part of them, in one place or two. */
-    private static void damage(Path dir, long guard, Random luck) throws IOException {
+    /** Zeroes one or two ranges of consecutive records, possibly starting inside a record. */
+    private static void corrupt(Path dir, long guard, Random random) throws IOException {
         Path file = Disk.files(dir, ".cq4").get(0);
         List<Long> ends = ends(file, Disk.offsetOf(file, guard));
-        for (int places = 1 + luck.nextInt(2); places > 0; places--) {
-            int first = luck.nextInt(ends.size() - 1);
-            int last = Math.min(ends.size() - 1, first + 1 + luck.nextInt(RECORDS_MAX));
-            long from = ends.get(first) + (luck.nextInt(4) == 0 ? luck.nextInt(30) : 0);
+        for (int ranges = 1 + random.nextInt(2); ranges > 0; ranges--) {
+            int first = random.nextInt(ends.size() - 1);
+            int last = Math.min(ends.size() - 1, first + 1 + random.nextInt(RECORDS_MAX));
+            long from = ends.get(first) + (random.nextInt(4) == 0 ? random.nextInt(30) : 0);
             long to = ends.get(last);
             Disk.overwrite(file, from, new byte[(int) (to - from)]);
         }
     }
 
-    /** Where the records end that begin before {@code offset}: behind each, the next one begins. */
+    /** Returns the end offsets of the records before {@code offset}. The next record starts at each of them. */
     private static List<Long> ends(Path file, long offset) throws IOException {
         List<Long> ends = new ArrayList<>();
         try (SegmentScan scan = new SegmentScan(file, SegmentFiles.FIRST_NUMBER)) {
@@ -99,7 +99,7 @@ class JournalLossAnalyzerTest {
         return ends;
     }
 
-    /** As {@link DiskStorage} does, with others who have everything; null if it would set all data aside. */
+    /** Recovers like {@link DiskStorage}, with peers that have every proposal. Returns null if it would quarantine. */
     private @Nullable JournalReplayer recover(SegmentFiles files, List<Long> snapshots, boolean usesSnapshot)
             throws IOException {
         JournalRecovery recovery;
@@ -132,11 +132,11 @@ class JournalLossAnalyzerTest {
         return new SegmentFiles(dir.resolve("journal"));
     }
 
-    private static void assertSame(String which, JournalReplayer found, JournalReplayer expected) {
-        assertThat(found.epochs()).as(which).isEqualTo(expected.epochs());
-        assertThat(found.last()).as(which).isEqualTo(expected.last());
+    private static void assertSame(String description, JournalReplayer found, JournalReplayer expected) {
+        assertThat(found.epochs()).as(description).isEqualTo(expected.epochs());
+        assertThat(found.last()).as(description).isEqualTo(expected.last());
         long floor = Math.max(found.floor(), expected.floor());
-        assertThat(above(floor, found)).as(which).isEqualTo(above(floor, expected));
+        assertThat(above(floor, found)).as(description).isEqualTo(above(floor, expected));
         assertThat(found.log())
                 .allSatisfy(
                         p -> assertThat(p.txn()).isEqualTo(proposal(p.zxid()).txn()));

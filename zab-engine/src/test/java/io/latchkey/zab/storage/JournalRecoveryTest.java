@@ -4,7 +4,7 @@ import static io.latchkey.zab.storage.Disk.append;
 import static io.latchkey.zab.storage.Disk.z;
 import static io.latchkey.zab.storage.StoppedServer.BYTES;
 import static io.latchkey.zab.storage.StoppedServer.active;
-import static io.latchkey.zab.storage.StoppedServer.assertRefused;
+import static io.latchkey.zab.storage.StoppedServer.assertRejected;
 import static io.latchkey.zab.storage.StoppedServer.contents;
 import static io.latchkey.zab.storage.StoppedServer.random;
 import static io.latchkey.zab.storage.StoppedServer.recovered;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a start makes of a journal whose end was cut short, or that is damaged anywhere. */
+/** Tests recovery of a journal with a torn tail or with corruption at any position. */
 class JournalRecoveryTest {
     @TempDir
     private Path root;
@@ -32,13 +32,13 @@ class JournalRecoveryTest {
     private StoppedServer server;
 
     @BeforeEach
-    void makeDirectory() {
+    void createDirectory() {
         server = new StoppedServer(root);
         dir = server.dir();
     }
 
     @Test
-    void a_tail_that_was_cut_short_at_any_byte_is_left_out() throws IOException {
+    void tail_torn_at_any_byte_is_discarded() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
         long end = Disk.offsetOf(file, z(10)) + BYTES;
@@ -55,7 +55,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void what_is_appended_after_a_cut_follows_the_cut_however_often_it_is_read() throws IOException {
+    void appends_after_a_torn_tail_survive_repeated_recovery() throws IOException {
         server.killAfter(1, 10);
         Disk.flipBit(active(dir), Disk.offsetOf(active(dir), z(10)) + 20);
         try (DiskStorage storage = Disk.open(dir)) {
@@ -67,7 +67,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void whole_records_behind_a_hole_are_no_damage_as_long_as_none_was_durable() throws IOException {
+    void intact_records_after_a_hole_are_discarded_unless_proven_durable() throws IOException {
         try (DiskStorage storage = Disk.open(root.resolve("live"))) {
             storage.recover();
             append(storage.journal(), 1, 10, BYTES);
@@ -81,7 +81,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void a_durable_record_is_not_taken_for_a_torn_one() throws IOException {
+    void corrupt_durable_record_is_not_mistaken_for_a_torn_write() throws IOException {
         server.killAfter(1, 10);
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
@@ -94,53 +94,55 @@ class JournalRecoveryTest {
         Path file = active(root.resolve("copy"));
         long at = Disk.offsetOf(file, z(15));
         Disk.flipBit(file, at + 50);
-        assertRefused(root.resolve("copy"))
+        assertRejected(root.resolve("copy"))
                 .withMessageContaining(file.toString())
                 .withMessageContaining("record 5, at offset " + (Disk.offsetOf(file, z(14)) + BYTES))
                 .withMessageContaining("start it empty");
     }
 
     @Test
-    void after_a_clean_stop_even_the_last_record_is_known_to_be_durable() throws IOException {
+    void corrupt_last_record_is_detected_after_a_clean_shutdown() throws IOException {
         server.stopAfter(1, 10);
         Path file = active(dir);
         Disk.flipBit(file, Disk.offsetOf(file, z(10)) + 20);
-        assertRefused(dir).withMessageContaining("record 10, at offset");
+        assertRejected(dir).withMessageContaining("record 10, at offset");
     }
 
     @Test
-    void a_first_page_of_zeros_does_not_hide_the_records_behind_it() throws IOException {
+    void zeroed_first_page_of_the_active_segment_is_reported_as_corrupt() throws IOException {
         server.killAfter(1, 10);
         Disk.overwrite(active(dir), 0, new byte[4096]);
-        assertRefused(dir).withMessageContaining(active(dir).toString()).withMessageContaining("record 0, at offset 0");
+        assertRejected(dir)
+                .withMessageContaining(active(dir).toString())
+                .withMessageContaining("record 0, at offset 0");
     }
 
     @Test
-    void nor_does_it_in_a_sealed_segment() throws IOException {
+    void zeroed_first_page_of_a_sealed_segment_is_reported_as_corrupt() throws IOException {
         server.killAfter(1, 10);
         reopenAndAppend(dir, 11, 12);
         Path sealed = Disk.files(dir, ".sealed").get(0);
         Disk.overwrite(sealed, 0, new byte[4096]);
-        assertRefused(dir).withMessageContaining(sealed.toString()).withMessageContaining("record 0, at offset 0");
+        assertRejected(dir).withMessageContaining(sealed.toString()).withMessageContaining("record 0, at offset 0");
     }
 
     @Test
-    void a_length_that_leads_past_a_record_does_not_hide_it() throws IOException {
+    void corrupt_length_that_skips_a_record_is_detected() throws IOException {
         server.stopAfter(1, 10);
         Path file = active(dir);
         long fifth = Disk.offsetOf(file, z(5)) - JournalCodec.HEADER_BYTES - 4;
         long sixth = Disk.offsetOf(file, z(6)) - JournalCodec.HEADER_BYTES - 4;
-        int asIfChronicles = 0x4000_0000 | (int) (sixth - fifth - 4);
+        int metadataHeader = 0x4000_0000 | (int) (sixth - fifth - 4);
         byte[] header = ByteBuffer.allocate(4)
                 .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(asIfChronicles)
+                .putInt(metadataHeader)
                 .array();
         Disk.overwrite(file, fifth, header);
-        assertRefused(dir).withMessageContaining("record 5, at offset " + (Disk.offsetOf(file, z(4)) + BYTES));
+        assertRejected(dir).withMessageContaining("record 5, at offset " + (Disk.offsetOf(file, z(4)) + BYTES));
     }
 
     @Test
-    void leftovers_of_chronicle_and_of_half_done_work_are_cleared_away() throws IOException {
+    void leftover_metadata_and_partial_segments_are_cleaned_up() throws IOException {
         server.killAfter(1, 10);
         Files.write(dir.resolve("journal/metadata.cq4t"), random(128 << 10, 1));
         Files.write(dir.resolve("journal/segment-00100002.zero"), new byte[5000]);
@@ -153,7 +155,7 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void a_segment_that_had_just_begun_does_not_count() throws IOException {
+    void new_segment_without_a_valid_header_is_ignored() throws IOException {
         server.killAfter(1, 10);
         Files.write(dir.resolve("journal/segment-00100002.cq4"), random(300_000, 2));
         reopenAndAppend(dir, 11, 11);
@@ -161,28 +163,28 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void a_prepared_segment_of_another_size_is_made_anew() throws IOException {
+    void preallocated_segment_of_the_wrong_size_is_recreated() throws IOException {
         server.killAfter(1, 10);
         Files.write(dir.resolve("journal/segment-00100002.precreated"), new byte[12345]);
         reopenAndAppend(dir, 11, 11);
         assertThat(Disk.stateOf(dir).log()).hasSize(11);
     }
 
-    private static SegmentPreallocator preparer(SegmentFiles files, SegmentGeometry geometry) {
+    private static SegmentPreallocator preallocator(SegmentFiles files, SegmentGeometry geometry) {
         long bytes = geometry.fileBytes();
         return new SegmentPreallocator(files, new SegmentPool(files, bytes, 0), 100_002, bytes);
     }
 
-    /** A cut of power took back the new name of a segment, but not what had been written to it. */
+    /** A power loss undid the segment's rename, but not the data that was written to it. */
     @Test
-    void a_prepared_segment_that_had_begun_already_is_not_used() throws IOException {
+    void preallocated_segment_that_already_has_a_header_is_not_reused() throws IOException {
         server.killAfter(1, 10);
         SegmentFiles files = new SegmentFiles(dir.resolve("journal"));
         JournalRecovery recovery = JournalRecovery.of(files);
         recovery.cleanUp();
         SegmentGeometry geometry = SegmentGeometry.of(Disk.small(dir));
-        try (SegmentPreallocator preparer = preparer(files, geometry)) {
-            preparer.finish();
+        try (SegmentPreallocator preallocator = preallocator(files, geometry)) {
+            preallocator.finish();
         }
         byte[] head = JournalCodec.encode(new JournalCodec.Position(100_002, 0, 0), recovery.nextHeader());
         SegmentWriter.begin(files, 100_002, geometry, head, 1).close();
@@ -192,16 +194,16 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void a_crash_at_any_point_of_the_recovery_is_recovered_from() throws IOException {
+    void crash_at_any_step_of_recovery_is_recoverable() throws IOException {
         server.killAfter(1, 10);
         SegmentFiles files = new SegmentFiles(dir.resolve("journal"));
         JournalRecovery.of(files).cleanUp();
-        Path tidied = root.resolve("tidied");
-        Disk.copy(dir, tidied);
-        assertThat(Disk.stateOf(tidied).log()).hasSize(10);
+        Path cleanedUp = root.resolve("tidied");
+        Disk.copy(dir, cleanedUp);
+        assertThat(Disk.stateOf(cleanedUp).log()).hasSize(10);
         SegmentGeometry geometry = SegmentGeometry.of(Disk.small(dir));
-        try (SegmentPreallocator preparer = preparer(files, geometry)) {
-            preparer.finish();
+        try (SegmentPreallocator preallocator = preallocator(files, geometry)) {
+            preallocator.finish();
         }
         Path prepared = root.resolve("prepared");
         Disk.copy(dir, prepared);
@@ -213,13 +215,13 @@ class JournalRecoveryTest {
     }
 
     @Test
-    void damage_anywhere_is_either_harmless_or_reported_and_nothing_is_touched() throws IOException {
+    void random_corruption_is_harmless_or_reported_with_the_file_name() throws IOException {
         server.stopAfter(1, 400, 1000);
         Map<Path, byte[]> before = contents(dir);
         Path copy = root.resolve("copy");
         Files.createDirectories(copy.resolve("journal"));
         Random random = new Random(7);
-        int refused = 0;
+        int rejected = 0;
         for (int i = 0; i < 300; i++) {
             Map.Entry<Path, byte[]> victim = before.entrySet().stream()
                     .filter(e -> !e.getKey().toString().endsWith("4t"))
@@ -227,25 +229,25 @@ class JournalRecoveryTest {
                     .findFirst()
                     .orElseThrow();
             for (Map.Entry<Path, byte[]> entry : before.entrySet()) {
-                byte[] bytes = entry == victim ? damaged(entry.getValue(), random) : entry.getValue();
+                byte[] bytes = entry == victim ? corrupt(entry.getValue(), random) : entry.getValue();
                 Files.write(copy.resolve("journal").resolve(entry.getKey().getFileName()), bytes);
             }
             try {
                 assertThat(recovered(copy).last()).as("round %d", i).isEqualTo(z(400));
             } catch (CorruptDataException e) {
                 assertThat(e).hasMessageContaining(victim.getKey().getFileName().toString());
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isBetween(100, 300);
+        assertThat(rejected).isBetween(100, 300);
     }
 
-    private static byte[] damaged(byte[] bytes, Random random) {
-        byte[] damaged = bytes.clone();
+    private static byte[] corrupt(byte[] bytes, Random random) {
+        byte[] corrupted = bytes.clone();
         int length = 1 << random.nextInt(10);
-        int at = random.nextInt(damaged.length - length);
+        int at = random.nextInt(corrupted.length - length);
         byte[] junk = random.nextBoolean() ? new byte[length] : random(length, random.nextInt());
-        System.arraycopy(junk, 0, damaged, at, length);
-        return damaged;
+        System.arraycopy(junk, 0, corrupted, at, length);
+        return corrupted;
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a journal has lost, and gets back from another server. */
+/** Tests identifying a journal's lost proposals and repairing it from another server. */
 class JournalRepairTest {
     private static final int BYTES = 1000;
     private static final int LAST = 600;
@@ -42,11 +42,11 @@ class JournalRepairTest {
         }
     }
 
-    // ---- what is missing
+    // ---- identifying lost proposals
 
     @Test
-    void a_damaged_proposal_is_named_and_the_others_are_there() throws IOException {
-        damage(590);
+    void corrupt_proposal_is_reported_missing_and_the_others_survive() throws IOException {
+        corrupt(590);
         MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(590));
         assertThat(missing.description())
@@ -60,48 +60,48 @@ class JournalRepairTest {
     }
 
     @Test
-    void so_are_a_page_full_of_them_and_several_in_all_segments() throws IOException {
-        damage(3);
-        damage(4);
+    void lost_page_and_corruption_in_several_segments_are_repaired() throws IOException {
+        corrupt(3);
+        corrupt(4);
         Path last = segmentOf(590);
         long page = Disk.offsetOf(last, z(590)) & -4096L;
         Disk.overwrite(last, page, new byte[4096]);
         MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).contains(z(3), z(4), z(590)).hasSizeBetween(5, 8);
         repair(dir, missing);
-        assertWhole(dir);
+        assertIntact(dir);
     }
 
     @Test
-    void the_end_of_a_sealed_segment_is_known_by_the_next_one() throws IOException {
+    void lost_end_of_a_sealed_segment_is_identified_from_the_next_segment() throws IOException {
         List<Path> sealed = Disk.files(dir, ".sealed");
         assertThat(sealed).hasSizeGreaterThan(1);
         long last = 0;
         for (int i = 1; i <= LAST && segmentOf(i).equals(sealed.get(0)); i++) {
             last = i;
         }
-        damage(last);
+        corrupt(last);
         MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(last));
         repair(dir, missing);
-        assertWhole(dir);
+        assertIntact(dir);
     }
 
     @Test
-    void damage_between_two_records_costs_nothing() throws IOException {
+    void corruption_between_two_records_loses_nothing() throws IOException {
         Path file = segmentOf(590);
         Disk.overwrite(file, Disk.offsetOf(file, z(590)) - JournalCodec.HEADER_BYTES - 4, new byte[] {1, 2, 3, 4});
-        assertWhole(dir);
+        assertIntact(dir);
     }
 
     @Test
-    void what_a_snapshot_covers_is_not_needed() throws IOException {
+    void corrupt_proposal_covered_by_a_snapshot_needs_no_repair() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.snapshots().write(z(595), out -> out.write(1));
         }
-        damage(590);
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        corrupt(590);
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             DurableState state = storage.recover();
             assertThat(state.snapshotZxid()).isEqualTo(z(595));
             assertThat(state.floor()).isEqualTo(z(590));
@@ -112,24 +112,24 @@ class JournalRepairTest {
     }
 
     @Test
-    void what_was_truncated_later_is_not_needed() throws IOException {
+    void corrupt_proposal_that_was_later_truncated_needs_no_repair() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.journal().append(new JournalRecord.Truncate(z(580)));
             storage.journal().append(new JournalRecord.Epochs(2, 1, 0));
         }
-        damage(590);
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        corrupt(590);
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             DurableState state = storage.recover();
             assertThat(state.log()).hasSize(580);
             assertThat(state.acceptedEpoch()).isEqualTo(2);
         }
     }
 
-    // ---- what is not certain
+    // ---- uncertain losses
 
     @Test
-    void epochs_that_are_damaged_are_not_taken_for_a_proposal() throws IOException {
+    void corrupt_epochs_record_is_not_mistaken_for_a_proposal() throws IOException {
         try (DiskStorage storage = Disk.open(dir)) {
             storage.recover();
             storage.journal().append(new JournalRecord.Epochs(7, 1, 0));
@@ -141,17 +141,17 @@ class JournalRepairTest {
         assertStartsEmpty();
     }
 
-    /** A server that promised epoch 7, and got a snapshot from its leader, must not forget the promise. */
+    /** A server that promised epoch 7 and then received a snapshot from that leader must not forget the promise. */
     @Test
-    void nor_are_a_promise_and_a_snapshot_that_together_look_like_two_proposals() throws IOException {
+    void lost_epochs_and_install_records_are_not_mistaken_for_two_proposals() throws IOException {
         killAfterSnapshot(false);
         wipeBefore(LAST + 3);
         assertStartsEmpty();
     }
 
-    /** When the snapshot is gone the epoch was entered, and served in: a record says so, and nothing is forgotten. */
+    /** If the snapshot is gone, the server has entered and served in the epoch. A later record states the epoch. */
     @Test
-    void but_the_promise_may_be_missing_if_the_epochs_are_named_later() throws IOException {
+    void lost_epochs_record_is_tolerated_if_a_later_one_supersedes_it() throws IOException {
         killAfterSnapshot(true);
         Files.delete(dir.resolve("snapshots").resolve(String.format("snapshot-%016x", z(LAST + 2))));
         wipeBefore(LAST + 3);
@@ -185,7 +185,7 @@ class JournalRepairTest {
         dir = killed;
     }
 
-    /** The two records before that proposal. */
+    /** Zeroes the two records before this proposal. */
     private void wipeBefore(long counter) throws IOException {
         Path file = segmentOf(counter);
         long next = Disk.offsetOf(file, z(counter)) - JournalCodec.HEADER_BYTES;
@@ -194,16 +194,16 @@ class JournalRepairTest {
     }
 
     @Test
-    void more_gaps_than_a_good_disk_has_are_too_many() throws IOException {
+    void journal_with_too_many_gaps_is_quarantined() throws IOException {
         for (int i = 0; i <= JournalLossAnalyzer.GAPS_MAX; i++) {
-            damage(10 + 2 * i);
+            corrupt(10 + 2 * i);
         }
         assertStartsEmpty();
     }
 
     @Test
-    void a_server_without_others_refuses() throws IOException {
-        damage(590);
+    void standalone_server_rejects_a_corrupt_journal() throws IOException {
+        corrupt(590);
         assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> Disk.stateOf(dir))
                 .withMessageContaining("Nothing was changed");
@@ -212,12 +212,12 @@ class JournalRepairTest {
     // ---- repair
 
     @Test
-    void a_repaired_journal_is_the_one_that_was() throws IOException {
+    void repaired_journal_equals_the_original() throws IOException {
         DurableState before = Disk.stateOf(dir);
-        List<byte[]> txns = before.log().stream().map(Proposal::txn).toList(); // which stay in the file until then
-        damage(590);
+        List<byte[]> txns = before.log().stream().map(Proposal::txn).toList(); // read lazily, so copy them now
+        corrupt(590);
         repair(dir, missing(dir));
-        DurableState after = assertWhole(dir);
+        DurableState after = assertIntact(dir);
         for (int i = 0; i < LAST; i++) {
             assertThat(after.log().get(i).txn()).isEqualTo(txns.get(i));
         }
@@ -226,9 +226,9 @@ class JournalRepairTest {
     }
 
     @Test
-    void a_crash_at_any_step_leaves_the_same_damage_or_none() throws IOException {
-        damage(3);
-        damage(590);
+    void repair_interrupted_at_any_step_can_be_repeated() throws IOException {
+        corrupt(3);
+        corrupt(590);
         int steps = 0;
         for (boolean crashed = true; crashed; steps++) {
             for (boolean afterwards : new boolean[] {false, true}) {
@@ -238,14 +238,14 @@ class JournalRepairTest {
                 if (crashed && !(steps == 1 && afterwards)) {
                     repair(copy, missing(copy));
                 }
-                assertWhole(copy);
+                assertIntact(copy);
                 assertThat(Disk.files(copy, ".mending")).isEmpty();
             }
         }
         assertThat(steps).as("segments, and one round without a crash").isEqualTo(3);
     }
 
-    /** Stops before or after the renaming of that number; false if there are not so many. */
+    /** Crashes before or after the given rename. Returns false if there are fewer renames. */
     private static boolean crashes(Path copy, int step, boolean afterwards) throws IOException {
         SegmentFiles files = new SegmentFiles(copy.resolve("journal"));
         JournalRepair repair = new JournalRepair(JournalRecovery.withLosses(files), Zxid.NONE);
@@ -269,14 +269,14 @@ class JournalRepairTest {
     }
 
     @Test
-    void a_half_written_segment_is_cleared_away() throws IOException {
+    void partially_repaired_segment_is_deleted() throws IOException {
         Path leftover = dir.resolve("journal/segment-00100001.mending");
         Files.write(leftover, new byte[5000]);
-        assertWhole(dir);
+        assertIntact(dir);
         assertThat(leftover).doesNotExist();
     }
 
-    // ---- what they share
+    // ---- helpers
 
     private Path segmentOf(long counter) throws IOException {
         for (Path file : Disk.files(dir, "")) {
@@ -296,19 +296,19 @@ class JournalRepairTest {
         }
     }
 
-    private void damage(long counter) throws IOException {
+    private void corrupt(long counter) throws IOException {
         Path file = segmentOf(counter);
         Disk.flipBit(file, Disk.offsetOf(file, z(counter)) + 50);
     }
 
     private static MissingProposalsException missing(Path dir) throws IOException {
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             return catchThrowableOfType(MissingProposalsException.class, storage::recover);
         }
     }
 
     private static void repair(Path dir, MissingProposalsException missing) throws IOException {
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             catchThrowableOfType(MissingProposalsException.class, storage::recover);
             storage.repair(proposals(missing.zxids()));
             storage.recover();
@@ -321,11 +321,11 @@ class JournalRepairTest {
         return found;
     }
 
-    /** Twice, since the first start changes files. */
-    private static DurableState assertWhole(Path dir) throws IOException {
+    /** Recovers twice, because the first recovery modifies files. */
+    private static DurableState assertIntact(Path dir) throws IOException {
         DurableState state = null;
         for (int i = 0; i < 2; i++) {
-            try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+            try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
                 state = storage.recover();
             }
             assertThat(state.log()).hasSize(LAST);
@@ -337,7 +337,7 @@ class JournalRepairTest {
     }
 
     private void assertStartsEmpty() throws IOException {
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             assertThat(storage.recover().log()).isEmpty();
         }
         assertThat(dir.resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a start makes of a journal that an earlier or a later version has written. */
+/** Tests recovery of a journal that an older or newer version wrote. */
 class JournalVersionsTest {
     @TempDir
     private Path root;
@@ -37,17 +37,17 @@ class JournalVersionsTest {
     private StoppedServer server;
 
     @BeforeEach
-    void makeDirectory() {
+    void createDirectory() {
         server = new StoppedServer(root);
         dir = server.dir();
     }
 
     @Test
-    void a_record_of_a_later_version_is_neither_torn_nor_damaged() throws IOException {
+    void newer_format_record_is_reported_as_unsupported_not_as_corrupt() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
-        long at = Disk.offsetOf(file, z(10)) - JournalCodec.HEADER_BYTES;
-        rewrite(file, at, 6, 3);
+        long offset = Disk.offsetOf(file, z(10)) - JournalCodec.HEADER_BYTES;
+        rewrite(file, offset, 6, 3);
         assertLaterFormat(dir)
                 .withMessageContaining("record 10 in " + file)
                 .withMessageContaining("format 3, but this version supports up to 2");
@@ -55,7 +55,7 @@ class JournalVersionsTest {
     }
 
     @Test
-    void nor_is_one_behind_a_hole() throws IOException {
+    void newer_format_record_after_a_hole_is_reported_as_unsupported() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
         rewrite(file, Disk.offsetOf(file, z(10)) - JournalCodec.HEADER_BYTES, 6, 3);
@@ -64,7 +64,7 @@ class JournalVersionsTest {
     }
 
     @Test
-    void nor_is_one_of_a_type_that_is_not_known() throws IOException {
+    void unknown_record_type_is_reported_as_unsupported() throws IOException {
         server.killAfter(1, 10);
         Path file = active(dir);
         rewrite(file, Disk.offsetOf(file, z(4)) - JournalCodec.HEADER_BYTES, 7, 77);
@@ -73,10 +73,10 @@ class JournalVersionsTest {
                 .withMessageContaining("unknown record type");
     }
 
-    private static void rewrite(Path file, long record, int at, int value) throws IOException {
+    private static void rewrite(Path file, long record, int offset, int value) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int length = ByteBuffer.wrap(bytes).getInt((int) record + 12);
-        bytes[(int) record + at] = (byte) value;
+        bytes[(int) record + offset] = (byte) value;
         CRC32C crc = new CRC32C();
         crc.update(bytes, (int) record + 4, length - 4);
         ByteBuffer.wrap(bytes).putInt((int) record, (int) crc.getValue());
@@ -86,26 +86,26 @@ class JournalVersionsTest {
     private static ThrowableAssertAlternative<UnsupportedFormatException> assertLaterFormat(Path dir)
             throws IOException {
         Map<Path, byte[]> before = contents(dir);
-        ThrowableAssertAlternative<UnsupportedFormatException> refusal = assertThatExceptionOfType(
+        ThrowableAssertAlternative<UnsupportedFormatException> rejection = assertThatExceptionOfType(
                         UnsupportedFormatException.class)
                 .isThrownBy(() -> {
-                    try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+                    try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
                         storage.recover();
                     }
                 });
         assertUnchanged(dir, before);
-        return refusal;
+        return rejection;
     }
 
     /**
-     * The one of version 2 is from before segments were marked.
+     * The version 2 fixture predates segment marks.
      *
-     * @param disk its label; version 1 had none
+     * @param disk the disk label, which version 1 did not store
      */
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 77"})
-    void a_journal_of_an_earlier_version_is_read_and_continued(int version, long disk) throws IOException {
-        store(version);
+    void journal_in_an_older_format_is_read_and_appended_to(int version, long disk) throws IOException {
+        installFixture(version);
         for (int last = 10; last <= 11; last++) {
             try (DiskStorage storage = Disk.open(dir)) {
                 DurableState state = storage.recover();
@@ -120,11 +120,11 @@ class JournalVersionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void what_it_has_lost_is_put_back(int version) throws IOException {
-        Path segment = store(version);
+    void journal_in_an_older_format_can_be_repaired(int version) throws IOException {
+        Path segment = installFixture(version);
         byte[] bytes = Files.readAllBytes(segment);
         Disk.flipBit(segment, recordOf(bytes, 5) + 40);
-        try (DiskStorage storage = Disk.openOneOfMany(dir)) {
+        try (DiskStorage storage = Disk.openAsClusterMember(dir)) {
             MissingProposalsException missing = catchThrowableOfType(MissingProposalsException.class, storage::recover);
             assertThat(missing.zxids()).containsExactly(z(5));
             storage.repair(List.of(Disk.proposal(z(5), BYTES)));
@@ -132,8 +132,8 @@ class JournalVersionsTest {
         }
     }
 
-    /** As such a server has left it. */
-    private Path store(int version) throws IOException {
+    /** Unpacks the segment that a server of this version wrote. */
+    private Path installFixture(int version) throws IOException {
         Path journal = Files.createDirectories(dir.resolve("journal"));
         try (InputStream stored =
                 JournalVersionsTest.class.getResourceAsStream("/journal-version-" + version + ".gz")) {
@@ -141,12 +141,12 @@ class JournalVersionsTest {
         }
     }
 
-    /** Where the record of that proposal begins. */
+    /** Returns the offset of this proposal's record. */
     private static int recordOf(byte[] segment, long counter) {
         ByteBuffer bytes = ByteBuffer.wrap(segment);
-        for (int at = 0; at < segment.length - 32; at += 4) {
-            if (bytes.getShort(at + 4) == 0x4c4a && bytes.getLong(at + 24) == z(counter)) {
-                return at;
+        for (int offset = 0; offset < segment.length - 32; offset += 4) {
+            if (bytes.getShort(offset + 4) == 0x4c4a && bytes.getLong(offset + 24) == z(counter)) {
+                return offset;
             }
         }
         throw new IllegalArgumentException("no record of " + counter);

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that appends is killed, again and again on one directory. */
+/** Repeatedly kills a process that appends to the same directory. */
 class KillTest {
     private static final int KILLS = 4;
 
@@ -20,7 +20,7 @@ class KillTest {
     private Path dir;
 
     @Test
-    void whatever_was_acknowledged_is_there_after_kill_9() throws Exception {
+    void acknowledged_appends_survive_sigkill() throws Exception {
         Random random = new Random(5);
         long acknowledged = 0;
         for (int i = 0; i < KILLS; i++) {
@@ -38,7 +38,7 @@ class KillTest {
         }
     }
 
-    /** The last counter that the child reported before it was gone. */
+    /** Kills the child once it has acknowledged {@code counter}, and returns the last counter that it reported. */
     private static long killAfter(Process child, long counter) throws IOException, InterruptedException {
         long acknowledged = 0;
         try (BufferedReader reports = child.inputReader()) {
@@ -48,7 +48,7 @@ class KillTest {
                 }
                 acknowledged = Long.parseLong(line.substring("acked ".length()));
                 if (acknowledged >= counter) {
-                    // Not through the Process, which would close the reports that are still to be read.
+                    // Process.destroyForcibly() would close the output that has not been read yet.
                     child.toHandle().destroyForcibly();
                 }
             }

@@ -13,12 +13,12 @@ class MemoryStorageTest {
     private final MemoryStorage storage = MemoryStorage.empty();
 
     @Test
-    void a_new_one_is_empty() throws IOException {
+    void new_storage_is_empty() throws IOException {
         assertThat(storage.recover()).isEqualTo(DurableState.EMPTY);
     }
 
     @Test
-    void only_forced_records_survive_a_crash_but_for_a_part_from_the_front() throws IOException {
+    void crash_keeps_forced_records_and_a_prefix_of_the_unforced_ones() throws IOException {
         storage.recover();
         Journal journal = storage.journal();
         journal.append(new JournalRecord.Epochs(1, 1, 0));
@@ -35,7 +35,7 @@ class MemoryStorageTest {
     }
 
     @Test
-    void closing_keeps_everything() throws IOException {
+    void close_keeps_unforced_records() throws IOException {
         storage.recover();
         append(storage.journal(), 1, 3);
         storage.close();
@@ -43,7 +43,7 @@ class MemoryStorageTest {
     }
 
     @Test
-    void truncate_install_and_purge_do_what_they_say() throws IOException {
+    void truncate_install_and_purge_are_reflected_in_recovery() throws IOException {
         storage.recover();
         Journal journal = storage.journal();
         append(journal, 1, 9);
@@ -64,7 +64,7 @@ class MemoryStorageTest {
     }
 
     @Test
-    void a_snapshot_that_outlived_the_end_of_the_journal_is_where_the_history_goes_on() throws IOException {
+    void journal_continues_from_a_snapshot_beyond_its_end() throws IOException {
         storage.recover();
         append(storage.journal(), 1, 3);
         storage.snapshots().write(z(3), out -> out.write(3));
@@ -78,7 +78,7 @@ class MemoryStorageTest {
     }
 
     @Test
-    void an_installed_history_without_its_snapshot_is_refused() throws IOException {
+    void install_record_without_its_snapshot_is_rejected() throws IOException {
         storage.recover();
         storage.journal().append(new JournalRecord.Install(z(3)));
         storage.close();

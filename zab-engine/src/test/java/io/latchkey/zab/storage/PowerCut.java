@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** What may be on the disk when power goes: the pages of the last force, and any of the pages written since. */
+/** Simulates the disk after a power loss: the pages of the last force, plus any subset of those written since. */
 final class PowerCut {
     private static final int PAGE = 4096;
     private static final int SECTOR = 512;
@@ -21,32 +21,32 @@ final class PowerCut {
         this.journal = journal;
     }
 
-    /** Whether another segment is in use than at the last force. */
+    /** Returns whether the journal has rolled to another segment since the last force. */
     boolean rolled() throws IOException {
         return !active(journal).equals(file);
     }
 
-    /** Everything was made durable just now. */
+    /** Records that everything written so far is durable. */
     void forced() throws IOException {
         file = active(journal);
         durable = Files.readAllBytes(file);
     }
 
-    /** Makes of a copy of the live directory what a cut of power may have left. */
+    /** Turns a copy of the live directory into a state that a power loss could leave. */
     void cut(Path copy, Random random) throws IOException {
         Path live = active(copy);
         byte[] written = Files.readAllBytes(live);
-        byte[] left = durable.clone();
+        byte[] surviving = durable.clone();
         int kind = random.nextInt(4);
         for (int at = 0; at < written.length; at += PAGE) {
             boolean firstOnly = kind == 1;
             boolean none = kind == 2;
             if (firstOnly ? at == 0 : !none && random.nextBoolean()) {
-                copyPage(written, left, at, kind == 3, random);
+                copyPage(written, surviving, at, kind == 3, random);
             }
         }
-        Files.write(live, left);
-        mistreat(copy.resolve("metadata.cq4t"), random);
+        Files.write(live, surviving);
+        corruptMetadata(copy.resolve("metadata.cq4t"), random);
     }
 
     private static void copyPage(byte[] from, byte[] to, int at, boolean torn, Random random) {
@@ -57,7 +57,7 @@ final class PowerCut {
         }
     }
 
-    private static void mistreat(Path metadata, Random random) throws IOException {
+    private static void corruptMetadata(Path metadata, Random random) throws IOException {
         byte[] bytes = Files.readAllBytes(metadata);
         switch (random.nextInt(4)) {
             case 0 -> Files.delete(metadata);

@@ -5,36 +5,36 @@ import java.io.IOException;
 import java.util.Random;
 
 /**
- * Writes to a journal what a follower may write, in any order that the protocol allows: epochs that are promised and
- * perhaps entered, what a leader sends to bring it up to date, truncations, whole snapshots, and what is broadcast.
+ * Writes the records that a follower can write, in any order that the protocol allows: promised and possibly entered
+ * epochs, DIFF proposals, truncations, installed snapshots and broadcast proposals.
  */
 final class RandomJournalWriter {
     private static final int KEPT = 2;
 
     private final DiskStorage disk;
-    private final Random luck;
+    private final Random random;
     private long accepted = 1;
     private long current = 1;
     private long last = Zxid.of(1, 0);
     private long committed;
 
-    RandomJournalWriter(DiskStorage disk, Random luck) throws IOException {
+    RandomJournalWriter(DiskStorage disk, Random random) throws IOException {
         this.disk = disk;
-        this.luck = luck;
+        this.random = random;
         epochs();
     }
 
-    /** How long the transaction of that zxid is. */
+    /** Returns the size of the transaction with this zxid. */
     static int bytes(long zxid) {
         return 20 + (int) (zxid * 31 % 90);
     }
 
     void run(int steps) throws IOException {
         for (int i = 0; i < steps; i++) {
-            int dice = luck.nextInt(10);
-            if (dice < 6) {
-                append(1 + luck.nextInt(12));
-            } else if (dice < 8) {
+            int roll = random.nextInt(10);
+            if (roll < 6) {
+                append(1 + random.nextInt(12));
+            } else if (roll < 8) {
                 promise();
             } else if (current == accepted) {
                 snapshot();
@@ -43,39 +43,39 @@ final class RandomJournalWriter {
         }
     }
 
-    /** A leader of a later epoch brings the history to another end, and perhaps gets to establish that epoch. */
+    /** The leader of a later epoch synchronizes the history, and may or may not establish its epoch. */
     private void promise() throws IOException {
-        accepted += 1 + luck.nextInt(2);
+        accepted += 1 + random.nextInt(2);
         epochs();
         force();
-        switch (luck.nextInt(4)) {
+        switch (random.nextInt(4)) {
             case 0 -> truncate();
-            case 1 -> takeSnapshot(last + 1 + luck.nextInt(4));
-            default -> {} // it has all that the leader has, up to there
+            case 1 -> installSnapshot(last + 1 + random.nextInt(4));
+            default -> {} // already in sync with the leader
         }
-        appendOfOldEpoch(luck.nextInt(4));
-        if (luck.nextInt(3) > 0) {
+        appendOfOldEpoch(random.nextInt(4));
+        if (random.nextInt(3) > 0) {
             current = accepted;
             epochs();
         }
     }
 
-    /** A leader of a later epoch sends a snapshot of a little later, and then nothing that names the epoch again. */
-    void endBehindSnapshot() throws IOException {
+    /** The leader of a later epoch sends a slightly newer snapshot, and no later record repeats the epoch. */
+    void endAfterInstalledSnapshot() throws IOException {
         current = accepted++;
         epochs();
-        takeSnapshot(last + 2);
+        installSnapshot(last + 2);
     }
 
     private void truncate() throws IOException {
-        long keepTo = last - luck.nextInt(3);
+        long keepTo = last - random.nextInt(3);
         if (keepTo > committed && Zxid.counter(last) > 3) {
             disk.journal().append(new JournalRecord.Truncate(keepTo));
             last = keepTo;
         }
     }
 
-    private void takeSnapshot(long zxid) throws IOException {
+    private void installSnapshot(long zxid) throws IOException {
         if (Zxid.counter(last) > 0) {
             force();
             disk.snapshots().write(zxid, out -> out.write(1));
@@ -85,7 +85,7 @@ final class RandomJournalWriter {
         }
     }
 
-    /** As a server does that serves. */
+    /** Takes a local snapshot, as a serving server does. */
     private void snapshot() throws IOException {
         if (Zxid.counter(last) > 0 && last > committed) {
             committed = last;
@@ -110,7 +110,7 @@ final class RandomJournalWriter {
         }
     }
 
-    /** @return its zxid */
+    /** Appends and forces one proposal, and returns its zxid. */
     long appendOne() throws IOException {
         write(current == accepted && Zxid.epoch(last) < current ? Zxid.of(current, 1) : last + 1);
         force();

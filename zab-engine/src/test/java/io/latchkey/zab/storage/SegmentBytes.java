@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A segment with its documents: each a mark, a length, little-endian, and a record. */
+/** A segment of documents, each of which consists of a mark, a little-endian length and a record. */
 final class SegmentBytes {
     private static final int PREFIX_BYTES = SegmentSalt.TO_RECORD_BYTES;
     private static final int[] LOST_OF_TEN = {0, 2, 3, 5, 8};
@@ -23,11 +23,11 @@ final class SegmentBytes {
     private int records;
     private int forced;
     private int beforeSeal;
-    private boolean damaged;
+    private boolean corrupted;
 
     /**
-     * @param sectorBytes what is written as a whole, with zeros at its end
-     * @param remains     what the file holds so far; the first sector is cleared
+     * @param sectorBytes the unit of writing, which is padded with zeros
+     * @param remains the file's previous contents; the first sector is cleared
      */
     SegmentBytes(int number, long base, int size, long mark, int sectorBytes, byte[] remains) {
         this.number = number;
@@ -40,7 +40,7 @@ final class SegmentBytes {
         bytes = Arrays.copyOf(this.remains, size);
     }
 
-    /** As it may lie in a later file, if each record of it was forged for that. */
+    /** Returns the contents as they could remain in a reused file, with every record forged for the later segment. */
     byte[] remainsFor(int later) {
         byte[] left = Arrays.copyOf(bytes, size);
         int at = 0;
@@ -51,7 +51,7 @@ final class SegmentBytes {
         return left;
     }
 
-    /** Of the record in the document there; 0 if none can be there. */
+    /** Returns the length of the record in the document at this offset, or 0 if there cannot be one. */
     private static int lengthAt(byte[] bytes, int at) {
         if (at + PREFIX_BYTES + JournalCodec.HEADER_BYTES > bytes.length) {
             return 0;
@@ -60,7 +60,7 @@ final class SegmentBytes {
         return length < JournalCodec.HEADER_BYTES || length > bytes.length - at - PREFIX_BYTES ? 0 : length;
     }
 
-    /** Makes what lies there as if nothing had been written from {@code start} on. */
+    /** Restores the range to its contents before anything was written at or after {@code start}. */
     private void restore(int start, int from, int to) {
         int untouched = nextSector(start);
         for (int at = from; at < to; at++) {
@@ -76,7 +76,7 @@ final class SegmentBytes {
         return number;
     }
 
-    /** The last zxid before it. */
+    /** Returns the last zxid before this segment. */
     long base() {
         return base;
     }
@@ -93,16 +93,16 @@ final class SegmentBytes {
         return records;
     }
 
-    /** Whether it says of the one before it how many records count. */
-    boolean hasHead() {
+    /** Returns whether the header, which holds the previous segment's record count, is durable. */
+    boolean hasHeader() {
         return durable > 0;
     }
 
-    boolean isDamaged() {
-        return damaged;
+    boolean isCorrupt() {
+        return corrupted;
     }
 
-    JournalCodec.Position nextPlace() {
+    JournalCodec.Position nextPosition() {
         return new JournalCodec.Position(number, records, forced);
     }
 
@@ -123,7 +123,7 @@ final class SegmentBytes {
         forced = records;
     }
 
-    /** Durable, as the next one is about to begin. */
+    /** Makes the segment durable before the next one starts. */
     void seal() {
         beforeSeal = durable;
         force();
@@ -133,29 +133,29 @@ final class SegmentBytes {
         durable = beforeSeal;
     }
 
-    /** The last record was not written. */
-    void takeBack(int start) {
+    /** Discards the last record as if it had not been written. */
+    void undoLastRecord(int start) {
         cut(start, records - 1);
     }
 
-    /** What follows is given back. */
-    void cut(int position, int ofRecords) {
+    /** Truncates the segment at this position. */
+    void cut(int position, int recordCount) {
         restore(position, position, Math.max(position, written));
         written = position;
         durable = Math.min(durable, position);
-        records = ofRecords;
+        records = recordCount;
     }
 
     /**
-     * Its first sector is not on the disk. Nothing forged is behind it here: that would be refused, since it could be
-     * the rest of a damaged segment.
+     * Loses the first sector. No forged records remain after it, because recovery would reject them as the possible
+     * rest of a corrupt segment.
      */
-    void loseHead() {
+    void loseHeader() {
         cut(0, 0);
         Arrays.fill(bytes, (byte) 0);
     }
 
-    /** Each sector that was written and not synced is on the disk, or is not: in any order. */
+    /** Keeps or discards each unsynced sector independently. */
     void tear(int sectorBytes, JournalBytes.Dice dice) {
         if (durable >= written) {
             return;
@@ -170,12 +170,12 @@ final class SegmentBytes {
         }
     }
 
-    /** Up to where whole records follow one another. */
-    int wholeBytes() {
+    /** Returns the length of the prefix that consists of intact records. */
+    int intactBytes() {
         Scan scan = scan(Integer.MAX_VALUE, JournalBytes.Mistake.NONE);
         try {
             while (scan.next() != null) {
-                // goes on to the end
+                // scan to the end
             }
         } catch (IOException e) {
             throw new AssertionError("every version is read", e);
@@ -183,10 +183,10 @@ final class SegmentBytes {
         return scan.position();
     }
 
-    boolean isWholeAt(int start) {
+    boolean isIntactAt(int start) {
         try {
             return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(start) == mark
-                    && scan(Integer.MAX_VALUE, JournalBytes.Mistake.NONE).wholeAt(start) != null;
+                    && scan(Integer.MAX_VALUE, JournalBytes.Mistake.NONE).intactAt(start) != null;
         } catch (IOException e) {
             throw new AssertionError("every version is read", e);
         }
@@ -196,24 +196,27 @@ final class SegmentBytes {
         return durable;
     }
 
-    /** What is durable even if the next segment comes to nothing. */
+    /** Returns the length that is durable even if the roll to the next segment is lost. */
     int beforeSeal() {
         return beforeSeal;
     }
 
-    /** @param sure up to where nothing can be taken back */
-    boolean damage(long zxid, int sure, boolean hasSuccessor, JournalBytes.Dice dice) {
+    /**
+     * @param certainEnd the length that no power loss can discard
+     */
+    boolean corrupt(long zxid, int certainEnd, boolean hasSuccessor, JournalBytes.Dice dice) {
         int position = 0;
-        for (int ordinal = 0; position < sure; ordinal++) {
+        for (int ordinal = 0; position < certainEnd; ordinal++) {
             int length = lengthAt(bytes, position);
             ByteBuffer record = ByteBuffer.wrap(bytes, position + PREFIX_BYTES, length);
             int next = aligned(position + PREFIX_BYTES + length);
             boolean found = ordinal > 0
-                    && JournalCodec.decode(JournalFormats.present(record)) instanceof JournalRecord.Append append
+                    && JournalCodec.decode(JournalFormats.toCurrentVersion(record))
+                            instanceof JournalRecord.Append append
                     && append.proposal().zxid() == zxid;
-            if (found && (hasSuccessor || isProved(next, sure, ordinal))) {
+            if (found && (hasSuccessor || isProved(next, certainEnd, ordinal))) {
                 bytes[position + PREFIX_BYTES + dice.below(length)] ^= (byte) (1 << dice.below(8));
-                damaged = true;
+                corrupted = true;
                 return true;
             }
             position = next;
@@ -233,24 +236,24 @@ final class SegmentBytes {
         return false;
     }
 
-    Scan scan(int program, JournalBytes.Mistake mistake) {
-        return new Scan(program, mistake);
+    Scan scan(int newestFormat, JournalBytes.Mistake mistake) {
+        return new Scan(newestFormat, mistake);
     }
 
     private static int aligned(int position) {
         return (position + SegmentSalt.ALIGNMENT - 1) & -SegmentSalt.ALIGNMENT;
     }
 
-    /** As {@link SegmentScan}. */
+    /** Mirrors {@link SegmentScan}. */
     final class Scan {
-        private final int program;
+        private final int newestFormat;
         private final JournalBytes.Mistake mistake;
         private int position;
         private int records;
         private long found; // the mark
 
-        Scan(int program, JournalBytes.Mistake mistake) {
-            this.program = program;
+        Scan(int newestFormat, JournalBytes.Mistake mistake) {
+            this.newestFormat = newestFormat;
             this.mistake = mistake;
         }
 
@@ -264,10 +267,10 @@ final class SegmentBytes {
 
         @Nullable
         ByteBuffer next() throws IOException {
-            ByteBuffer record = wholeAt(position);
+            ByteBuffer record = intactAt(position);
             if (record == null && mistake == JournalBytes.Mistake.HOLES_SKIPPED) {
                 for (int at = position + 4; record == null && at < bytes.length - JournalCodec.HEADER_BYTES; at += 4) {
-                    record = wholeAt(at);
+                    record = intactAt(at);
                     position = record == null ? position : at;
                 }
                 records = record == null ? records : JournalCodec.ordinal(record);
@@ -278,24 +281,24 @@ final class SegmentBytes {
             found = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(position);
             records++;
             position = aligned(position + PREFIX_BYTES + record.remaining());
-            return JournalFormats.present(record);
+            return JournalFormats.toCurrentVersion(record);
         }
 
-        private @Nullable ByteBuffer wholeAt(int at) throws IOException {
+        private @Nullable ByteBuffer intactAt(int at) throws IOException {
             int length = lengthAt(bytes, at);
             if (length == 0) {
                 return null;
             }
-            return whole(ByteBuffer.wrap(bytes, at + PREFIX_BYTES, length));
+            return intact(ByteBuffer.wrap(bytes, at + PREFIX_BYTES, length));
         }
 
-        private @Nullable ByteBuffer whole(ByteBuffer record) throws IOException {
+        private @Nullable ByteBuffer intact(ByteBuffer record) throws IOException {
             if (!JournalCodec.isIntact(record, number) || !isMarked(record.position() - PREFIX_BYTES)) {
                 return null;
             }
             int version = JournalCodec.version(record);
-            if (version > program) {
-                throw new UnsupportedFormatException("record " + JournalCodec.ordinal(record), version, program);
+            if (version > newestFormat) {
+                throw new UnsupportedFormatException("record " + JournalCodec.ordinal(record), version, newestFormat);
             }
             return record;
         }
@@ -310,19 +313,19 @@ final class SegmentBytes {
                                     == found);
         }
 
-        /** That nothing is missing that was durable. */
+        /** Checks that no durable record is missing. */
         void checkEnd() throws IOException {
             for (int at = position; at + JournalCodec.HEADER_BYTES <= bytes.length; at += 4) {
                 int claimed = JournalCodec.declaredLength(ByteBuffer.wrap(bytes, at, JournalCodec.HEADER_BYTES));
                 ByteBuffer record =
-                        claimed < 0 || claimed > bytes.length - at ? null : whole(ByteBuffer.wrap(bytes, at, claimed));
+                        claimed < 0 || claimed > bytes.length - at ? null : intact(ByteBuffer.wrap(bytes, at, claimed));
                 if (record != null && JournalCodec.forced(record) > records) {
-                    throw damage("record " + JournalCodec.ordinal(record) + " proves that it was durable");
+                    throw corrupt("record " + JournalCodec.ordinal(record) + " proves that it was durable");
                 }
             }
         }
 
-        CorruptDataException damage(String proof) {
+        CorruptDataException corrupt(String proof) {
             return new CorruptDataException("the journal is corrupt: in segment " + number + " record " + records
                     + ", at offset " + position + ", is missing or wrong: " + proof);
         }

@@ -15,7 +15,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Segments that are written over older ones. */
+/** Tests segments that reuse the files of purged ones. */
 class SegmentPoolTest {
     private static final int ROUNDS = 12;
     private static final int WRITES = 150;
@@ -25,27 +25,26 @@ class SegmentPoolTest {
 
     private Path live;
     private final Set<Object> files = new HashSet<>();
-    private int usedAgain;
+    private int reused;
 
     /**
-     * Writes, with a snapshot now and then; what is on the disk is read after each of some writes, as if the server had
-     * been killed there.
+     * Writes with periodic snapshots, and periodically recovers a copy of the disk as if the server had been killed.
      */
-    private void live(LongFunction<Proposal> write) throws IOException {
+    private void writeAndCheck(LongFunction<Proposal> write) throws IOException {
         live = root.resolve("live");
         long last = 0;
         try (DiskStorage storage = Disk.open(live)) {
             storage.recover();
-            Disk.enter(storage.journal(), 1);
+            Disk.enterEpoch(storage.journal(), 1);
             for (int round = 0; round < ROUNDS; round++) {
                 for (int i = 0; i < WRITES; i++) {
                     storage.journal().append(new JournalRecord.Append(write.apply(++last)));
                     storage.journal().force();
                     if (i % 50 == 7) {
-                        assertKilled(round + "-" + i, last);
+                        assertRecoversAfterKill(round + "-" + i, last);
                     }
                 }
-                note();
+                countReusedFiles();
                 storage.snapshots().write(z(last), out -> out.write(1));
                 storage.journal().purge(z(last), z(last));
             }
@@ -55,15 +54,15 @@ class SegmentPoolTest {
         assertThat(Disk.files(live, ".spare")).isEmpty();
     }
 
-    private void note() throws IOException {
+    private void countReusedFiles() throws IOException {
         for (Path segment : Disk.files(live, ".cq4")) {
             Object file =
                     Files.readAttributes(segment, BasicFileAttributes.class).fileKey();
-            usedAgain += files.add(file) ? 0 : 1;
+            reused += files.add(file) ? 0 : 1;
         }
     }
 
-    private void assertKilled(String name, long last) throws IOException {
+    private void assertRecoversAfterKill(String name, long last) throws IOException {
         Path copy = root.resolve(name);
         Disk.copy(live, copy);
         assertThat(StoppedServer.recovered(copy).last()).as(name).isEqualTo(z(last));
@@ -71,27 +70,27 @@ class SegmentPoolTest {
     }
 
     @Test
-    void what_they_held_before_is_not_read_again() throws IOException {
-        live(counter -> Disk.proposal(z(counter), 2000));
-        assertThat(usedAgain).isGreaterThan(2);
+    void old_records_in_a_reused_segment_are_not_recovered() throws IOException {
+        writeAndCheck(counter -> Disk.proposal(z(counter), 2000));
+        assertThat(reused).isGreaterThan(2);
     }
 
-    /** As when somebody stores a copy of another server's journal. */
+    /** For example, a client stores a copy of another server's journal. */
     @Test
-    void nor_are_records_that_stood_in_a_transaction() throws IOException {
-        live(counter -> {
+    void records_embedded_in_old_transaction_data_are_not_recovered() throws IOException {
+        writeAndCheck(counter -> {
             ByteBuffer txn = ByteBuffer.allocate(2000);
             for (int number = SegmentFiles.FIRST_NUMBER + 1; txn.remaining() > JournalCodec.HEADER_BYTES; number++) {
-                JournalCodec.Position place = new JournalCodec.Position(number, 3, 1_000_000);
-                txn.put(JournalCodec.encode(place, new JournalRecord.Truncate(1)));
+                JournalCodec.Position position = new JournalCodec.Position(number, 3, 1_000_000);
+                txn.put(JournalCodec.encode(position, new JournalRecord.Truncate(1)));
             }
             return new Proposal(z(counter), txn.array());
         });
-        assertThat(usedAgain).isGreaterThan(2);
+        assertThat(reused).isGreaterThan(2);
     }
 
     @Test
-    void two_of_the_right_length_are_kept_if_there_is_room() throws IOException {
+    void pool_keeps_two_spares_of_the_right_size_if_disk_space_allows() throws IOException {
         SegmentFiles segments = new SegmentFiles(root);
         for (int number = 1; number <= 4; number++) {
             Files.write(segments.sealed(number), new byte[number == 1 ? 99 : 100]);
@@ -112,7 +111,7 @@ class SegmentPoolTest {
     }
 
     @Test
-    void a_damaged_mark_hides_no_record() throws IOException {
+    void corrupt_mark_never_silently_hides_a_record() throws IOException {
         StoppedServer server = new StoppedServer(root);
         server.stopAfter(1, 10);
         Path dir = server.dir();

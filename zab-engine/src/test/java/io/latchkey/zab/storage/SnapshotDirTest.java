@@ -31,12 +31,12 @@ class SnapshotDirTest {
     }
 
     @Test
-    void what_was_written_is_read() throws IOException {
+    void snapshot_round_trips() throws IOException {
         for (int bytes : new int[] {0, 1, 100, 1 << 16, 300_000}) {
             byte[] body = body(bytes);
             snapshots.write(z(bytes), out -> out.write(body));
             assertThat(snapshots.read(z(bytes), InputStream::readAllBytes)).isEqualTo(body);
-            byte[] singly = snapshots.read(z(bytes), in -> {
+            byte[] byteByByte = snapshots.read(z(bytes), in -> {
                 byte[] read = new byte[bytes];
                 for (int i = 0; i < bytes; i++) {
                     read[i] = (byte) in.read();
@@ -44,13 +44,13 @@ class SnapshotDirTest {
                 assertThat(in.read()).isEqualTo(-1);
                 return read;
             });
-            assertThat(singly).isEqualTo(body);
+            assertThat(byteByByte).isEqualTo(body);
         }
         assertThat(snapshots.list()).containsExactly(z(0), z(1), z(100), z(1 << 16), z(300_000));
     }
 
     @Test
-    void writing_one_again_replaces_it() throws IOException {
+    void writing_the_same_zxid_replaces_the_snapshot() throws IOException {
         snapshots.write(z(1), out -> out.write(1));
         snapshots.write(z(1), out -> out.write(2));
         assertThat(snapshots.list()).containsExactly(z(1));
@@ -58,7 +58,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void a_body_that_fails_leaves_nothing() throws IOException {
+    void failed_write_leaves_no_file() throws IOException {
         assertThatIOException()
                 .isThrownBy(() -> snapshots.write(z(1), out -> {
                     out.write(new byte[100_000]);
@@ -69,7 +69,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void a_body_may_close_what_it_writes_to() throws IOException {
+    void writer_may_close_the_output_stream() throws IOException {
         snapshots.write(z(1), out -> {
             out.write(7);
             out.close();
@@ -78,7 +78,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void what_a_crash_left_half_written_goes_at_the_next_start() throws IOException {
+    void partial_files_are_deleted_on_open() throws IOException {
         Files.write(dir.resolve("snapshot-0000000100000001.writing"), body(10));
         Files.write(dir.resolve("snapshot-0000000100000001.receiving12"), body(10));
         Files.write(dir.resolve("notes.txt"), body(10));
@@ -88,7 +88,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void the_newest_stay() throws IOException {
+    void purge_keeps_the_newest_snapshots() throws IOException {
         for (int i = 1; i <= 5; i++) {
             snapshots.write(z(i), out -> out.write(1));
         }
@@ -107,14 +107,14 @@ class SnapshotDirTest {
     }
 
     @Test
-    void the_version_before_is_read() throws IOException {
+    void previous_format_version_is_readable() throws IOException {
         snapshots.write(z(1), out -> out.write(7));
         sealAs(Directories.list(dir).get(0), 1);
         assertThat(snapshots.read(z(1), InputStream::readAllBytes)).containsExactly(7);
     }
 
     @Test
-    void a_later_version_is_refused_by_its_name_and_is_no_damage() throws IOException {
+    void newer_format_version_is_reported_as_unsupported_not_as_corrupt() throws IOException {
         snapshots.write(z(1), out -> out.write(7));
         Path file = Directories.list(dir).get(0);
         sealAs(file, 3);
@@ -125,7 +125,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void a_draft_is_no_snapshot_before_it_is_published() throws IOException {
+    void draft_is_not_listed_until_it_is_published() throws IOException {
         SnapshotStore.Draft draft = snapshots.draft(z(1));
         SnapshotStore.Draft other = snapshots.draft(z(1));
         draft.write(out -> out.write(7));
@@ -140,7 +140,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void a_flipped_bit_anywhere_is_found() throws IOException {
+    void flipped_bit_at_any_offset_is_detected() throws IOException {
         snapshots.write(z(1), out -> out.write(body(200)));
         Path file = Directories.list(dir).get(0);
         for (int at = 0; at < Files.size(file); at++) {
@@ -155,7 +155,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void a_file_cut_anywhere_or_too_long_is_found() throws IOException {
+    void truncated_or_extended_file_is_detected() throws IOException {
         snapshots.write(z(1), out -> out.write(body(200)));
         Path file = Directories.list(dir).get(0);
         byte[] whole = Files.readAllBytes(file);
@@ -173,7 +173,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void one_under_the_name_of_another_is_found() throws IOException {
+    void file_name_with_the_wrong_zxid_is_detected() throws IOException {
         snapshots.write(z(1), out -> out.write(body(200)));
         Files.move(Directories.list(dir).get(0), dir.resolve("snapshot-0000000100000002"));
         assertThatExceptionOfType(CorruptDataException.class)
@@ -182,7 +182,7 @@ class SnapshotDirTest {
     }
 
     @Test
-    void a_missing_one_is_named() {
+    void missing_snapshot_is_reported_with_its_file_name() {
         assertThatExceptionOfType(CorruptDataException.class)
                 .isThrownBy(() -> snapshots.read(z(9), InputStream::readAllBytes))
                 .withMessageContaining("snapshot-0000000100000009");

@@ -10,10 +10,10 @@ import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An event loop on the thread that has made it. Its writes end when the test says so. */
+/** An event loop on the creating thread, whose writes the test completes manually. */
 public final class StepwiseLoop implements AsyncDiskIo {
     private final Thread thread = Thread.currentThread();
-    private final Queue<Write> begun = new ArrayDeque<>();
+    private final Queue<Write> pending = new ArrayDeque<>();
 
     private record Write(FileChannel file, ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended) {}
 
@@ -28,7 +28,7 @@ public final class StepwiseLoop implements AsyncDiskIo {
         return new AsyncFile() {
             @Override
             public void write(ByteBuffer blocks, long position, Consumer<@Nullable IOException> ended) {
-                begun.add(new Write(file, blocks, position, ended));
+                pending.add(new Write(file, blocks, position, ended));
             }
 
             @Override
@@ -38,20 +38,20 @@ public final class StepwiseLoop implements AsyncDiskIo {
         };
     }
 
-    /** Of writes that have not ended. */
+    /** Returns the number of pending writes. */
     public int waiting() {
-        return begun.size();
+        return pending.size();
     }
 
-    /** The oldest write ends. */
+    /** Completes the oldest write. */
     public void end() throws IOException {
-        Write write = begun.remove();
+        Write write = pending.remove();
         write.file().write(write.blocks(), write.position());
         write.ended().accept(null);
     }
 
-    /** The oldest write fails. */
+    /** Fails the oldest write. */
     public void fail(IOException reason) {
-        begun.remove().ended().accept(reason);
+        pending.remove().ended().accept(reason);
     }
 }

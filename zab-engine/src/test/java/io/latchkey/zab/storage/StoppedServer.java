@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssertAlternative;
 
-/** The data directory of a server that was stopped or killed, and what tests ask of its recovery. */
+/** The data directory of a stopped or killed server, with assertions on its recovery. */
 final class StoppedServer {
     static final int BYTES = 100;
 
@@ -31,7 +31,7 @@ final class StoppedServer {
         return dir;
     }
 
-    /** A directory as a process leaves it that is killed after a force. */
+    /** Creates the directory that a process leaves if it is killed after a force. */
     void killAfter(long from, long to) throws IOException {
         Path live = root.resolve("live");
         try (DiskStorage storage = Disk.open(live)) {
@@ -69,14 +69,14 @@ final class StoppedServer {
         return Disk.files(dir, ".cq4").get(0);
     }
 
-    /** Refused, twice the same, with every file as it was. */
-    static ThrowableAssertAlternative<CorruptDataException> assertRefused(Path dir) throws IOException {
+    /** Asserts that recovery fails twice in a row and modifies no file. */
+    static ThrowableAssertAlternative<CorruptDataException> assertRejected(Path dir) throws IOException {
         Map<Path, byte[]> before = contents(dir);
         assertThatExceptionOfType(CorruptDataException.class).isThrownBy(() -> Disk.stateOf(dir));
-        ThrowableAssertAlternative<CorruptDataException> refusal =
+        ThrowableAssertAlternative<CorruptDataException> rejection =
                 assertThatExceptionOfType(CorruptDataException.class).isThrownBy(() -> Disk.stateOf(dir));
         assertUnchanged(dir, before);
-        return refusal;
+        return rejection;
     }
 
     static void assertUnchanged(Path dir, Map<Path, byte[]> before) throws IOException {

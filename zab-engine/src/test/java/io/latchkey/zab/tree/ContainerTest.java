@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.protocol.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-/** Containers go when they have served: wire.md 2, item 26. */
+/** Tests the reaping of container znodes: wire.md 2, item 26. */
 class ContainerTest {
     private final Leader leader = new Leader();
 
@@ -14,7 +14,7 @@ class ContainerTest {
     }
 
     @Test
-    void a_container_is_reaped_once_it_had_a_child_and_has_none() {
+    void container_is_reapable_only_after_its_last_child_is_deleted() {
         leader.create("/c", CreateMode.CONTAINER);
         assertThat(leader.tree().reapableContainers(9)).isEmpty();
         assertThat(reap("/c")).isEqualTo(new Result.Failed(ErrorCode.BAD_ARGUMENTS));
@@ -33,7 +33,7 @@ class ContainerTest {
     }
 
     @Test
-    void a_container_that_is_deleted_by_hand_is_forgotten() {
+    void explicitly_deleted_container_is_no_longer_reapable() {
         leader.create("/c", CreateMode.CONTAINER);
         leader.create("/c/x");
         leader.delete("/c/x");
@@ -42,7 +42,7 @@ class ContainerTest {
     }
 
     @Test
-    void a_container_inside_a_container_frees_the_outer_one() {
+    void reaping_a_nested_container_makes_its_parent_reapable() {
         leader.create("/locks/l", CreateMode.CONTAINER);
         leader.create("/locks/l/i", CreateMode.CONTAINER);
         leader.create("/locks/l/i/x");
@@ -53,7 +53,7 @@ class ContainerTest {
     }
 
     @Test
-    void the_end_of_a_session_frees_containers() {
+    void session_close_makes_emptied_containers_reapable() {
         leader.open(5).create("/c", CreateMode.CONTAINER);
         leader.create("/c/e", CreateMode.EPHEMERAL);
         leader.submit(new Request.CloseSession(5));
@@ -61,7 +61,7 @@ class ContainerTest {
     }
 
     @Test
-    void only_so_many_are_listed_and_in_order() {
+    void reapable_containers_are_listed_in_order_up_to_the_limit() {
         for (String path : new String[] {"/c", "/a", "/b"}) {
             leader.create(path, CreateMode.CONTAINER);
             leader.create(path + "/x");
@@ -71,7 +71,7 @@ class ContainerTest {
     }
 
     @Test
-    void other_nodes_are_not_reaped_and_clients_do_not_reap() {
+    void reap_is_rejected_for_non_containers_and_for_clients() {
         leader.create("/p");
         leader.create("/p/x");
         leader.delete("/p/x");

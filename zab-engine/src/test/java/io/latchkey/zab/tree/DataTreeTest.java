@@ -20,7 +20,7 @@ class DataTreeTest {
         return new Txn.Create(path, Leader.bytes("x"), Acl.OPEN, NodeKind.PERSISTENT, 0);
     }
 
-    /** Applies without a leader to say what comes of it. */
+    /** Applies a transaction directly, without a digest from a leader. */
     private static DataTree force(DataTree tree, long zxid, Txn txn) {
         TreeEdit edit = TreeEdit.next(tree, zxid, 1_000);
         edit.apply(txn);
@@ -28,7 +28,7 @@ class DataTreeTest {
     }
 
     @Test
-    void an_older_tree_stays_as_it_was_and_shares_what_did_not_change() {
+    void older_tree_is_immutable_and_shares_unchanged_nodes() {
         DataTree before = force(force(DataTree.empty(), 1, create("/a")), 2, create("/b"));
         DataTree after = force(before, 3, create("/a/x"));
         assertThat(before.node("/a/x")).isNull();
@@ -41,7 +41,7 @@ class DataTreeTest {
     }
 
     @Test
-    void the_digest_tells_apart_what_differs_in_anything() {
+    void digest_changes_with_any_difference_in_state() {
         DataTree base = force(DataTree.empty(), 1, create("/a"));
         Stream<DataTree> others = Stream.of(
                 DataTree.empty(),
@@ -76,7 +76,7 @@ class DataTreeTest {
     }
 
     @Test
-    void another_digest_than_the_leaders_is_an_inconsistency() {
+    void digest_mismatch_with_the_leader_is_an_inconsistency() {
         DataTree expected = force(DataTree.empty(), 1, create("/a"));
         assertThat(DataTree.empty()
                         .apply(1, record(create("/a"), expected.digest()))
@@ -89,7 +89,7 @@ class DataTreeTest {
     }
 
     @Test
-    void zxids_only_rise() {
+    void apply_requires_increasing_zxids() {
         DataTree tree = force(DataTree.empty(), 5, new Txn.Noop());
         assertThatThrownBy(() -> tree.apply(5, record(new Txn.Noop(), tree.digest())))
                 .isInstanceOf(InconsistentStateException.class);
@@ -124,7 +124,7 @@ class DataTreeTest {
 
     @ParameterizedTest
     @MethodSource("misfits")
-    void a_transaction_that_does_not_fit_is_an_inconsistency(Txn txn) {
+    void inapplicable_transaction_is_an_inconsistency(Txn txn) {
         DataTree tree = force(DataTree.empty(), 1, create("/a"));
         tree = force(tree, 2, new Txn.OpenSession(5, new byte[16], 1_000));
         DataTree ready = force(tree, 3, new Txn.Create("/e", null, Acl.OPEN, NodeKind.EPHEMERAL, 5));
@@ -132,7 +132,7 @@ class DataTreeTest {
     }
 
     @Test
-    void equal_access_lists_are_kept_once() {
+    void equal_acls_share_one_instance() {
         DataTree tree = force(DataTree.empty(), 1, create("/a"));
         assertThat(tree.node("/a").acl()).isSameAs(Acl.OPEN);
         List<Acl> acl = List.of(new Acl(Acl.READ, Id.ANYONE));
@@ -143,7 +143,7 @@ class DataTreeTest {
     }
 
     @Test
-    void a_very_deep_path_is_no_problem() {
+    void path_of_maximum_depth_is_supported() {
         DataTree tree = DataTree.empty();
         StringBuilder path = new StringBuilder();
         for (int i = 1; i <= ZPath.LENGTH_MAX / 2; i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The index of queues against what a look at all nodes says. */
+/** Compares the queue index with a naive scan of all znodes. */
 class EntryQueueTest {
     private static final Pattern ENTRY =
             Pattern.compile(".*(lock-|__WRIT__|__READ__|__lock__|__rlock__)(\\d{10}|-\\d{9,10})");
@@ -38,10 +38,10 @@ class EntryQueueTest {
 
     private final Leader leader = new Leader();
 
-    private record Place(String name, int sequence, boolean shared) {}
+    private record Entry(String name, int sequence, boolean shared) {}
 
-    private static List<Place> naive(DataTree tree, String path) {
-        List<Place> places = new ArrayList<>();
+    private static List<Entry> naive(DataTree tree, String path) {
+        List<Entry> entries = new ArrayList<>();
         ZNode node = tree.node(path);
         for (String name : node == null ? List.<String>of() : node.childNames()) {
             Matcher entry = ENTRY.matcher(name);
@@ -49,40 +49,40 @@ class EntryQueueTest {
                 long number = Long.parseLong(entry.group(2));
                 if (number == (int) number) {
                     boolean shared = List.of("__READ__", "__rlock__").contains(entry.group(1));
-                    places.add(new Place(name, (int) number, shared));
+                    entries.add(new Entry(name, (int) number, shared));
                 }
             }
         }
-        places.sort(Comparator.comparingInt(Place::sequence)
-                .thenComparing(Place::shared)
-                .thenComparing(Place::name));
-        return places;
+        entries.sort(Comparator.comparingInt(Entry::sequence)
+                .thenComparing(Entry::shared)
+                .thenComparing(Entry::name));
+        return entries;
     }
 
     private static void compare(DataTree tree) {
         int used = 0;
         for (String path : QUEUES) {
-            List<Place> places = naive(tree, path);
+            List<Entry> entries = naive(tree, path);
             EntryQueue queue = tree.queue(path);
-            used += places.isEmpty() ? 0 : 1;
+            used += entries.isEmpty() ? 0 : 1;
             assertThat(queue.names())
                     .as(path)
-                    .isEqualTo(places.stream().map(Place::name).toList());
-            assertThat(queue.size()).isEqualTo(places.size());
+                    .isEqualTo(entries.stream().map(Entry::name).toList());
+            assertThat(queue.size()).isEqualTo(entries.size());
             for (int limit : new int[] {0, 1, 2, 1_000}) {
-                assertThat(queue.first(limit)).isEqualTo(queue.names().subList(0, Math.min(limit, places.size())));
+                assertThat(queue.first(limit)).isEqualTo(queue.names().subList(0, Math.min(limit, entries.size())));
             }
-            assertThat(queue.grantedCount()).as("%s", places).isEqualTo((int) places.stream()
-                    .filter(place -> queue.isGranted(place.name()))
+            assertThat(queue.grantedCount()).as("%s", entries).isEqualTo((int) entries.stream()
+                    .filter(queued -> queue.isGranted(queued.name()))
                     .count());
-            assertThat(queue.isFree(false)).isEqualTo(places.isEmpty());
-            assertThat(queue.isFree(true)).isEqualTo(places.stream().allMatch(Place::shared));
+            assertThat(queue.isFree(false)).isEqualTo(entries.isEmpty());
+            assertThat(queue.isFree(true)).isEqualTo(entries.stream().allMatch(Entry::shared));
             boolean onlyReaders = true;
-            for (int i = 0; i < places.size(); i++) {
-                Place place = places.get(i);
-                onlyReaders &= place.shared();
-                assertThat(queue.isGranted(place.name()))
-                        .as("%s of %s", place, places)
+            for (int i = 0; i < entries.size(); i++) {
+                Entry queued = entries.get(i);
+                onlyReaders &= queued.shared();
+                assertThat(queue.isGranted(queued.name()))
+                        .as("%s of %s", queued, entries)
                         .isEqualTo(i == 0 || onlyReaders);
             }
             assertThat(queue.isGranted("_c_z-lock-0000000000")).isFalse();
@@ -104,7 +104,7 @@ class EntryQueueTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void it_is_what_a_look_at_all_nodes_says(long seed) throws IOException {
+    void queue_index_matches_a_naive_scan_under_random_operations(long seed) throws IOException {
         Random random = new Random(seed);
         QUEUES.forEach(leader::create);
         for (int step = 0; step < 1_500; step++) {
@@ -118,12 +118,12 @@ class EntryQueueTest {
 
     private void step(Random random) {
         long session = 1 + random.nextInt(3);
-        int dice = random.nextInt(40);
+        int roll = random.nextInt(40);
         if (leader.tree().session(session) == null) {
             leader.open(session);
-        } else if (dice == 0) {
+        } else if (roll == 0) {
             leader.submit(Submission.ofServer(new Request.ExpireSession(session)));
-        } else if (dice < 5) {
+        } else if (roll < 5) {
             List<Request> ops = new ArrayList<>();
             for (int i = random.nextInt(5); i >= 0; i--) {
                 ops.add(op(random));
@@ -138,11 +138,11 @@ class EntryQueueTest {
         String queue = QUEUES.get(random.nextInt(QUEUES.size()));
         EntryQueue now = leader.tree().queue(queue);
         if (random.nextInt(12) < 5 && now.size() > 0) {
-            int place = random.nextBoolean() ? 0 : random.nextInt(now.size());
-            return new Request.Delete(queue + "/" + now.names().get(place), -1);
+            int queued = random.nextBoolean() ? 0 : random.nextInt(now.size());
+            return new Request.Delete(queue + "/" + now.names().get(queued), -1);
         }
         String name = PREFIXES.get(random.nextInt(PREFIXES.size()));
-        if (random.nextInt(8) == 0) { // made by hand, in no order at all
+        if (random.nextInt(8) == 0) { // an arbitrary, explicit sequence number
             ZNode parent = leader.tree().node(queue);
             long number = (parent == null ? 0 : parent.createCount()) + random.nextInt(40) - 30;
             return new Request.Create(
@@ -153,31 +153,31 @@ class EntryQueueTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void numbers_from_all_over_harm_nobody(long seed) throws IOException {
+    void arbitrary_sequence_numbers_keep_the_index_consistent(long seed) throws IOException {
         Random random = new Random(seed);
         leader.create("/q");
-        List<String> there = new ArrayList<>();
+        List<String> present = new ArrayList<>();
         for (int step = 0; step < 1_000; step++) {
-            if (there.isEmpty() || random.nextInt(9) < 5) {
+            if (present.isEmpty() || random.nextInt(9) < 5) {
                 String kind = random.nextBoolean() ? "a-lock-" : "b-__READ__";
                 String name = kind + OpPreparer.sequence(random.nextInt());
                 leader.submit(new Request.Create("/q/" + name, null, Acl.OPEN, CreateMode.PERSISTENT));
-                there.add(name);
+                present.add(name);
             } else {
-                leader.submit(new Request.Delete("/q/" + there.remove(random.nextInt(there.size())), -1));
+                leader.submit(new Request.Delete("/q/" + present.remove(random.nextInt(present.size())), -1));
             }
             EntryQueue queue = leader.tree().queue("/q");
-            assertThat(queue.names()).containsExactlyInAnyOrderElementsOf(there);
-            assertThat(queue.isFree(true)).isEqualTo(there.stream().noneMatch(name -> name.startsWith("a-lock-")));
-            if (!there.isEmpty()) {
+            assertThat(queue.names()).containsExactlyInAnyOrderElementsOf(present);
+            assertThat(queue.isFree(true)).isEqualTo(present.stream().noneMatch(name -> name.startsWith("a-lock-")));
+            if (!present.isEmpty()) {
                 assertThat(queue.isGranted(queue.names().get(0))).isTrue();
             }
         }
-        assertThat(reloaded(leader.tree()).queue("/q").names()).containsExactlyInAnyOrderElementsOf(there);
+        assertThat(reloaded(leader.tree()).queue("/q").names()).containsExactlyInAnyOrderElementsOf(present);
     }
 
     @Test
-    void a_name_tells_its_attempt() {
+    void attempt_prefix_is_extracted_from_an_entry_name() {
         for (String kind : List.of("_c_1-lock-", "_c_1-__WRIT__", "_c_1-__READ__", "_c_1-delay15000-lock-")) {
             for (String number : List.of("0000000042", "2147483647", "-2147483648", "-214748364")) {
                 assertThat(EntryName.attempt(kind + number)).isEqualTo(kind);
@@ -187,7 +187,7 @@ class EntryQueueTest {
     }
 
     @Test
-    void names_that_look_nearly_like_entries_are_none() {
+    void entry_name_parser_rejects_near_misses() {
         for (String name : List.of(
                 "lock-",
                 "lock-12",
@@ -207,14 +207,14 @@ class EntryQueueTest {
         assertThat(EntryName.parse("_c_1-__WRIT__-2147483648"))
                 .isEqualTo(new EntryName("_c_1-__WRIT__-2147483648", EntryKind.WRITER, Integer.MIN_VALUE));
         assertThat(EntryName.parse("_c_1-lock--00000007")).isNull();
-        for (int number : new int[] {-7, -999_999_999, -1_000_000_000, -1, 0, 7}) { // as ZooKeeper writes them
+        for (int number : new int[] {-7, -999_999_999, -1_000_000_000, -1, 0, 7}) { // ZooKeeper's format
             String name = "_c_1-lock-" + String.format("%010d", number);
             assertThat(EntryName.parse(name)).isEqualTo(new EntryName(name, EntryKind.LOCK, number));
         }
     }
 
     @Test
-    void the_order_goes_on_when_the_servers_32_bit_counter_overflows() throws IOException {
+    void queue_order_survives_sequence_number_overflow() throws IOException {
         leader.open(1);
         leader.create("/q");
         DataTree before = leader.tree();
@@ -236,7 +236,7 @@ class EntryQueueTest {
     @Test
     @Tag("trap-10")
     @Tag("trap-35")
-    void a_reader_in_a_writers_place_stands_before_those_behind_also_while_the_counter_overflows() throws IOException {
+    void downgraded_reader_keeps_its_position_across_sequence_overflow() throws IOException {
         leader.open(1);
         leader.create("/q");
         DataTree tree = withCreateCount(leader.tree(), 2_147_483_640);
@@ -249,7 +249,7 @@ class EntryQueueTest {
                 .containsExactly("_c_w-__WRIT__2147483646", "_c_r-__READ__2147483647", "_c_w-__WRIT__-2147483648");
         while (!names.isEmpty()) {
             String first = names.get(0);
-            if (first.contains("__WRIT__")) { // as Curator does it, in two steps
+            if (first.contains("__WRIT__")) { // a two-step downgrade, like Curator's
                 String reader = first.replace("__WRIT__", "__READ__");
                 tree = applied(tree, create("/q/" + reader, CreateMode.EPHEMERAL));
                 names.add(1, reader);
@@ -286,7 +286,7 @@ class EntryQueueTest {
                 .tree();
     }
 
-    /** The tree with a {@code /q} that has had so many children. */
+    /** Returns the tree with the create count of {@code /q} set to {@code count}. */
     private static DataTree withCreateCount(DataTree tree, long count) {
         TreeLoader loader = TestNodeSpec.loader(tree.zxid());
         tree.sessions().forEach(loader::session);

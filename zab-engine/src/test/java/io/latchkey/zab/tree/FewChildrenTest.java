@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FewChildrenTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void children_are_the_same_whether_few_or_many(long seed) {
+    void children_match_a_hash_map_across_the_size_threshold(long seed) {
         Random random = new Random(seed);
         Map<String, ZNode> expected = new HashMap<>();
         Children children = Children.NONE;

@@ -11,13 +11,13 @@ class HiddenDefaultNodesTest {
 
     private final Leader leader = new Leader().as(CLIENT);
 
-    private Iterable<String> shown() {
+    private Iterable<String> visibleChildren() {
         return HiddenDefaultNodes.childNames("/", leader.tree().root);
     }
 
     @Test
-    void a_new_tree_shows_what_zookeepers_does() {
-        assertThat(shown()).containsExactly("zookeeper");
+    void new_tree_shows_only_the_znodes_that_zookeeper_has() {
+        assertThat(visibleChildren()).containsExactly("zookeeper");
         assertThat(leader.tree().nodeCount() - HiddenDefaultNodes.count(leader.tree()))
                 .isEqualTo(4);
         assertThat(HiddenDefaultNodes.stat("/", leader.tree().root).numChildren())
@@ -25,32 +25,32 @@ class HiddenDefaultNodesTest {
     }
 
     @Test
-    void a_node_shows_up_with_the_first_child_and_stays() {
+    void hidden_znode_becomes_permanently_visible_with_its_first_child() {
         int before = HiddenDefaultNodes.stat("/", leader.tree().root).cversion();
         leader.create("/config/orders");
-        assertThat(shown()).containsExactlyInAnyOrder("zookeeper", "config");
+        assertThat(visibleChildren()).containsExactlyInAnyOrder("zookeeper", "config");
         assertThat(HiddenDefaultNodes.stat("/", leader.tree().root).cversion()).isGreaterThan(before);
         leader.delete("/config/orders");
-        assertThat(shown()).containsExactlyInAnyOrder("zookeeper", "config");
+        assertThat(visibleChildren()).containsExactlyInAnyOrder("zookeeper", "config");
     }
 
     @Test
-    void clients_can_make_it_as_if_it_were_not_there_but_only_once() {
+    void client_can_create_a_hidden_default_znode_once() {
         Request create = new Request.Create("/locks", Leader.bytes("mine"), Acl.OPEN, CreateMode.CONTAINER);
         assertThat(leader.submit(create))
                 .as("by a server of before")
                 .isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));
         leader.as(HiddenDefaultNodes.withMultipartResult(CLIENT, create));
         assertThat(leader.submit(create)).isInstanceOf(Result.Multi.class);
-        ZNode made = leader.tree().node("/locks");
-        assertThat(made.kind()).isEqualTo(NodeKind.CONTAINER);
-        assertThat(made.czxid()).isEqualTo(leader.tree().zxid());
-        assertThat(shown()).contains("locks");
+        ZNode created = leader.tree().node("/locks");
+        assertThat(created.kind()).isEqualTo(NodeKind.CONTAINER);
+        assertThat(created.czxid()).isEqualTo(leader.tree().zxid());
+        assertThat(visibleChildren()).contains("locks");
         assertThat(leader.submit(create)).isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));
     }
 
     @Test
-    void the_servers_own_node_can_not_be_made() {
+    void client_cannot_create_the_latchkey_system_znode() {
         Request create = new Request.Create("/latchkey", null, Acl.OPEN, CreateMode.PERSISTENT);
         leader.as(HiddenDefaultNodes.withMultipartResult(CLIENT, create));
         assertThat(leader.submit(create)).isEqualTo(new Result.Failed(ErrorCode.NODE_EXISTS));

@@ -26,7 +26,7 @@ class IpRangeTest {
         "::ffff:1.2.3.4, ::ffff:102:304, true",
         "10.1.2.3, nonsense, false",
     })
-    void a_range_contains_an_address_or_not(String range, String address, boolean contains) {
+    void range_matches_ipv4_and_ipv6_addresses_by_prefix(String range, String address, boolean contains) {
         AccessRules.IpRange parsed = AccessRules.IpRange.parse(range);
         assertThat(parsed).isNotNull();
         assertThat(parsed != null && parsed.contains(address)).isEqualTo(contains);
@@ -59,7 +59,7 @@ class IpRangeTest {
                 "localhost",
                 "1.2.3.٤"
             })
-    void these_are_no_ranges(String text) {
+    void malformed_ranges_are_rejected(String text) {
         assertThat(AccessRules.IpRange.parse(text)).isNull();
     }
 }

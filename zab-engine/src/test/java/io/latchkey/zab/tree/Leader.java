@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A leader and a replica in one: everything goes through the byte forms and is applied twice, with equal outcome. */
+/** A leader and a replica in one. Each request is serialized and applied to both, and the results must be equal. */
 public final class Leader {
     public static final Caller NOBODY = new Caller(List.of(), false);
 
@@ -25,7 +25,7 @@ public final class Leader {
     private List<Change> changes = List.of();
     private @Nullable TxnRecord last;
 
-    /** A rule that only adds something, which a lambda can be. */
+    /** A write rule that only adds transactions, so that a lambda can implement it. */
     @FunctionalInterface
     public interface Adding extends WriteRule {
         @Override
@@ -40,14 +40,14 @@ public final class Leader {
         return tree;
     }
 
-    /** Leads with what another has left, who had other rules. */
+    /** Continues from the state of another leader, which may have had different rules. */
     public void goOnWith(Leader other) {
         tree = other.tree;
         replica = other.replica;
         timeMs = other.timeMs;
     }
 
-    /** What the last transaction changed. */
+    /** Returns the changes of the last transaction. */
     public List<Change> changes() {
         return changes;
     }
@@ -63,13 +63,13 @@ public final class Leader {
         return timeMs;
     }
 
-    /** Requests come from this caller from now on. */
+    /** Submits subsequent requests as this caller. */
     public Leader as(Caller next) {
         caller = next;
         return this;
     }
 
-    /** Requests come from this session from now on; 0 for none. */
+    /** Submits subsequent requests in this session, or in none if the ID is 0. */
     public Leader in(long id) {
         sessionId = id;
         return this;
@@ -100,7 +100,7 @@ public final class Leader {
         return prepared.applied().result();
     }
 
-    /** The names of what changed and where: {@code Created /a}. */
+    /** Describes each change by type and path, such as {@code Created /a}. */
     public static List<String> describe(List<Change> changes) {
         List<String> lines = new ArrayList<>();
         for (Change change : changes) {
@@ -146,7 +146,7 @@ public final class Leader {
         return submit(new Request.Multi(List.of(ops)));
     }
 
-    /** Opens a session with the password {@link #password} and requests come from it from now on. */
+    /** Opens a session with the password {@link #password}, and submits subsequent requests in it. */
     public Leader open(long id) {
         Result result = submit(Submission.ofServer(new Request.OpenSession(id, password(id), 4_000)));
         assertThat(result).isInstanceOf(Result.Attached.class);

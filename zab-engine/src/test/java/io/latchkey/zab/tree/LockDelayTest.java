@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What keeps the place of a holder whose session has expired. */
+/** Tests the tombstone that keeps the queue position of a holder whose session has expired. */
 class LockDelayTest {
     private static final String ATTEMPT = "c_11111111-1111-8111-8111-111111111111-";
     private static final String OTHER = "_c_22222222-2222-8222-8222-222222222222-";
@@ -29,7 +29,7 @@ class LockDelayTest {
         leader.open(8).open(9);
     }
 
-    private void enter(long session, String prefix) {
+    private void enqueue(long session, String prefix) {
         leader.in(session).create("/locks/" + prefix, CreateMode.EPHEMERAL_SEQUENTIAL);
     }
 
@@ -42,7 +42,7 @@ class LockDelayTest {
     }
 
     @Test
-    void a_name_says_how_long() {
+    void lock_delay_is_parsed_from_the_entry_name() {
         assertThat(LockDelay.ms("/locks/_" + DELAYED)).isEqualTo(1_500);
         assertThat(LockDelay.ms("_" + ATTEMPT + "delay60000-revocable-lock-0000000001"))
                 .isEqualTo(60_000);
@@ -65,7 +65,7 @@ class LockDelayTest {
     }
 
     @Test
-    void who_asks_for_a_delay_that_cannot_be_kept_is_refused() {
+    void acquire_with_an_invalid_lock_delay_is_rejected() {
         for (String rest : List.of("delay60001-lock-", "delay-lock-", "delay0-lock-", "delayed-lock-")) {
             Request.NewEntry entry = new Request.NewEntry("/locks", 0, "_" + ATTEMPT + rest, null);
             assertThat(leader.submit(new Request.Acquire(List.of(entry), Acl.OPEN, false, false)))
@@ -77,9 +77,9 @@ class LockDelayTest {
     }
 
     @Test
-    void the_place_of_an_expired_holder_is_kept_in_the_same_transaction() throws IOException {
-        enter(8, "_" + DELAYED);
-        enter(9, OTHER + "lock-");
+    void expired_holder_is_replaced_by_a_tombstone_in_the_same_transaction() throws IOException {
+        enqueue(8, "_" + DELAYED);
+        enqueue(9, OTHER + "lock-");
         String waiting = OTHER + "lock-0000000001";
         expire(8);
         assertThat(leader.txn()).isEqualTo(new Txn.CloseSession(8, List.of(ENTRY), true, List.of(0)));
@@ -102,7 +102,7 @@ class LockDelayTest {
         assertThat(reloaded.tombstones()).containsExactly(TOMBSTONE);
         assertThat(reloaded.queue("/locks").names()).isEqualTo(queue());
 
-        enter(9, OTHER + "lock-");
+        enqueue(9, OTHER + "lock-");
         assertThat(queue()).last().isEqualTo(OTHER + "lock-0000000003");
         leader.delete(TOMBSTONE);
         assertThat(leader.tree().queue("/locks").isGranted(waiting)).isTrue();
@@ -110,19 +110,19 @@ class LockDelayTest {
     }
 
     @Test
-    void nothing_is_kept_for_others() {
-        enter(8, "_" + DELAYED);
+    void no_tombstone_for_closed_sessions_waiters_or_entries_without_a_delay() {
+        enqueue(8, "_" + DELAYED);
         leader.submit(new Request.CloseSession(8));
         assertThat(queue()).as("a session that is closed").isEmpty();
 
         leader.open(8);
-        enter(9, OTHER + "lock-");
-        enter(8, "_" + DELAYED);
+        enqueue(9, OTHER + "lock-");
+        enqueue(8, "_" + DELAYED);
         expire(8);
         assertThat(queue()).as("one that waits").containsExactly(OTHER + "lock-0000000001");
 
         leader.open(8);
-        enter(8, "_" + DELAYED);
+        enqueue(8, "_" + DELAYED);
         leader.submit(Submission.ofServer(new Request.CloseSession(8)));
         expire(9);
         assertThat(queue())
@@ -131,11 +131,11 @@ class LockDelayTest {
     }
 
     @Test
-    void readers_pass_and_writers_wait() {
-        enter(8, "_" + ATTEMPT + "delay1500-__READ__");
-        enter(9, OTHER + "__READ__");
-        enter(9, OTHER + "__WRIT__");
-        enter(8, "_" + ATTEMPT + "delay1500-__READ__");
+    void reader_tombstone_blocks_writers_but_not_readers() {
+        enqueue(8, "_" + ATTEMPT + "delay1500-__READ__");
+        enqueue(9, OTHER + "__READ__");
+        enqueue(9, OTHER + "__WRIT__");
+        enqueue(8, "_" + ATTEMPT + "delay1500-__READ__");
         expire(8);
         EntryQueue queue = leader.tree().queue("/locks");
         assertThat(queue.names())
@@ -150,16 +150,16 @@ class LockDelayTest {
     }
 
     @Test
-    void a_tombstone_bears_no_children() {
-        enter(8, "_" + DELAYED);
+    void tombstone_cannot_have_children() {
+        enqueue(8, "_" + DELAYED);
         expire(8);
         assertThat(leader.in(9).create(TOMBSTONE + "/child"))
                 .isEqualTo(new Result.Failed(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS));
     }
 
     @Test
-    void a_node_of_its_name_that_somebody_made_stays_as_it_is() {
-        enter(8, "_" + DELAYED);
+    void existing_znode_with_the_tombstone_name_is_left_unchanged() {
+        enqueue(8, "_" + DELAYED);
         leader.in(9).create(TOMBSTONE);
         assertThat(leader.tree().tombstones()).isEmpty();
         expire(8);
@@ -169,7 +169,7 @@ class LockDelayTest {
     }
 
     @Test
-    void the_leader_counts_ticks_and_never_too_few() {
+    void lock_delay_is_never_due_early_and_restarts_on_reset() {
         LockDelays delays = new LockDelays(20);
         delays.add(TOMBSTONE, 1_000);
         assertThat(delays.due(1_000 + 76)).isEmpty();

@@ -9,7 +9,7 @@ class PathPartTest {
     private static final String PATH = "/config/配置/a/ab/é😀";
 
     @Test
-    void it_has_the_hash_of_the_name_and_equals_that_alone() {
+    void path_part_hashes_like_its_name_and_equals_only_that_name() {
         PathPart part = new PathPart(PATH);
         int from = 1;
         for (String name : PATH.substring(1).split("/", -1)) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Permits of a semaphore, by one transaction. */
+/** Tests acquiring semaphore permits in a single transaction. */
 class PermitsTest {
     private static final String A = "_c_11111111-1111-1111-1111-111111111111-lock-";
     private static final String B = "_c_22222222-2222-2222-2222-222222222222-lock-";
@@ -48,7 +48,7 @@ class PermitsTest {
     }
 
     @Test
-    void what_is_free_is_taken_in_one_transaction_and_what_is_not_is_queued_for() {
+    void free_permits_are_granted_in_one_transaction_and_others_are_queued() {
         long zxid = leader.tree().zxid();
         take(A, 2, 3);
         assertThat(leader.tree().zxid()).isEqualTo(zxid + 1);
@@ -65,7 +65,7 @@ class PermitsTest {
 
     @Test
     @Tag("trap-34")
-    void the_maximum_of_the_tree_counts_and_only_a_number_is_one() {
+    void stored_maximum_takes_precedence_and_must_be_a_valid_integer() {
         take(A, 1, 5);
         leader.submit(new Request.Create("/locks/s/max", new byte[] {0, 0, 0, 1}, Acl.OPEN, CreateMode.PERSISTENT));
         assertThat(leader.submit(take(B, 1, 5, true, false))).isEqualTo(new Result.Failed(ErrorCode.NOT_EMPTY));
@@ -78,7 +78,7 @@ class PermitsTest {
 
     @Test
     @Tag("trap-07")
-    void one_that_comes_again_has_its_effect_once_and_not_that_of_another_session() {
+    void retried_request_is_idempotent_within_its_session() {
         leader.submit(take(A, 2, 2, false, true));
         assertThat(leader.submit(take(A, 2, 2, false, true))).isEqualTo(new Result.Done());
         assertThat(leader.submit(take(A, 2, 2, true, true))).isEqualTo(new Result.Done());
@@ -95,7 +95,7 @@ class PermitsTest {
 
     @Test
     @Tag("trap-09")
-    void foreign_nodes_are_not_counted() {
+    void foreign_znodes_are_not_counted_as_permits() {
         take(A, 1, 2);
         for (String foreign : List.of("readme", "lease-1", "lease-00000000x0", "release", "lock-0000000001")) {
             leader.submit(new Request.Create(LEASES + "/" + foreign, null, Acl.OPEN, CreateMode.PERSISTENT));
@@ -108,7 +108,7 @@ class PermitsTest {
     }
 
     @Test
-    void what_nobody_could_do_is_refused() {
+    void invalid_permit_requests_are_rejected() {
         Result bad = new Result.Failed(ErrorCode.BAD_ARGUMENTS);
         assertThat(take(A, 0, 1)).isEqualTo(bad);
         assertThat(take(A, Permits.COUNT_MAX + 1, 1)).isEqualTo(bad);
@@ -123,11 +123,11 @@ class PermitsTest {
         assertThat(leader.in(0).submit(take(A, 1, 1, false, false))).isEqualTo(bad);
     }
 
-    /** Whatever comes and goes: none is granted above the maximum, nor past those who wait, and the count is right. */
+    /** Under random operations, no grant exceeds the maximum or overtakes a waiter, and the count stays correct. */
     @ParameterizedTest
     @Tag("trap-34")
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void never_more_are_granted_than_there_are(long seed) throws IOException {
+    void random_operations_never_grant_more_than_the_maximum(long seed) throws IOException {
         Random random = new Random(seed);
         int max = 3;
         for (int step = 0; step < 2_000; step++) {
@@ -138,17 +138,17 @@ class PermitsTest {
                 leader.open(session);
             }
             leader.in(session);
-            int dice = random.nextInt(20);
-            if (dice < 10) {
+            int roll = random.nextInt(20);
+            if (roll < 10) {
                 String prefix = "_c_%08d-1111-1111-1111-111111111111-lock-".formatted(step);
                 leader.submit(take(prefix, 1 + random.nextInt(3), 3, random.nextBoolean(), random.nextBoolean()));
                 assertThat(held() > before && (held() > max || waited > 0)).isFalse();
-            } else if (dice < 18) {
+            } else if (roll < 18) {
                 List<String> mine = new ArrayList<>(leader.tree().ephemerals(session));
                 if (!mine.isEmpty()) {
                     leader.delete(mine.get(random.nextInt(mine.size())));
                 }
-            } else if (dice == 18) {
+            } else if (roll == 18) {
                 leader.in(0).submit(new Request.ExpireSession(session));
             } else if (leader.tree().node("/locks/s") != null) {
                 max = random.nextInt(6);

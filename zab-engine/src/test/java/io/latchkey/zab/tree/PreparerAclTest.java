@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who may do what, and which lists are valid: wire.md 2, items 10 and 24. */
+/** Tests ACL enforcement and validation: wire.md 2, items 10 and 24. */
 class PreparerAclTest {
     private static final Id ANN = new Id("digest", "ann:hash");
     private static final Id BOB = new Id("digest", "bob:hash");
@@ -27,7 +27,7 @@ class PreparerAclTest {
         return leader.submit(new Request.Create(path, null, List.of(acl), CreateMode.PERSISTENT));
     }
 
-    /** A node /n that allows {@code perms} to Ann, with an open child /n/c. */
+    /** Creates /n, which grants {@code perms} to Ann, and a child /n/c with an open ACL. */
     private void node(int perms) {
         leader.as(Caller.SERVER);
         create("/n", new Acl(perms, ANN));
@@ -45,7 +45,7 @@ class PreparerAclTest {
 
     @ParameterizedTest
     @MethodSource("ops")
-    void an_op_needs_its_one_permission(Request op, int perm) {
+    void operation_requires_its_permission(Request op, int perm) {
         node(perm);
         assertThat(leader.as(IS_BOB).submit(op)).isEqualTo(NO_AUTH);
         assertThat(leader.as(Leader.NOBODY).submit(op)).isEqualTo(NO_AUTH);
@@ -54,21 +54,21 @@ class PreparerAclTest {
 
     @ParameterizedTest
     @MethodSource("ops")
-    void all_other_permissions_do_not_help(Request op, int perm) {
+    void operation_is_denied_with_every_permission_except_its_own(Request op, int perm) {
         node(Acl.ALL & ~perm);
         assertThat(leader.as(IS_ANN).submit(op)).isEqualTo(NO_AUTH);
         assertThat(leader.as(Caller.SERVER).submit(op)).isNotInstanceOf(Result.Failed.class);
     }
 
     @Test
-    void no_auth_hides_whether_a_node_to_create_exists() {
+    void no_auth_hides_whether_a_child_exists() {
         node(Acl.READ);
         assertThat(leader.as(IS_ANN).create("/n/c")).isEqualTo(NO_AUTH);
         assertThat(leader.as(IS_ANN).delete("/n/none")).isEqualTo(NO_AUTH);
     }
 
     @Test
-    void an_address_is_granted_by_its_range() {
+    void ip_acl_matches_addresses_in_its_range() {
         create("/n", new Acl(Acl.WRITE, new Id("ip", "10.0.0.0/8")));
         assertThat(leader.as(IS_ANN).setData("/n", "")).isInstanceOf(Result.Updated.class);
         Caller elsewhere = new Caller(List.of(new Id("ip", "11.1.2.3")), false);
@@ -76,7 +76,7 @@ class PreparerAclTest {
     }
 
     @Test
-    void an_id_of_another_scheme_with_the_same_name_is_not_granted() {
+    void id_with_the_same_name_in_another_scheme_is_denied() {
         create("/n", new Acl(Acl.ALL, ANN));
         Caller other = new Caller(List.of(new Id("ip", "ann:hash"), new Id("world", "ann:hash")), false);
         assertThat(leader.as(other).setData("/n", "")).isEqualTo(NO_AUTH);
@@ -99,7 +99,7 @@ class PreparerAclTest {
 
     @ParameterizedTest
     @MethodSource("invalid")
-    void an_invalid_list_is_refused(List<Acl> acl) {
+    void invalid_acl_is_rejected(List<Acl> acl) {
         leader.create("/n");
         assertThat(leader.submit(new Request.Create("/x", null, acl, CreateMode.PERSISTENT)))
                 .isEqualTo(INVALID);
@@ -107,13 +107,13 @@ class PreparerAclTest {
     }
 
     @Test
-    void auth_without_proof_is_invalid_and_an_address_is_no_proof() {
+    void auth_scheme_is_invalid_for_a_caller_with_only_an_ip_id() {
         leader.as(new Caller(List.of(ADDRESS), false));
         assertThat(create("/n", new Acl(Acl.ALL, new Id("auth", "")))).isEqualTo(INVALID);
     }
 
     @Test
-    void auth_stands_for_all_proved_ids_of_the_caller() {
+    void auth_scheme_expands_to_all_authenticated_ids_of_the_caller() {
         leader.as(new Caller(List.of(ADDRESS, ANN, BOB), false));
         create("/n", new Acl(Acl.READ, Id.ANYONE), new Acl(Acl.ALL, new Id("auth", "ignored")));
         assertThat(leader.tree().node("/n").acl())
@@ -121,20 +121,20 @@ class PreparerAclTest {
     }
 
     @Test
-    void duplicates_are_dropped_and_no_permission_at_all_is_allowed() {
+    void duplicate_acl_entries_are_dropped_and_empty_permissions_are_allowed() {
         leader.as(IS_ANN);
         create("/n", new Acl(0, BOB), new Acl(Acl.ALL, ANN), new Acl(0, BOB), new Acl(Acl.ALL, new Id("auth", "")));
         assertThat(leader.tree().node("/n").acl()).containsExactly(new Acl(0, BOB), new Acl(Acl.ALL, ANN));
     }
 
     @Test
-    void an_invalid_list_is_reported_before_a_missing_parent() {
+    void invalid_acl_is_reported_before_a_missing_parent() {
         assertThat(create("/none/x")).isEqualTo(INVALID);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/latchkey", "/latchkey/history"})
-    void the_servers_own_nodes_are_closed_to_clients_whatever_their_acl(String top) {
+    void clients_cannot_modify_system_znodes_regardless_of_their_acl(String top) {
         leader.as(Caller.SERVER).submit(new Request.SetAcl(top, Acl.OPEN, -1));
         leader.create(top + "/x");
         leader.as(IS_ANN);
@@ -150,13 +150,13 @@ class PreparerAclTest {
     }
 
     @Test
-    void a_name_that_only_starts_as_the_servers_own_is_free() {
+    void path_that_only_shares_the_system_prefix_is_writable() {
         assertThat(leader.create("/latchkeys")).isInstanceOf(Result.Created.class);
         assertThat(leader.create("/latchkeys/x")).isInstanceOf(Result.Created.class);
     }
 
     @Test
-    void the_membership_node_can_be_read_but_not_written() {
+    void zookeeper_config_znode_is_read_only() {
         assertThat(leader.setData("/zookeeper/config", "x")).isEqualTo(NO_AUTH);
         assertThat(leader.submit(new Request.Check("/zookeeper/config", -1))).isEqualTo(new Result.Done());
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A place in a queue, or in several, by one transaction. */
+/** Tests enqueuing on one or several locks in a single transaction. */
 class PreparerAcquireTest {
     private static final String MINE = "_c_11111111-1111-1111-1111-111111111111-";
     private static final String OTHER = "_c_22222222-2222-2222-2222-222222222222-";
@@ -22,23 +22,23 @@ class PreparerAcquireTest {
         leader.open(8).open(9);
     }
 
-    private static Request.NewEntry claim(String queue, String prefix) {
+    private static Request.NewEntry newEntry(String queue, String prefix) {
         return new Request.NewEntry(queue, 2, prefix, Leader.bytes("me"));
     }
 
-    private static Request.Acquire acquire(boolean onlyIfFree, boolean retried, Request.NewEntry... claims) {
-        return new Request.Acquire(List.of(claims), Acl.OPEN, onlyIfFree, retried);
+    private static Request.Acquire acquire(boolean onlyIfFree, boolean retried, Request.NewEntry... entries) {
+        return new Request.Acquire(List.of(entries), Acl.OPEN, onlyIfFree, retried);
     }
 
-    private Result acquire(Request.NewEntry... claims) {
-        return leader.submit(acquire(false, false, claims));
+    private Result acquire(Request.NewEntry... entries) {
+        return leader.submit(acquire(false, false, entries));
     }
 
-    private Result again(Request.NewEntry... claims) {
-        return leader.submit(acquire(false, true, claims));
+    private Result retry(Request.NewEntry... entries) {
+        return leader.submit(acquire(false, true, entries));
     }
 
-    private static List<String> made(Result result) {
+    private static List<String> createdPaths(Result result) {
         List<String> paths = new ArrayList<>();
         assertThat(result).isInstanceOf(Result.Multi.class);
         for (Result op : ((Result.Multi) result).ops()) {
@@ -47,14 +47,14 @@ class PreparerAcquireTest {
         return paths;
     }
 
-    private void assertFails(Result result, ErrorCode why) {
-        assertThat(result).isEqualTo(new Result.Failed(why));
+    private void assertFails(Result result, ErrorCode code) {
+        assertThat(result).isEqualTo(new Result.Failed(code));
         assertThat(leader.changes()).isEmpty();
     }
 
     @Test
-    void missing_containers_and_then_the_entry_are_made_in_one_transaction() {
-        assertThat(made(acquire(claim("/locks/orders/42", MINE + "lock-"))))
+    void missing_containers_and_the_entry_are_created_in_one_transaction() {
+        assertThat(createdPaths(acquire(newEntry("/locks/orders/42", MINE + "lock-"))))
                 .containsExactly("/locks/orders", "/locks/orders/42", "/locks/orders/42/" + MINE + "lock-0000000000");
         long zxid = leader.tree().zxid();
         assertThat(leader.tree().node("/locks/orders/42").kind()).isEqualTo(NodeKind.CONTAINER);
@@ -62,14 +62,15 @@ class PreparerAcquireTest {
         assertThat(entry.owner()).isEqualTo(9);
         assertThat(entry.data()).isEqualTo(Leader.bytes("me"));
         assertThat(entry.czxid()).isEqualTo(zxid);
-        assertThat(made(acquire(claim("/locks/orders/42", OTHER + "lock-"))))
+        assertThat(createdPaths(acquire(newEntry("/locks/orders/42", OTHER + "lock-"))))
                 .containsExactly("/locks/orders/42/" + OTHER + "lock-0000000001");
         assertThat(leader.tree().zxid()).isEqualTo(zxid + 1);
     }
 
     @Test
-    void several_claims_are_granted_together_or_not_at_all() {
-        assertThat(made(acquire(claim("/locks/x/a", MINE + "lock-"), claim("/locks/x/b", MINE + "__READ__"))))
+    void entries_in_several_queues_are_created_atomically() {
+        assertThat(createdPaths(
+                        acquire(newEntry("/locks/x/a", MINE + "lock-"), newEntry("/locks/x/b", MINE + "__READ__"))))
                 .containsExactly(
                         "/locks/x",
                         "/locks/x/a",
@@ -78,71 +79,71 @@ class PreparerAcquireTest {
                         "/locks/x/b/" + MINE + "__READ__0000000000");
         assertFails(
                 acquire(
-                        claim("/locks/c", OTHER + "lock-"),
+                        newEntry("/locks/c", OTHER + "lock-"),
                         new Request.NewEntry("/locks/none", 0, OTHER + "lock-", null)),
                 ErrorCode.NO_NODE);
         assertThat(leader.tree().node("/locks/c")).isNull();
     }
 
     @Test
-    void only_if_free_fails_while_one_of_them_is_held() {
+    void only_if_free_fails_if_any_of_the_locks_is_held() {
         leader.in(8);
-        made(acquire(claim("/locks/a", OTHER + "lock-")));
-        made(acquire(claim("/locks/b", OTHER + "__READ__")));
+        createdPaths(acquire(newEntry("/locks/a", OTHER + "lock-")));
+        createdPaths(acquire(newEntry("/locks/b", OTHER + "__READ__")));
         leader.in(9);
         assertFails(
-                leader.submit(
-                        acquire(true, false, claim("/locks/new", MINE + "lock-"), claim("/locks/a", MINE + "lock-"))),
+                leader.submit(acquire(
+                        true, false, newEntry("/locks/new", MINE + "lock-"), newEntry("/locks/a", MINE + "lock-"))),
                 ErrorCode.NOT_EMPTY);
         assertThat(leader.tree().node("/locks/new")).isNull();
-        assertFails(leader.submit(acquire(true, false, claim("/locks/b", MINE + "__WRIT__"))), ErrorCode.NOT_EMPTY);
-        made(leader.submit(acquire(true, false, claim("/locks/b", MINE + "__READ__"))));
-        made(leader.submit(acquire(true, false, claim("/locks/new", MINE + "lock-"))));
-        // the answer to that was lost, so it comes again, and it is its own holder that it meets
-        assertThat(leader.submit(acquire(true, true, claim("/locks/new", MINE + "lock-"))))
+        assertFails(leader.submit(acquire(true, false, newEntry("/locks/b", MINE + "__WRIT__"))), ErrorCode.NOT_EMPTY);
+        createdPaths(leader.submit(acquire(true, false, newEntry("/locks/b", MINE + "__READ__"))));
+        createdPaths(leader.submit(acquire(true, false, newEntry("/locks/new", MINE + "lock-"))));
+        // a retry after a lost response finds its own entry as the holder
+        assertThat(leader.submit(acquire(true, true, newEntry("/locks/new", MINE + "lock-"))))
                 .isEqualTo(new Result.Done());
     }
 
     @Test
     @Tag("trap-01")
-    void one_that_comes_again_has_its_effect_once() {
-        Request.NewEntry a = claim("/locks/a", MINE + "lock-");
-        Request.NewEntry b = claim("/locks/b", MINE + "lock-");
-        made(again(a, b));
-        assertThat(again(a, b)).isEqualTo(new Result.Done());
+    void retried_acquire_is_idempotent() {
+        Request.NewEntry a = newEntry("/locks/a", MINE + "lock-");
+        Request.NewEntry b = newEntry("/locks/b", MINE + "lock-");
+        createdPaths(retry(a, b));
+        assertThat(retry(a, b)).isEqualTo(new Result.Done());
         assertThat(leader.changes()).isEmpty();
         assertThat(leader.txn()).isEqualTo(new Txn.Noop());
         leader.delete("/locks/a/" + MINE + "lock-0000000000");
-        assertThat(again(a, b)).as("what was taken away is not taken again").isEqualTo(new Result.Done());
+        assertThat(retry(a, b)).as("what was taken away is not taken again").isEqualTo(new Result.Done());
         assertThat(leader.tree().queue("/locks/a").size()).isZero();
     }
 
     @Test
     @Tag("trap-03")
-    void an_entry_of_another_session_of_the_same_client_is_not_its_own() {
-        Request.NewEntry entry = claim("/locks/a", MINE + "lock-");
+    void retry_does_not_adopt_an_entry_of_another_session() {
+        Request.NewEntry entry = newEntry("/locks/a", MINE + "lock-");
         leader.in(8);
-        made(acquire(entry));
+        createdPaths(acquire(entry));
         leader.in(9);
         assertThat(entry.findEntry(leader.tree(), 9)).isNull();
-        assertThat(made(again(entry))).containsExactly("/locks/a/" + MINE + "lock-0000000001");
+        assertThat(createdPaths(retry(entry))).containsExactly("/locks/a/" + MINE + "lock-0000000001");
         assertThat(entry.findEntry(leader.tree(), 8)).isEqualTo(MINE + "lock-0000000000");
         assertThat(entry.findEntry(leader.tree(), 9)).isEqualTo(MINE + "lock-0000000001");
-        assertThat(again(entry)).isEqualTo(new Result.Done());
+        assertThat(retry(entry)).isEqualTo(new Result.Done());
     }
 
     @Test
-    void what_nobody_could_do_is_refused() {
-        Request.NewEntry good = claim("/locks/a", MINE + "lock-");
+    void invalid_acquire_requests_are_rejected() {
+        Request.NewEntry good = newEntry("/locks/a", MINE + "lock-");
         assertFails(acquire(), ErrorCode.BAD_ARGUMENTS);
-        assertFails(acquire(good, claim("/locks/a", OTHER + "lock-")), ErrorCode.BAD_ARGUMENTS);
+        assertFails(acquire(good, newEntry("/locks/a", OTHER + "lock-")), ErrorCode.BAD_ARGUMENTS);
         for (String prefix : List.of("", "lock-", MINE, MINE + "lease-", "_c_a/b-lock-", MINE + "lock-1")) {
-            assertFails(acquire(claim("/locks/a", prefix)), ErrorCode.BAD_ARGUMENTS);
+            assertFails(acquire(newEntry("/locks/a", prefix)), ErrorCode.BAD_ARGUMENTS);
         }
         for (String queue : List.of("/locks/", "/locks//a", "/locks/../a", "/" + "x".repeat(ZPath.LENGTH_MAX))) {
-            assertFails(acquire(claim(queue, MINE + "lock-")), ErrorCode.BAD_ARGUMENTS);
+            assertFails(acquire(newEntry(queue, MINE + "lock-")), ErrorCode.BAD_ARGUMENTS);
         }
-        assertFails(acquire(claim("locks/a", MINE + "lock-")), ErrorCode.BAD_ARGUMENTS);
+        assertFails(acquire(newEntry("locks/a", MINE + "lock-")), ErrorCode.BAD_ARGUMENTS);
         assertFails(acquire(new Request.NewEntry("/locks/a", -1, MINE + "lock-", null)), ErrorCode.BAD_ARGUMENTS);
         assertFails(
                 acquire(new Request.NewEntry("/locks/a", LockAcquirePlan.CONTAINERS_MAX + 1, MINE + "lock-", null)),
@@ -150,7 +151,7 @@ class PreparerAcquireTest {
         assertFails(acquire(new Request.NewEntry("/a/b/c", 2, MINE + "lock-", null)), ErrorCode.NO_NODE);
         Request.NewEntry[] many = new Request.NewEntry[LockAcquirePlan.ENTRIES_MAX + 1];
         for (int i = 0; i < many.length; i++) {
-            many[i] = claim("/locks/" + i, MINE + "lock-");
+            many[i] = newEntry("/locks/" + i, MINE + "lock-");
         }
         assertFails(acquire(many), ErrorCode.BAD_ARGUMENTS);
         assertFails(leader.in(0).submit(acquire(false, false, good)), ErrorCode.BAD_ARGUMENTS);
@@ -158,12 +159,13 @@ class PreparerAcquireTest {
     }
 
     @Test
-    void it_needs_the_permission_to_create() {
+    void acquire_requires_create_permission_and_a_valid_acl() {
         leader.submit(new Request.Create("/mine", null, List.of(new Acl(Acl.READ, Id.ANYONE)), CreateMode.PERSISTENT));
-        assertFails(acquire(claim("/mine/a", MINE + "lock-")), ErrorCode.NO_AUTH);
+        assertFails(acquire(newEntry("/mine/a", MINE + "lock-")), ErrorCode.NO_AUTH);
         assertFails(
-                leader.submit(new Request.Acquire(List.of(claim("/locks/a", MINE + "lock-")), List.of(), false, false)),
+                leader.submit(
+                        new Request.Acquire(List.of(newEntry("/locks/a", MINE + "lock-")), List.of(), false, false)),
                 ErrorCode.INVALID_ACL);
-        assertFails(acquire(claim("/latchkey/a", MINE + "lock-")), ErrorCode.NO_AUTH);
+        assertFails(acquire(newEntry("/latchkey/a", MINE + "lock-")), ErrorCode.NO_AUTH);
     }
 }

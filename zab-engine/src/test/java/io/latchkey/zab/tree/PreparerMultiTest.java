@@ -6,7 +6,7 @@ import io.latchkey.protocol.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** All of it or nothing: wire.md 2, item 25. */
+/** Tests the atomicity of multi: wire.md 2, item 25. */
 class PreparerMultiTest {
     private final Leader leader = new Leader();
 
@@ -32,7 +32,7 @@ class PreparerMultiTest {
     }
 
     @Test
-    void each_op_has_its_result() {
+    void multi_returns_one_result_per_op() {
         Result result = leader.multi(
                 create("/a"),
                 new Request.SetData("/a", Leader.bytes("x"), -1),
@@ -46,7 +46,7 @@ class PreparerMultiTest {
     }
 
     @Test
-    void one_failure_undoes_all_and_each_op_is_told() {
+    void failed_op_rolls_back_the_multi_and_each_op_gets_an_error_code() {
         DataTree before = leader.tree();
         Result result = leader.multi(create("/a"), create("/a/b"), create("/none/x"), create("/c"), create("/d"));
         assertThat(result)
@@ -62,12 +62,12 @@ class PreparerMultiTest {
     }
 
     @Test
-    void an_empty_multi_is_fine() {
+    void empty_multi_succeeds() {
         assertThat(leader.multi()).isEqualTo(new Result.Multi(List.of()));
     }
 
     @Test
-    void what_may_not_be_in_a_multi_fails_it() {
+    void unsupported_op_fails_the_multi() {
         assertThat(leader.multi(create("/a"), new Request.Sync()))
                 .isEqualTo(new Result.Multi(
                         List.of(new Result.Failed(ErrorCode.OK), new Result.Failed(ErrorCode.MARSHALLING_ERROR))));
@@ -75,7 +75,7 @@ class PreparerMultiTest {
     }
 
     @Test
-    void a_multi_of_a_dead_session_fails_as_a_whole() {
+    void multi_of_a_closed_session_fails_with_session_expired() {
         leader.open(5).submit(new Request.CloseSession(5));
         assertThat(leader.multi(create("/a"))).isEqualTo(new Result.Failed(ErrorCode.SESSION_EXPIRED));
     }

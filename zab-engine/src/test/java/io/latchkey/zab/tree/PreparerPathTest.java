@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which error a path gets: wire.md 2, items 23 and 24. */
+/** Tests the error code for each kind of invalid path: wire.md 2, items 23 and 24. */
 class PreparerPathTest {
     private final Leader leader = new Leader();
 
@@ -41,19 +41,19 @@ class PreparerPathTest {
         "/zookeeper, NODE_EXISTS",
         "/none/x, NO_NODE",
     })
-    void create_answers(String path, ErrorCode expected) {
+    void create_returns_the_expected_error_for_each_bad_path(String path, ErrorCode expected) {
         assertThat(leader.create(path)).isEqualTo(new Result.Failed(expected));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/t/\0", "/t/\u0001", "/t/\u001f", "/t/\u007f", "/t/\ufff0", "/t/\ud800"})
-    void create_refuses_control_and_other_characters(String path) {
+    void create_rejects_control_and_reserved_characters(String path) {
         assertThat(leader.create(path)).isEqualTo(new Result.Failed(ErrorCode.BAD_ARGUMENTS));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/...", "/t/中文", "/t/ ", "/t/a.b"})
-    void create_takes_dots_and_unicode(String path) {
+    void create_accepts_dots_spaces_and_unicode(String path) {
         assertThat(leader.create(path)).isInstanceOf(Result.Created.class);
         assertThat(leader.tree().node(path)).isNotNull();
     }
@@ -71,7 +71,7 @@ class PreparerPathTest {
         "/t/, NO_NODE",
         "//, NO_NODE",
     })
-    void delete_answers(String path, ErrorCode expected) {
+    void delete_returns_the_expected_error_for_each_bad_path(String path, ErrorCode expected) {
         assertThat(leader.delete(path)).isEqualTo(new Result.Failed(expected));
     }
 
@@ -83,7 +83,7 @@ class PreparerPathTest {
         "/none/../x, BAD_ARGUMENTS",
         "/none, NO_NODE",
     })
-    void set_data_set_acl_and_check_answer(String path, ErrorCode expected) {
+    void set_data_set_acl_and_check_return_the_expected_error_for_each_bad_path(String path, ErrorCode expected) {
         Result failed = new Result.Failed(expected);
         assertThat(leader.setData(path, "")).isEqualTo(failed);
         assertThat(leader.submit(new Request.SetAcl(path, Acl.OPEN, -1))).isEqualTo(failed);
@@ -104,7 +104,7 @@ class PreparerPathTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "-1, true", "-2, false", "0, false", "2, false"})
-    void minus_one_matches_any_version_and_minus_two_none(int version, boolean matches) {
+    void version_minus_one_matches_any_version_and_minus_two_matches_none(int version, boolean matches) {
         Result check = leader.submit(new Request.Check("/v", version));
         Result set = leader.submit(new Request.SetData("/v", null, version));
         Leader other = new Leader();
@@ -120,7 +120,7 @@ class PreparerPathTest {
     }
 
     @Test
-    void the_version_of_set_acl_is_the_acls_own() {
+    void set_acl_checks_the_acl_version_not_the_data_version() {
         assertThat(leader.submit(new Request.SetAcl("/v", Acl.OPEN, 1)))
                 .isEqualTo(new Result.Failed(ErrorCode.BAD_VERSION));
         assertThat(leader.submit(new Request.SetAcl("/v", Acl.OPEN, 0))).isInstanceOf(Result.Updated.class);
@@ -129,7 +129,7 @@ class PreparerPathTest {
     }
 
     @Test
-    void a_node_with_children_is_not_deleted() {
+    void delete_of_a_znode_with_children_fails_with_not_empty() {
         leader.create("/t/x");
         assertThat(leader.delete("/t")).isEqualTo(new Result.Failed(ErrorCode.NOT_EMPTY));
         leader.delete("/t/x");
@@ -138,13 +138,13 @@ class PreparerPathTest {
     }
 
     @Test
-    void an_ephemeral_has_no_children() {
+    void ephemeral_znode_cannot_have_children() {
         leader.open(5).create("/e", CreateMode.EPHEMERAL);
         assertThat(leader.create("/e/x")).isEqualTo(new Result.Failed(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS));
     }
 
     @Test
-    void an_ephemeral_needs_a_session() {
+    void ephemeral_create_requires_a_session() {
         assertThat(leader.create("/e", CreateMode.EPHEMERAL)).isEqualTo(new Result.Failed(ErrorCode.BAD_ARGUMENTS));
     }
 
@@ -162,7 +162,7 @@ class PreparerPathTest {
     }
 
     @Test
-    void reads_are_exact() {
+    void node_lookup_does_not_normalize_paths() {
         assertThat(leader.tree().node("/t")).isNotNull();
         assertThat(leader.tree().node("t")).isNull();
         assertThat(leader.tree().node("x")).isNull();

@@ -31,7 +31,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void an_opened_session_is_attached_by_its_own_transaction() {
+    void open_session_uses_its_zxid_as_the_attachment() {
         Session session = leader.tree().session(5);
         assertThat(session).isNotNull();
         assertThat(session.attachment()).isEqualTo(leader.tree().zxid());
@@ -42,14 +42,14 @@ class PreparerSessionTest {
     }
 
     @Test
-    void an_id_that_exists_is_not_opened_again() {
+    void open_session_with_an_existing_id_fails() {
         assertThat(leader.submit(server(new Request.OpenSession(5, new byte[16], 9_000))))
                 .isEqualTo(new Result.Failed(ErrorCode.SYSTEM_ERROR));
         assertThat(leader.tree().session(5).timeoutMs()).isEqualTo(4_000);
     }
 
     @Test
-    void a_session_has_an_id_a_timeout_and_a_whole_password() {
+    void open_session_requires_an_id_a_timeout_and_a_16_byte_password() {
         Result bad = new Result.Failed(ErrorCode.BAD_ARGUMENTS);
         assertThat(leader.submit(server(new Request.OpenSession(0, new byte[16], 9_000))))
                 .isEqualTo(bad);
@@ -60,7 +60,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void who_knows_the_password_attaches_and_the_older_connection_is_out() {
+    void attach_moves_the_session_and_the_old_connection_gets_session_moved() {
         leader.create("/e", CreateMode.EPHEMERAL);
         long old = leader.tree().session(5).attachment();
         Result.Attached attached = (Result.Attached) attach(5, Leader.password(5));
@@ -74,11 +74,11 @@ class PreparerSessionTest {
     }
 
     @Test
-    void a_wrong_password_does_not_attach_and_does_no_harm() {
+    void attach_with_a_wrong_password_fails_and_leaves_the_session_unchanged() {
         Session before = leader.tree().session(5);
-        byte[] nearly = Leader.password(5);
-        nearly[15] ^= 1;
-        assertThat(attach(5, nearly)).isEqualTo(EXPIRED);
+        byte[] wrongPassword = Leader.password(5);
+        wrongPassword[15] ^= 1;
+        assertThat(attach(5, wrongPassword)).isEqualTo(EXPIRED);
         assertThat(attach(5, new byte[0])).isEqualTo(EXPIRED);
         assertThat(attach(5, new byte[17])).isEqualTo(EXPIRED);
         assertThat(attach(6, Leader.password(5))).isEqualTo(EXPIRED);
@@ -86,7 +86,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void a_session_goes_with_all_its_ephemerals_in_one_transaction() {
+    void close_session_deletes_all_its_ephemerals_in_one_transaction() {
         leader.create("/b", CreateMode.EPHEMERAL);
         leader.create("/a");
         leader.create("/a/e", CreateMode.EPHEMERAL);
@@ -103,7 +103,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void a_session_with_more_ephemerals_than_a_transaction_can_name_ends_like_others() {
+    void session_with_too_many_ephemerals_to_list_still_expires() {
         String longName = "n".repeat(1_000);
         for (int i = 0; i < 70; i++) {
             leader.create("/" + longName + i, CreateMode.EPHEMERAL);
@@ -118,7 +118,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void what_is_queued_behind_the_end_of_its_session_fails() {
+    void requests_queued_after_session_close_fail_with_session_expired() {
         long attachment = leader.tree().session(5).attachment();
         leader.submit(new Request.CloseSession(5));
         Request create = new Request.Create("/e", null, Acl.OPEN, CreateMode.EPHEMERAL);
@@ -129,7 +129,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void the_leader_expires_a_session() {
+    void expire_session_deletes_ephemerals_and_cannot_be_repeated() {
         leader.create("/e", CreateMode.EPHEMERAL);
         assertThat(leader.submit(server(new Request.ExpireSession(5)))).isEqualTo(new Result.Done());
         assertThat(leader.changes()).last().isEqualTo(new Change.SessionClosed(5, true));
@@ -139,7 +139,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void a_client_ends_its_own_session_only() {
+    void client_cannot_close_another_session_or_expire_its_own() {
         leader.open(6);
         Result bad = new Result.Failed(ErrorCode.BAD_ARGUMENTS);
         assertThat(leader.submit(new Request.CloseSession(5))).isEqualTo(bad);
@@ -148,7 +148,7 @@ class PreparerSessionTest {
     }
 
     @Test
-    void opening_and_closing_leaves_no_trace_in_the_digest() {
+    void opening_and_closing_a_session_restores_the_digest() {
         long before = leader.tree().digest();
         leader.open(6);
         assertThat(leader.tree().digest()).isNotEqualTo(before);

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a Stat says and how sequences count: wire.md 2, items 9 and 20 to 23. */
+/** Tests Stat fields and sequence numbers: wire.md 2, items 9 and 20 to 23. */
 class PreparerStatTest {
     private final Leader leader = new Leader();
 
     @Test
-    void a_new_node_is_as_old_as_its_transaction() {
+    void new_znode_has_the_zxid_and_time_of_its_transaction() {
         Result.Created created = (Result.Created) leader.create("/a");
         long zxid = leader.tree().zxid();
         Stat expected = new Stat(zxid, zxid, leader.timeMs(), leader.timeMs(), 0, 0, 0, 0, 1, 0, zxid);
@@ -34,7 +34,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void pzxid_moves_with_children_and_not_with_grandchildren_or_data() {
+    void pzxid_changes_with_children_but_not_with_grandchildren_or_data() {
         leader.create("/a");
         leader.create("/a/x");
         long afterChild = leader.tree().zxid();
@@ -48,7 +48,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void set_data_moves_version_mzxid_and_mtime() {
+    void set_data_updates_version_mzxid_and_mtime() {
         leader.create("/a");
         Stat before = leader.stat("/a");
         Result.Updated updated = (Result.Updated) leader.setData("/a", "abc");
@@ -70,7 +70,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void set_acl_moves_aversion_only() {
+    void set_acl_updates_only_aversion() {
         leader.create("/a");
         Stat b = leader.stat("/a");
         leader.submit(new Request.SetAcl("/a", Acl.OPEN, -1));
@@ -91,7 +91,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void a_sequence_counts_plain_creates_too_and_deletes_do_not_lower_it() {
+    void sequence_number_counts_all_creates_and_ignores_deletes() {
         leader.create("/q");
         leader.create("/q/plain");
         assertThat(leader.create("/q/s-", CreateMode.PERSISTENT_SEQUENTIAL))
@@ -105,7 +105,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void failed_creates_and_failed_multis_do_not_raise_a_sequence() {
+    void failed_creates_and_multis_do_not_advance_the_sequence_number() {
         leader.create("/q");
         leader.create("/q/plain");
         leader.create("/q/plain");
@@ -118,7 +118,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void a_sequence_moves_inside_a_multi() {
+    void sequence_number_advances_within_a_multi() {
         leader.create("/q");
         Request.Create next = new Request.Create("/q/", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
         leader.multi(next, next);
@@ -126,7 +126,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void an_ephemeral_sequential_may_have_no_name_of_its_own() {
+    void ephemeral_sequential_name_may_have_an_empty_prefix() {
         leader.open(5).create("/q");
         assertThat(leader.create("/q/", CreateMode.EPHEMERAL_SEQUENTIAL))
                 .extracting("path", "stat.ephemeralOwner")
@@ -144,7 +144,7 @@ class PreparerStatTest {
         "4294967295, -000000001",
         "4294967296, 0000000000",
     })
-    void a_sequence_looks_as_an_int_of_ten_digits_does(long count, String expected) {
+    void sequence_suffix_is_formatted_as_a_ten_digit_signed_int(long count, String expected) {
         assertThat(OpPreparer.sequence(count)).isEqualTo(expected).isEqualTo(String.format("%010d", (int) count));
     }
 
@@ -157,7 +157,7 @@ class PreparerStatTest {
     }
 
     @Test
-    void what_fails_and_what_changes_nothing_takes_a_zxid_too() {
+    void failed_and_no_op_requests_consume_a_zxid() {
         long before = leader.tree().zxid();
         long digest = leader.tree().digest();
         leader.delete("/none");
@@ -170,13 +170,13 @@ class PreparerStatTest {
     }
 
     @Test
-    void a_refused_request_gets_the_error_it_was_refused_with() {
+    void pre_rejected_request_fails_with_its_error_code() {
         assertThat(leader.submit(new Request.Refused(ErrorCode.THROTTLED)))
                 .isEqualTo(new Result.Failed(ErrorCode.THROTTLED));
     }
 
     @Test
-    void nodes_and_bytes_are_counted() {
+    void node_count_and_data_bytes_track_changes() {
         int nodes = leader.tree().nodeCount();
         long bytes = leader.tree().dataBytes();
         leader.create("/abc");

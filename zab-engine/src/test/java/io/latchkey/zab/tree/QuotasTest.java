@@ -25,41 +25,41 @@ class QuotasTest {
         leader.submit(new Request.Create(path, new byte[bytes], Acl.OPEN, CreateMode.PERSISTENT));
     }
 
-    private String use(String path) {
+    private String usage(String path) {
         return Quotas.statistics(leader.tree(), "/zookeeper/quota" + path + "/zookeeper_stats");
     }
 
     @Test
-    void what_is_there_already_counts_and_so_does_what_comes_and_goes() {
+    void quota_usage_includes_existing_znodes_and_tracks_changes() {
         put("/a", 1);
         put("/a/b", 10);
         put("/ab", 1_000);
         limit("/a");
-        assertThat(use("/a")).isEqualTo("count=2,bytes=11");
+        assertThat(usage("/a")).isEqualTo("count=2,bytes=11");
         put("/a/b/c", 100);
-        assertThat(use("/a")).isEqualTo("count=3,bytes=111");
+        assertThat(usage("/a")).isEqualTo("count=3,bytes=111");
         leader.submit(new Request.SetData("/a/b", new byte[5], -1));
-        assertThat(use("/a")).isEqualTo("count=3,bytes=106");
+        assertThat(usage("/a")).isEqualTo("count=3,bytes=106");
         leader.delete("/a/b/c");
-        assertThat(use("/a")).isEqualTo("count=2,bytes=6");
+        assertThat(usage("/a")).isEqualTo("count=2,bytes=6");
         assertThat(leader.tree().quotaFor("/ab")).isNull();
     }
 
     @Test
-    void of_quotas_within_each_other_the_innermost_counts() {
+    void nested_quotas_charge_only_the_innermost() {
         put("/a", 1);
         limit("/a");
         put("/a/b", 10);
         limit("/a/b");
         put("/a/b/c", 100);
-        assertThat(use("/a")).isEqualTo("count=2,bytes=11");
-        assertThat(use("/a/b")).isEqualTo("count=2,bytes=110");
+        assertThat(usage("/a")).isEqualTo("count=2,bytes=11");
+        assertThat(usage("/a/b")).isEqualTo("count=2,bytes=110");
         leader.delete("/zookeeper/quota/a/b/zookeeper_limits");
         assertThat(leader.tree().quotaFor("/a/b/c")).isEqualTo("/a");
     }
 
     @Test
-    void rules_may_refuse_an_op_and_with_it_the_whole_multi() {
+    void write_rule_that_rejects_an_op_fails_the_whole_multi() {
         Leader strict = new Leader(new WriteRule() {
             @Override
             public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {

@@ -16,7 +16,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Thousands of requests by chance, against a plain reference: results, Stats, indices, digest and byte forms. */
+/**
+ * Compares thousands of random requests with a simple reference model: results, Stats, indexes, digest and encoding.
+ */
 class RandomModelTest {
     private static final CreateMode[] MODES = CreateMode.values();
 
@@ -25,7 +27,7 @@ class RandomModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void the_tree_does_as_the_reference_does(long seed) throws IOException {
+    void tree_matches_the_reference_model_under_random_requests(long seed) throws IOException {
         Random random = new Random(seed);
         for (int step = 0; step < 1_500; step++) {
             step(random);
@@ -39,19 +41,19 @@ class RandomModelTest {
 
     private void step(Random random) {
         long zxid = leader.tree().zxid() + 1;
-        int dice = random.nextInt(100);
+        int roll = random.nextInt(100);
         long session = 1 + random.nextInt(4);
-        if (dice < 4) {
+        if (roll < 4) {
             openOrAttach(zxid, session);
-        } else if (dice < 6) {
+        } else if (roll < 6) {
             close(zxid, session);
-        } else if (dice < 25) {
+        } else if (roll < 25) {
             multi(random, zxid, session);
         } else {
-            long in = reference.sessions.containsKey(session) ? session : 0;
-            Request op = op(random, in);
-            Result result = leader.in(in).submit(op);
-            ErrorCode expected = reference.op(zxid, leader.timeMs(), in, op);
+            long sessionId = reference.sessions.containsKey(session) ? session : 0;
+            Request op = op(random, sessionId);
+            Result result = leader.in(sessionId).submit(op);
+            ErrorCode expected = reference.op(zxid, leader.timeMs(), sessionId, op);
             assertThat(code(result)).as("%s", op).isEqualTo(expected);
         }
     }
@@ -73,13 +75,13 @@ class RandomModelTest {
     }
 
     private void multi(Random random, long zxid, long session) {
-        long in = reference.sessions.containsKey(session) ? session : 0;
+        long sessionId = reference.sessions.containsKey(session) ? session : 0;
         List<Request> ops = new ArrayList<>();
         for (int i = random.nextInt(5); i > 0; i--) {
-            ops.add(op(random, in));
+            ops.add(op(random, sessionId));
         }
-        Result.Multi result = (Result.Multi) leader.in(in).submit(new Request.Multi(ops));
-        List<ErrorCode> expected = reference.multi(zxid, leader.timeMs(), in, ops);
+        Result.Multi result = (Result.Multi) leader.in(sessionId).submit(new Request.Multi(ops));
+        List<ErrorCode> expected = reference.multi(zxid, leader.timeMs(), sessionId, ops);
         assertThat(result.ops().stream().map(RandomModelTest::code).toList()).isEqualTo(expected);
     }
 
@@ -142,19 +144,21 @@ class RandomModelTest {
         });
     }
 
-    /** A tree that is read back is equal, to its digest that is computed anew, and goes on equally. */
+    /**
+     * A deserialized tree must have the same bytes and recomputed digest, and apply the next transaction identically.
+     */
     private void compareBytes() throws IOException {
         ByteArrayOutputStream first = new ByteArrayOutputStream();
         TreeFormat.write(leader.tree(), first);
-        DataTree back = TreeFormat.read(new ByteArrayInputStream(first.toByteArray()));
+        DataTree decoded = TreeFormat.read(new ByteArrayInputStream(first.toByteArray()));
         ByteArrayOutputStream second = new ByteArrayOutputStream();
-        TreeFormat.write(back, second);
+        TreeFormat.write(decoded, second);
         assertThat(second.toByteArray()).isEqualTo(first.toByteArray());
-        long zxid = back.zxid() + 1;
+        long zxid = decoded.zxid() + 1;
         Submission next =
                 Submission.ofServer(new Request.Create("/last-", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         Preparer.Prepared prepared = new Preparer(List.of()).prepare(leader.tree(), zxid, 1, 1, 9, next);
-        assertThat(back.apply(zxid, prepared.txn()).tree().digest())
+        assertThat(decoded.apply(zxid, prepared.txn()).tree().digest())
                 .isEqualTo(prepared.applied().tree().digest());
     }
 }

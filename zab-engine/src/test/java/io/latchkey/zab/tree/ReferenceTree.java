@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the tree is to do, in the plainest way: full paths in one mutable map, nothing shared, nothing incremental. */
+/** The simplest possible model of the tree: full paths in one mutable map, with no sharing or incremental state. */
 final class ReferenceTree {
     static final class Node {
         byte @Nullable [] data;

@@ -15,29 +15,32 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * An ensemble writes, elects leaders, is saved, and gets any of its old trees back, or one from elsewhere. Clients have
- * copies of all these times. Nobody may take one for a part of the present history that it isn't.
+ * A cluster writes, elects leaders, takes backups, and is restored from any of its backups or from another cluster's
+ * tree. Clients hold cached copies from all of these times. No client may mistake a copy from a discarded history for
+ * part of the current one.
  */
 class RestoreMarkerTest {
     private static final int SCHEDULES = 300;
     private static final int STEPS = 250;
 
-    /** What somebody might leave out. */
+    /** A step that an implementation could omit. */
     private enum Mistake {
         NONE,
-        /** The tree does not say that it has taken the place of others. */
+        /** The tree is not marked as having replaced another. */
         NOT_MARKED,
-        /** The first leader begins as any other. */
+        /** The first leader after a restore does not write the marker's first request. */
         NOTHING_FIRST,
-        /** The same tree leads to the same epoch each time. */
+        /** Restoring the same tree always leads to the same epoch. */
         TIMELESS
     }
 
-    /** @param transactions by their zxids, each with a number of its own */
+    /**
+     * @param transactions a unique number for each transaction, by zxid
+     */
     private record Saved(DataTree tree, Map<Long, Integer> transactions) {}
 
     /** @param last the number of the transaction at that zxid */
-    private record Copy(long zxid, @Nullable Integer last, int beginning) {}
+    private record Copy(long zxid, @Nullable Integer last, int restoreCount) {}
 
     private static final class Ensemble {
         private final Preparer preparer = new Preparer(List.of());
@@ -48,11 +51,11 @@ class RestoreMarkerTest {
         private Map<Long, Integer> transactions = new TreeMap<>();
         private DataTree tree = DataTree.empty();
         private long epoch = 1;
-        /** Of the last restore. */
-        private long told;
+        /** The epoch of the last restore. */
+        private long lastRestoreEpoch;
 
         private @Nullable Saved restored;
-        private int beginnings;
+        private int restores;
         private int numbers;
         private long nowMs;
 
@@ -67,7 +70,7 @@ class RestoreMarkerTest {
                 case 2 -> saved.add(new Saved(tree, new TreeMap<>(transactions)));
                 case 3 -> replace(false);
                 case 4 -> replace(random.nextInt(4) == 0);
-                case 5, 6, 7, 8 -> copies.add(new Copy(tree.zxid(), transactions.get(tree.zxid()), beginnings));
+                case 5, 6, 7, 8 -> copies.add(new Copy(tree.zxid(), transactions.get(tree.zxid()), restores));
                 default -> write(new Request.SetData("/config", new byte[0], Request.ANY_VERSION));
             }
         }
@@ -85,13 +88,13 @@ class RestoreMarkerTest {
             transactions.put(zxid, ++numbers);
         }
 
-        /** By a backup, or by the tree of another ensemble. */
+        /** Replaces the tree with a backup or with the tree of another cluster. */
         private void replace(boolean foreign) {
             if (saved.isEmpty()) {
                 return;
             }
             nowMs += 100_000;
-            beginnings++;
+            restores++;
             Saved old = saved.get(random.nextInt(saved.size()));
             transactions = foreign ? new TreeMap<>() : new TreeMap<>(old.transactions());
             if (foreign) {
@@ -102,10 +105,11 @@ class RestoreMarkerTest {
                 epoch += RestoreMarker.EPOCHS_AHEAD;
             } else {
                 epoch = Zxid.epoch(old.tree().zxid()) + RestoreMarker.EPOCHS_AHEAD;
-                if (epoch < told || (epoch == told && old != restored)) { // as people are told to do it
-                    epoch = told + RestoreMarker.EPOCHS_AHEAD;
+                if (epoch < lastRestoreEpoch
+                        || (epoch == lastRestoreEpoch && old != restored)) { // as documented for operators
+                    epoch = lastRestoreEpoch + RestoreMarker.EPOCHS_AHEAD;
                 }
-                told = epoch;
+                lastRestoreEpoch = epoch;
                 restored = old;
                 tree = new RestoredTreeFactory(List.of()).of(old.tree(), Zxid.of(epoch, 1), List.of());
             }
@@ -122,13 +126,13 @@ class RestoreMarkerTest {
 
         void check() {
             for (Copy copy : copies) {
-                boolean ends = RestoreMarker.invalidatesCache(tree, copy.zxid());
+                boolean invalidated = RestoreMarker.invalidatesCache(tree, copy.zxid());
                 if (!Objects.equals(copy.last(), transactions.get(copy.zxid()))) {
-                    assertThat(ends || copy.zxid() > tree.zxid())
+                    assertThat(invalidated || copy.zxid() > tree.zxid())
                             .as("%s is noticed at %s", copy, Zxid.toString(tree.zxid()))
                             .isTrue();
-                } else if (copy.beginning() == beginnings) {
-                    assertThat(ends).as("%s goes on", copy).isFalse();
+                } else if (copy.restoreCount() == restores) {
+                    assertThat(invalidated).as("%s goes on", copy).isFalse();
                     assertThat(RestoreMarker.invalidatesSession(tree, copy.zxid()))
                             .isFalse();
                 }
@@ -145,7 +149,7 @@ class RestoreMarkerTest {
     }
 
     @Test
-    void each_copy_of_something_that_never_happened_is_noticed_at_any_time() {
+    void cached_copy_from_a_discarded_history_is_always_detected() {
         for (long seed = 0; seed < SCHEDULES; seed++) {
             try {
                 run(seed, Mistake.NONE);
@@ -157,20 +161,20 @@ class RestoreMarkerTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void mistakes_are_noticed(Mistake mistake) {
-        int noticed = 0;
-        for (long seed = 0; seed < SCHEDULES && noticed == 0; seed++) {
+    void planted_bugs_are_detected(Mistake mistake) {
+        int detected = 0;
+        for (long seed = 0; seed < SCHEDULES && detected == 0; seed++) {
             try {
                 run(seed, mistake);
             } catch (AssertionError e) {
-                noticed++;
+                detected++;
             }
         }
-        assertThat(noticed).isPositive();
+        assertThat(detected).isPositive();
     }
 
     @Test
-    void sessions_go_on_that_have_seen_no_more_than_what_was_saved() {
+    void import_keeps_sessions_that_saw_nothing_beyond_the_imported_tree() {
         Leader leader = new Leader();
         leader.open(8).create("/app");
         long known = leader.tree().zxid();
@@ -194,7 +198,7 @@ class RestoreMarkerTest {
     }
 
     @Test
-    void a_tree_that_an_earlier_release_has_restored_is_known_by_its_epoch() {
+    void restore_by_an_older_release_is_detected_by_its_epoch_jump() {
         Leader leader = new Leader();
         leader.create("/app");
         long held = Zxid.of(3, 700);

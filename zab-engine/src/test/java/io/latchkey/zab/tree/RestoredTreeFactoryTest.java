@@ -6,18 +6,18 @@ import io.latchkey.zab.core.Zxid;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** With what a new ensemble begins that gets the tree of an old one. */
+/** Tests the initial tree of a cluster that is restored from another cluster's tree. */
 class RestoredTreeFactoryTest {
-    private static final long FAR = Zxid.of(1_000, 1);
+    private static final long RESTORE_ZXID = Zxid.of(1_000, 1);
 
     private final Leader leader = new Leader();
 
     private static DataTree restored(DataTree old, String... without) {
-        return new RestoredTreeFactory(List.of()).of(old, FAR, List.of(without));
+        return new RestoredTreeFactory(List.of()).of(old, RESTORE_ZXID, List.of(without));
     }
 
     @Test
-    void sessions_and_members_have_gone_and_the_rest_is_as_it_was() {
+    void restore_drops_sessions_and_membership_and_keeps_other_znodes() {
         leader.open(8).open(9);
         leader.in(8).create("/app", CreateMode.PERSISTENT);
         leader.in(8).create("/app/me", CreateMode.EPHEMERAL);
@@ -38,17 +38,17 @@ class RestoredTreeFactoryTest {
         assertThat(tree.node(Request.StoreMembers.ZOOKEEPER_PATH).dataLength()).isZero();
         assertThat(tree.node("/app").stat().czxid())
                 .isEqualTo(old.node("/app").stat().czxid());
-        assertThat(Zxid.epoch(tree.zxid())).isEqualTo(Zxid.epoch(FAR));
+        assertThat(Zxid.epoch(tree.zxid())).isEqualTo(Zxid.epoch(RESTORE_ZXID));
         assertThat(restored(old).digest()).as("on another server").isEqualTo(tree.digest());
     }
 
     @Test
-    void a_tree_without_anything_to_end_gets_a_zxid_of_the_new_epoch_too() {
-        assertThat(restored(DataTree.empty()).zxid()).isEqualTo(FAR);
+    void restored_empty_tree_also_gets_a_zxid_in_the_new_epoch() {
+        assertThat(restored(DataTree.empty()).zxid()).isEqualTo(RESTORE_ZXID);
     }
 
     @Test
-    void what_is_unwanted_goes_with_all_below_it() {
+    void excluded_paths_are_removed_with_their_subtrees() {
         leader.open(8);
         leader.in(8).create("/secret", CreateMode.PERSISTENT);
         leader.in(8).create("/secret/a", CreateMode.PERSISTENT);

@@ -13,9 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Trees of which a snapshot was read, and which are not all made yet, beside the same trees that were never written.
- */
+/** Compares lazily materialized trees, as read from a snapshot, with equal trees that were never serialized. */
 class StoredChildrenTest {
     private static final String PARENT = "/many";
     private static final int CHILDREN = 3_000;
@@ -34,12 +32,12 @@ class StoredChildrenTest {
         return TreeFormat.read(new ByteArrayInputStream(write(tree)));
     }
 
-    /** The tree, and the one that was read if it is that far, each with a request more. */
+    /** Applies a request to the tree, and to the loaded tree if that is at the same zxid. */
     private void submit(Request request) {
         long zxid = tree.zxid() + 1;
         Preparer.Prepared prepared = preparer.prepare(tree, zxid, 1, 1, 1_000, Submission.ofServer(request));
         if (read.zxid() == tree.zxid()) {
-            read = read.apply(zxid, prepared.txn()).tree(); // fails if it comes to another digest
+            read = read.apply(zxid, prepared.txn()).tree(); // fails on a digest mismatch
         }
         tree = prepared.applied().tree();
     }
@@ -78,7 +76,7 @@ class StoredChildrenTest {
         assertThat(other.child("none")).isNull();
     }
 
-    /** Leaves for the most part, some with a child or an ACL of their own, some in a row and some alone. */
+    /** Creates mostly leaves, in runs and isolated, and some znodes with a child or a custom ACL. */
     private void populate(Random random) {
         submit(create(PARENT, null));
         int rowsEnd = random.nextInt(CHILDREN);
@@ -88,15 +86,16 @@ class StoredChildrenTest {
             if (i > rowsEnd && random.nextInt(100) == 0) {
                 submit(create(path + "/below", null));
             } else if (random.nextInt(500) == 0) {
-                List<Acl> own = List.of(new Acl(1 + random.nextInt(31), new Id("ip", "10.0.0." + random.nextInt(9))));
-                submit(new Request.SetAcl(path, own, -1));
+                List<Acl> customAcl =
+                        List.of(new Acl(1 + random.nextInt(31), new Id("ip", "10.0.0." + random.nextInt(9))));
+                submit(new Request.SetAcl(path, customAcl, -1));
             }
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void a_tree_that_was_read_goes_on_as_the_one_that_was_written(long seed) throws IOException {
+    void loaded_tree_evolves_like_the_original(long seed) throws IOException {
         Random random = new Random(seed);
         populate(random);
         read = read(tree);
@@ -116,7 +115,7 @@ class StoredChildrenTest {
     }
 
     @Test
-    void all_children_of_a_tree_that_was_read_can_be_deleted() throws IOException {
+    void all_children_of_a_loaded_tree_can_be_deleted() throws IOException {
         populate(new Random(9));
         read = read(tree);
         for (String name : List.copyOf(tree.node(PARENT).childNames())) {
@@ -130,7 +129,7 @@ class StoredChildrenTest {
     }
 
     @Test
-    void a_tree_that_was_read_is_written_as_it_was() throws IOException {
+    void loaded_tree_serializes_to_the_same_bytes() throws IOException {
         populate(new Random(10));
         read = read(read(tree));
         assertThat(write(read)).isEqualTo(write(tree));

@@ -4,12 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as a test wants it, for a {@link TreeLoader}; the Stat's {@code numChildren} says how many children follow.
+ * A znode with arbitrary fields for a {@link TreeLoader}. The Stat's {@code numChildren} is the number of children that
+ * follow.
  */
 public record TestNodeSpec(byte @Nullable [] data, List<Acl> acl, NodeKind kind, long createCount, Stat stat)
         implements NodeView {
 
-    /** For trees that are made of such nodes alone. */
+    /** Returns a loader for trees that consist only of such znodes. */
     public static TreeLoader loader(long zxid) {
         return new TreeLoader(zxid, (chunks, offset, count, each) -> {
             throw new AssertionError("nothing is stored");

@@ -14,7 +14,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void it_is_known_as_long_as_the_node_lives() {
+    void ttl_is_stored_in_the_acl_and_indexed_until_the_znode_is_deleted() {
         create(TimeToLive.with(Acl.OPEN, 5));
         ZNode node = leader.tree().node("/t");
         assertThat(TimeToLive.of(node.acl())).isEqualTo(5);
@@ -26,7 +26,7 @@ class TimeToLiveTest {
     }
 
     @Test
-    void another_acl_leaves_it_as_it_is() {
+    void set_acl_preserves_the_ttl() {
         create(TimeToLive.with(Acl.OPEN, 5));
         List<Acl> readable = List.of(new Acl(Acl.READ, Id.ANYONE));
         leader.submit(new Request.SetAcl("/t", readable, Request.ANY_VERSION));
@@ -36,12 +36,12 @@ class TimeToLiveTest {
     }
 
     @Test
-    void it_makes_no_acl_of_none() {
+    void ttl_with_an_empty_acl_is_invalid() {
         assertThat(create(TimeToLive.with(List.of(), 5))).isEqualTo(new Result.Failed(ErrorCode.INVALID_ACL));
     }
 
     @Test
-    void it_grants_nothing() {
+    void ttl_entry_grants_no_permission() {
         create(TimeToLive.with(List.of(new Acl(Acl.READ, Id.ANYONE)), 5));
         assertThat(leader.submit(new Request.SetData("/t", null, -1))).isEqualTo(new Result.Failed(ErrorCode.NO_AUTH));
     }

@@ -9,11 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WriteRuleTest {
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> invocations = new ArrayList<>();
 
-    /** Keeps below /latchkey/history a node per write below /config, made anew for each. */
+    /** Creates a new znode under /latchkey/history for each write under /config. */
     private List<Txn> record(DataTree before, Txn op, WriteRule.Context context) {
-        asked.add(op.getClass().getSimpleName());
+        invocations.add(op.getClass().getSimpleName());
         String path = path(op);
         if (!path.startsWith("/config/")) {
             return List.of();
@@ -48,7 +48,7 @@ class WriteRuleTest {
     }
 
     @Test
-    void what_a_rule_adds_is_committed_with_the_op_and_hidden_from_its_result() {
+    void rule_additions_commit_with_the_op_and_are_hidden_from_its_result() {
         Result result = leader.create("/config/a");
         assertThat(result).isInstanceOf(Result.Created.class).extracting("path").isEqualTo("/config/a");
         assertThat(leader.txn()).isInstanceOf(Txn.Extended.class);
@@ -60,19 +60,19 @@ class WriteRuleTest {
     }
 
     @Test
-    void a_rule_is_not_asked_about_what_rules_add() {
+    void rule_is_not_invoked_for_transactions_that_rules_add() {
         leader.create("/config/a");
-        assertThat(asked).containsExactly("Create");
+        assertThat(invocations).containsExactly("Create");
     }
 
     @Test
-    void a_rule_with_nothing_to_say_leaves_the_transaction_as_it_is() {
+    void rule_that_adds_nothing_leaves_the_transaction_unchanged() {
         leader.create("/a");
         assertThat(leader.txn()).isInstanceOf(Txn.Create.class);
     }
 
     @Test
-    void the_ops_of_a_multi_come_one_by_one_each_with_its_own_tree() {
+    void rule_sees_each_op_of_a_multi_with_the_intermediate_tree() {
         Result result = leader.multi(
                 new Request.Create("/config/a", null, Acl.OPEN, CreateMode.PERSISTENT),
                 new Request.Check("/config/a", -1),
@@ -80,71 +80,71 @@ class WriteRuleTest {
                 new Request.Delete("/config/a", -1));
         assertThat(((Result.Multi) result).ops()).hasSize(4);
         assertThat(history()).containsExactly("0-a", "1-a", "2-a");
-        assertThat(asked).containsExactly("Create", "SetData", "Delete");
+        assertThat(invocations).containsExactly("Create", "SetData", "Delete");
     }
 
     @Test
-    void what_was_added_goes_with_a_multi_that_fails() {
+    void rule_additions_are_rolled_back_with_a_failed_multi() {
         leader.multi(
                 new Request.Create("/config/a", null, Acl.OPEN, CreateMode.PERSISTENT), new Request.Check("/none", -1));
         assertThat(history()).isEmpty();
     }
 
     @Test
-    void a_rule_is_not_asked_about_what_fails_or_changes_nothing() {
+    void rule_is_not_invoked_for_failed_or_no_op_requests() {
         leader.delete("/config/none");
         leader.submit(new Request.Sync());
         leader.submit(new Request.Check("/config", -1));
-        assertThat(asked).isEmpty();
+        assertThat(invocations).isEmpty();
     }
 
     @Test
-    void set_acl_and_reaping_are_asked_about() {
+    void rule_is_invoked_for_set_acl_and_container_reaping() {
         leader.create("/config/c", CreateMode.CONTAINER);
         leader.create("/config/c/x");
         leader.delete("/config/c/x");
         leader.submit(new Request.SetAcl("/config/c", Acl.OPEN, -1));
         leader.submit(Submission.ofServer(new Request.ReapContainer("/config/c")));
-        assertThat(asked).containsExactly("Create", "Create", "Delete", "SetAcl", "Delete");
+        assertThat(invocations).containsExactly("Create", "Create", "Delete", "SetAcl", "Delete");
         assertThat(history()).containsExactly("0-c", "1-c.x", "2-c.x", "3-c", "4-c");
     }
 
     @Test
-    void the_end_of_a_session_is_asked_about_for_configuration_only() {
+    void session_close_invokes_rules_only_for_config_ephemerals() {
         leader.open(5).create("/e", CreateMode.EPHEMERAL);
         leader.create("/config/a", CreateMode.EPHEMERAL);
         leader.create("/config/b", CreateMode.EPHEMERAL);
-        asked.clear();
+        invocations.clear();
         assertThat(leader.submit(new Request.CloseSession(5))).isEqualTo(new Result.Done());
-        assertThat(asked).containsExactly("Delete", "Delete");
+        assertThat(invocations).containsExactly("Delete", "Delete");
         assertThat(history()).containsExactly("0-a", "1-b", "2-a", "3-b");
         assertThat(leader.tree().node("/config").childCount()).isZero();
         assertThat(((Txn.Extended) leader.txn()).main()).isInstanceOf(Txn.CloseSession.class);
     }
 
     @Test
-    void a_session_without_configuration_is_just_closed() {
+    void session_close_without_config_ephemerals_is_a_plain_transaction() {
         leader.open(5).create("/e", CreateMode.EPHEMERAL);
         leader.submit(new Request.CloseSession(5));
         assertThat(leader.txn()).isInstanceOf(Txn.CloseSession.class);
     }
 
     @Test
-    void a_rule_hears_who_wrote_and_why() {
-        List<WriteRule.Context> heard = new ArrayList<>();
+    void rule_context_contains_the_caller_and_the_note() {
+        List<WriteRule.Context> contexts = new ArrayList<>();
         Leader other = new Leader((Leader.Adding) (before, op, context) -> {
-            heard.add(context);
+            contexts.add(context);
             return List.of();
         });
         Note note = new Note("ann", "half a pair: \ud800");
         Caller ann = new Caller(List.of(new Id("digest", "ann:hash")), false);
         Request create = new Request.Create("/a", null, Acl.OPEN, CreateMode.PERSISTENT);
         other.submit(new Submission(0, 0, ann, note, create));
-        assertThat(heard).containsExactly(new WriteRule.Context(other.tree().zxid(), other.timeMs(), 0, ann, note));
+        assertThat(contexts).containsExactly(new WriteRule.Context(other.tree().zxid(), other.timeMs(), 0, ann, note));
     }
 
     @Test
-    void rules_are_asked_in_order() {
+    void rules_are_applied_in_order() {
         Leader.Adding first =
                 (b, op, c) -> op instanceof Txn.SetAcl ? List.of() : List.of(create("/latchkey/history/first"));
         Leader.Adding second = (b, op, c) -> List.of(create("/latchkey/history/first/second"));
@@ -158,7 +158,7 @@ class WriteRuleTest {
     }
 
     @Test
-    void a_rule_that_adds_what_does_not_fit_is_a_bug_and_stops_the_leader() {
+    void inapplicable_rule_addition_is_an_inconsistency() {
         Leader other = new Leader((Leader.Adding) (b, op, c) -> List.of(new Txn.Delete("/none")));
         assertThatThrownBy(() -> other.create("/a")).isInstanceOf(InconsistentStateException.class);
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZPathTest {
     @ParameterizedTest
     @ValueSource(strings = {"/", "/a", "/a/b", "/...", "/a..", "/..a", "/.a/b.", "/ä/中文", "/a b"})
-    void these_are_paths(String path) {
+    void valid_paths_are_accepted(String path) {
         assertThat(ZPath.problem(path)).isNull();
         assertThat(ZPath.isValid(path)).isTrue();
     }
@@ -42,7 +42,7 @@ class ZPathTest {
                 "/\ufff0",
                 "/\uffff"
             })
-    void these_are_no_paths(String path) {
+    void invalid_paths_are_rejected(String path) {
         assertThat(ZPath.problem(path)).isNotNull();
         assertThat(ZPath.isValid(path)).isFalse();
     }
@@ -53,14 +53,14 @@ class ZPathTest {
     }
 
     @Test
-    void a_path_may_be_as_long_as_the_bound_and_no_longer() {
+    void path_length_is_limited_to_the_maximum() {
         assertThat(ZPath.isValid("/" + "a".repeat(ZPath.LENGTH_MAX - 1))).isTrue();
         assertThat(ZPath.isValid("/" + "a".repeat(ZPath.LENGTH_MAX))).isFalse();
         assertThat(ZPath.isValid("/a".repeat(ZPath.LENGTH_MAX / 2))).isTrue();
     }
 
     @Test
-    void a_name_is_one_part_of_a_path() {
+    void name_must_be_a_single_path_segment() {
         assertThat(ZPath.nameProblem("a")).isNull();
         assertThat(ZPath.nameProblem("")).isNotNull();
         assertThat(ZPath.nameProblem("a/b")).isNotNull();
@@ -68,7 +68,7 @@ class ZPathTest {
     }
 
     @Test
-    void paths_come_apart_and_together() {
+    void parent_name_child_and_depth_handle_root_and_nested_paths() {
         assertThat(ZPath.parent("/a/b")).isEqualTo("/a");
         assertThat(ZPath.parent("/a")).isEqualTo("/");
         assertThat(ZPath.parent("/")).isEqualTo("/");
@@ -82,7 +82,7 @@ class ZPathTest {
     }
 
     @Test
-    void a_sibling_with_the_same_prefix_is_not_below() {
+    void sibling_with_the_same_prefix_is_not_a_descendant() {
         assertThat(ZPath.isAtOrBelow("/p", "/p")).isTrue();
         assertThat(ZPath.isAtOrBelow("/p/x", "/p")).isTrue();
         assertThat(ZPath.isAtOrBelow("/px", "/p")).isFalse();

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 class InboxTest {
     private static final long MIB = 1 << 20;
     private static final Submission SYNC = Submission.ofServer(new Request.Sync());
-    private static final TurnRunner NOBODY = new TurnRunner() {};
+    private static final TurnRunner NO_RUNNER = new TurnRunner() {};
 
-    /** Remembers whose links were reset. */
+    /** Records the links that were reset. */
     private record Peers(List<String> resets) implements PeerTransport {
         @Override
         public void start(Listener listener) {}
@@ -44,13 +44,13 @@ class InboxTest {
     private final ReplyTo replyTo = new ReplyTo(batch -> {}, "handle");
 
     private TurnInput take() {
-        inbox.tick(NOBODY); // so that there is something in any case
+        inbox.tick(NO_RUNNER); // so that take() never blocks
         inbox.take(input);
         return input;
     }
 
     @Test
-    void submissions_are_refused_unless_the_server_serves() {
+    void submissions_are_rejected_unless_the_server_is_serving() {
         assertThat(inbox.offer(SYNC, replyTo, 1)).isFalse();
         inbox.acceptSubmissions();
         assertThat(inbox.offer(SYNC, replyTo, 1)).isTrue();
@@ -61,7 +61,7 @@ class InboxTest {
     }
 
     @Test
-    void submissions_are_refused_beyond_the_bound_until_some_are_done() {
+    void submissions_beyond_the_count_limit_are_rejected_until_some_complete() {
         inbox.acceptSubmissions();
         for (int i = 0; i < 3; i++) {
             assertThat(inbox.offer(SYNC, replyTo, 1)).isTrue();
@@ -74,7 +74,7 @@ class InboxTest {
     }
 
     @Test
-    void submissions_are_refused_beyond_the_bound_of_bytes() {
+    void submissions_beyond_the_byte_limit_are_rejected() {
         inbox.acceptSubmissions();
         assertThat(inbox.offer(SYNC, replyTo, (int) MIB)).isTrue();
         assertThat(inbox.offer(SYNC, replyTo, 1)).isFalse();
@@ -83,10 +83,10 @@ class InboxTest {
     }
 
     @Test
-    void sessions_that_were_heard_of_come_with_the_tick_or_along_with_a_sync() {
+    void session_touches_are_delivered_with_a_tick_or_a_sync() {
         inbox.acceptSubmissions();
         inbox.touch(new long[] {5});
-        inbox.durable(7, NOBODY);
+        inbox.durable(7, NO_RUNNER);
         inbox.take(input);
         assertThat(input.touches).isEmpty();
         inbox.offerSync(replyTo);
@@ -98,13 +98,13 @@ class InboxTest {
     }
 
     @Test
-    void while_the_disk_lags_only_what_is_urgent_is_handed_over() {
+    void disk_backpressure_holds_back_submissions_and_peer_input() {
         inbox.acceptSubmissions();
         inbox.offer(SYNC, replyTo, 1);
         inbox.onLinkUp(2, 1, 3);
         AtomicBoolean lags = new AtomicBoolean(true);
         inbox.init(() -> {}, lags::get);
-        inbox.durable(7, NOBODY);
+        inbox.durable(7, NO_RUNNER);
         inbox.take(input);
         assertThat(input.durableTicket).isEqualTo(7);
         assertThat(input.submissions).isEmpty();
@@ -115,25 +115,25 @@ class InboxTest {
     }
 
     @Test
-    void ticks_that_pile_up_count_as_one_and_bring_each_touched_session_once() {
+    void pending_ticks_are_coalesced_and_touches_are_deduplicated() {
         inbox.touch(new long[] {5, 6});
         inbox.touch(new long[] {6});
-        inbox.durable(1, NOBODY);
+        inbox.durable(1, NO_RUNNER);
         inbox.take(input);
         assertThat(input.touches).isEmpty();
-        inbox.tick(NOBODY);
-        inbox.tick(NOBODY);
+        inbox.tick(NO_RUNNER);
+        inbox.tick(NO_RUNNER);
         inbox.take(input);
         assertThat(input.tick).isTrue();
         assertThat(input.touches).containsExactlyInAnyOrder(5, 6);
-        inbox.durable(2, NOBODY);
+        inbox.durable(2, NO_RUNNER);
         inbox.take(input);
         assertThat(input.tick).isFalse();
         assertThat(input.touches).isEmpty();
     }
 
     @Test
-    void frames_go_with_their_link() {
+    void frames_of_a_closed_link_are_discarded() {
         inbox.onLinkUp(2, 1, 3);
         inbox.onFrame(2, 1, new byte[] {1});
         inbox.onLinkDown(2, 1);
@@ -142,14 +142,14 @@ class InboxTest {
         inbox.onFrame(2, 1, new byte[] {3});
         inbox.onFrame(2, 5, new byte[] {4});
         inbox.onLinkDown(2, 1);
-        TurnInput.PeerInput mail = take().peerInputs.get(0);
-        assertThat(mail.link()).isEqualTo(5);
-        assertThat(mail.up()).isTrue();
-        assertThat(mail.frames()).containsExactly(new byte[] {4});
+        TurnInput.PeerInput peerInput = take().peerInputs.get(0);
+        assertThat(peerInput.link()).isEqualTo(5);
+        assertThat(peerInput.up()).isTrue();
+        assertThat(peerInput.frames()).containsExactly(new byte[] {4});
     }
 
     @Test
-    void a_peer_that_floods_loses_its_link_and_nobody_else_does() {
+    void flooding_peer_has_its_link_reset_without_affecting_others() {
         inbox.onLinkUp(2, 1, 3);
         inbox.onLinkUp(3, 2, 3);
         byte[] large = new byte[PeerTransport.FRAME_BYTES_MAX];
@@ -158,11 +158,12 @@ class InboxTest {
         }
         inbox.onFrame(3, 2, new byte[] {1});
         assertThat(resets).containsExactly("2/1");
-        List<TurnInput.PeerInput> mails = take().peerInputs;
-        long bytes =
-                mails.get(0).frames().stream().mapToLong(frame -> frame.length).sum();
+        List<TurnInput.PeerInput> peerInputs = take().peerInputs;
+        long bytes = peerInputs.get(0).frames().stream()
+                .mapToLong(frame -> frame.length)
+                .sum();
         assertThat(bytes).isPositive().isLessThanOrEqualTo(MIB + 2L * PeerTransport.FRAME_BYTES_MAX);
-        assertThat(mails.get(1).frames()).hasSize(1);
+        assertThat(peerInputs.get(1).frames()).hasSize(1);
         inbox.onFrame(2, 1, new byte[] {1});
         assertThat(take().peerInputs).as("frames after the gap").isEmpty();
         inbox.onLinkDown(2, 1);
@@ -172,7 +173,7 @@ class InboxTest {
     }
 
     @Test
-    void the_first_failure_counts() {
+    void first_failure_is_kept() {
         IllegalStateException first = new IllegalStateException("first");
         inbox.fail(first);
         inbox.fail(new IllegalStateException("second"));
@@ -180,7 +181,7 @@ class InboxTest {
     }
 
     @Test
-    void a_closed_inbox_takes_nothing_and_wakes_the_engine() {
+    void closed_inbox_rejects_input_and_wakes_the_engine() {
         inbox.acceptSubmissions();
         inbox.close();
         inbox.acceptSubmissions();

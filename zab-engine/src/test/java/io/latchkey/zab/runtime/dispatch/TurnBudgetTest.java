@@ -13,68 +13,69 @@ import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
 class TurnBudgetTest {
-    private final TurnBudget share = new TurnBudget();
+    private final TurnBudget budget = new TurnBudget();
 
     private static Proposal encode(Txn txn) {
         return new Proposal(1, TxnFormat.encode(new TxnRecord(1, 1, 5, 1, 1, txn)));
     }
 
-    private static Proposal endOf(int ephemerals) {
+    private static Proposal closeSession(int ephemerals) {
         return encode(new Txn.CloseSession(5, Collections.nCopies(ephemerals, "/e"), true));
     }
 
     @Test
-    void a_stand_in_applies_so_many_transactions_and_no_more() {
-        share.limited();
+    void borrowed_turn_is_limited_to_its_transaction_budget() {
+        budget.limited();
         for (int i = 0; i < TurnBudget.BORROWED_TURN_BUDGET; i++) {
-            assertThat(share.tryCharge(encode(new Txn.Delete("/a")))).isTrue();
+            assertThat(budget.tryCharge(encode(new Txn.Delete("/a")))).isTrue();
         }
-        assertThat(share.isSpent()).isFalse();
-        assertThat(share.tryCharge(encode(new Txn.Noop()))).isFalse();
-        assertThat(share.isSpent()).isTrue();
+        assertThat(budget.isSpent()).isFalse();
+        assertThat(budget.tryCharge(encode(new Txn.Noop()))).isFalse();
+        assertThat(budget.isSpent()).isTrue();
     }
 
     @Test
-    void what_may_take_long_is_not_for_a_stand_in() {
-        share.limited();
-        assertThat(share.tryChargeUnbounded()).isFalse();
-        assertThat(share.isSpent()).isTrue();
-        share.unlimited();
-        assertThat(share.tryChargeUnbounded()).isTrue();
+    void unbounded_work_is_rejected_in_a_borrowed_turn() {
+        budget.limited();
+        assertThat(budget.tryChargeUnbounded()).isFalse();
+        assertThat(budget.isSpent()).isTrue();
+        budget.unlimited();
+        assertThat(budget.tryChargeUnbounded()).isTrue();
     }
 
     @Test
-    void of_one_transaction_each_change_counts() {
-        share.limited();
-        assertThat(share.tryCharge(endOf(TurnBudget.BORROWED_TURN_BUDGET - 2))).isTrue();
-        assertThat(share.tryCharge(endOf(1))).isFalse();
-        assertThat(share.tryCharge(encode(new Txn.Noop())))
+    void transaction_is_charged_by_its_changes_and_data_size() {
+        budget.limited();
+        assertThat(budget.tryCharge(closeSession(TurnBudget.BORROWED_TURN_BUDGET - 2)))
+                .isTrue();
+        assertThat(budget.tryCharge(closeSession(1))).isFalse();
+        assertThat(budget.tryCharge(encode(new Txn.Noop())))
                 .as("behind what is left")
                 .isFalse();
-        share.limited();
-        assertThat(share.tryCharge(encode(new Txn.SetData("/a", new byte[2 << 20], 1))))
+        budget.limited();
+        assertThat(budget.tryCharge(encode(new Txn.SetData("/a", new byte[2 << 20], 1))))
                 .as("large data")
                 .isFalse();
     }
 
     @Test
-    void requests_count_by_what_becomes_of_them() {
-        share.limited();
+    void request_is_charged_by_its_number_of_operations() {
+        budget.limited();
         Request.Multi multi =
                 new Request.Multi(Collections.nCopies(TurnBudget.BORROWED_TURN_BUDGET, new Request.Sync()));
-        assertThat(share.tryCharge(Submission.ofServer(new Request.Sync()), 64, DataTree.empty()))
+        assertThat(budget.tryCharge(Submission.ofServer(new Request.Sync()), 64, DataTree.empty()))
                 .isTrue();
-        assertThat(share.tryCharge(Submission.ofServer(multi), 64, DataTree.empty()))
+        assertThat(budget.tryCharge(Submission.ofServer(multi), 64, DataTree.empty()))
                 .isFalse();
     }
 
     @Test
-    void the_engines_thread_does_all() {
-        share.limited();
-        assertThat(share.tryCharge(endOf(1_000_000))).isFalse();
-        share.unlimited();
+    void engine_thread_has_an_unlimited_budget() {
+        budget.limited();
+        assertThat(budget.tryCharge(closeSession(1_000_000))).isFalse();
+        budget.unlimited();
         for (int i = 0; i < 3; i++) {
-            assertThat(share.tryCharge(endOf(1_000_000))).isTrue();
+            assertThat(budget.tryCharge(closeSession(1_000_000))).isTrue();
         }
     }
 }

@@ -22,23 +22,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who steps the engine: its own thread, or one that brings work while that sleeps. */
+/** Tests which thread runs an engine turn: the engine thread, or a submitter while the engine thread sleeps. */
 class TurnOwnerTest {
     private static final Submission SYNC = Submission.ofServer(new Request.Sync());
     private static final int MANY = 20_000;
 
     private final Inbox inbox = new Inbox(1 << 20, 1 << 24, PeerTransport.none());
-    private final BlockingQueue<String> byEngine = new LinkedBlockingQueue<>();
-    private final Queue<Runnable> promised = new ArrayDeque<>();
-    private final TurnInput lent = new TurnInput();
-    private final ReplyTo mine = new ReplyTo(
+    private final BlockingQueue<String> engineTurns = new LinkedBlockingQueue<>();
+    private final Queue<Runnable> deferredTurns = new ArrayDeque<>();
+    private final TurnInput borrowedInput = new TurnInput();
+    private final ReplyTo replyTo = new ReplyTo(
             new Subscriber() {
                 @Override
                 public void onBatch(Batch batch) {}
 
                 @Override
                 public boolean defer(Runnable turn) {
-                    return promised.add(turn);
+                    return deferredTurns.add(turn);
                 }
             },
             "mine");
@@ -49,7 +49,7 @@ class TurnOwnerTest {
         TurnInput input = new TurnInput();
         do {
             inbox.take(input);
-            byEngine.add(input.submissions.size() + (input.tick ? " and a tick" : ""));
+            engineTurns.add(input.submissions.size() + (input.tick ? " and a tick" : ""));
         } while (!input.closed);
     }
 
@@ -61,7 +61,7 @@ class TurnOwnerTest {
     }
 
     @AfterEach
-    void end() throws InterruptedException {
+    void stop() throws InterruptedException {
         inbox.close();
         engine.join();
     }
@@ -73,82 +73,82 @@ class TurnOwnerTest {
     }
 
     private String next() throws InterruptedException {
-        return String.valueOf(byEngine.poll(300, TimeUnit.SECONDS));
+        return String.valueOf(engineTurns.poll(300, TimeUnit.SECONDS));
     }
 
     @Test
-    void who_brings_work_to_a_sleeping_engine_does_the_turn() throws InterruptedException {
-        inbox.offer(SYNC, mine, 1);
-        inbox.offer(SYNC, mine, 1);
-        assertThat(promised).as("one turn for all").hasSize(1);
-        assertThat(inbox.beginBorrowedTurn(lent)).isTrue();
-        assertThat(lent.submissions).hasSize(2);
-        inbox.offer(SYNC, mine, 1);
+    void submitter_borrows_the_turn_while_the_engine_sleeps() throws InterruptedException {
+        inbox.offer(SYNC, replyTo, 1);
+        inbox.offer(SYNC, replyTo, 1);
+        assertThat(deferredTurns).as("one turn for all").hasSize(1);
+        assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue();
+        assertThat(borrowedInput.submissions).hasSize(2);
+        inbox.offer(SYNC, replyTo, 1);
         inbox.tick(clock);
-        assertThat(promised).as("while it has the turn").hasSize(1);
-        assertThat(byEngine).isEmpty();
+        assertThat(deferredTurns).as("while it has the turn").hasSize(1);
+        assertThat(engineTurns).isEmpty();
         inbox.endBorrowedTurn(true);
         assertThat(next()).as("what came meanwhile is for the engine's thread").isEqualTo("1 and a tick");
     }
 
     @Test
-    void a_promise_that_is_not_kept_costs_a_tick() throws InterruptedException {
-        inbox.offer(SYNC, mine, 1);
+    void deferred_turn_that_never_runs_is_taken_over_at_the_next_tick() throws InterruptedException {
+        inbox.offer(SYNC, replyTo, 1);
         inbox.tick(clock);
         assertThat(next()).isEqualTo("1 and a tick");
-        assertThat(inbox.beginBorrowedTurn(lent)).as("too late").isFalse();
+        assertThat(inbox.beginBorrowedTurn(borrowedInput)).as("too late").isFalse();
         awaitSleep();
-        inbox.offer(SYNC, mine, 1);
-        assertThat(promised).as("another time").hasSize(2);
-        assertThat(inbox.beginBorrowedTurn(lent)).isTrue();
+        inbox.offer(SYNC, replyTo, 1);
+        assertThat(deferredTurns).as("another time").hasSize(2);
+        assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue();
         inbox.endBorrowedTurn(true);
     }
 
     @Test
-    void a_tick_is_the_clocks_own_turn_while_the_engine_sleeps() throws InterruptedException {
-        inbox.init(() -> assertThat(inbox.beginBorrowedTurn(lent)).isTrue(), () -> false);
+    void ticker_runs_the_tick_turn_while_the_engine_sleeps() throws InterruptedException {
+        inbox.init(() -> assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue(), () -> false);
         inbox.tick(clock);
         clock.runIfScheduled();
-        assertThat(lent.tick).isTrue();
-        assertThat(byEngine).isEmpty();
+        assertThat(borrowedInput.tick).isTrue();
+        assertThat(engineTurns).isEmpty();
         inbox.endBorrowedTurn(true);
     }
 
     @Test
-    void more_than_everyday_work_is_for_the_engines_thread() throws InterruptedException {
+    void large_batch_is_left_to_the_engine_thread() throws InterruptedException {
         for (int i = 0; i < 65; i++) {
-            inbox.offer(SYNC, mine, 1);
+            inbox.offer(SYNC, replyTo, 1);
         }
-        assertThat(inbox.beginBorrowedTurn(lent)).isFalse();
+        assertThat(inbox.beginBorrowedTurn(borrowedInput)).isFalse();
         assertThat(next()).isEqualTo("65");
     }
 
     @Test
-    void the_engines_thread_goes_on_with_a_turn_that_is_left_to_it() throws InterruptedException {
-        inbox.offer(SYNC, mine, 1);
-        assertThat(inbox.beginBorrowedTurn(lent)).isTrue();
-        inbox.offer(SYNC, mine, 1);
+    void engine_thread_finishes_an_incomplete_borrowed_turn_before_new_input() throws InterruptedException {
+        inbox.offer(SYNC, replyTo, 1);
+        assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue();
+        inbox.offer(SYNC, replyTo, 1);
         inbox.endBorrowedTurn(false);
         assertThat(next()).as("nothing new before the old is done").isEqualTo("0");
         assertThat(next()).isEqualTo("1");
     }
 
     @Test
-    void a_server_that_does_not_serve_lends_nothing() throws InterruptedException {
+    void turns_are_not_lent_while_the_server_is_not_serving() throws InterruptedException {
         inbox.rejectSubmissions();
-        inbox.durable(1, mine.owner());
-        assertThat(promised).isEmpty();
+        inbox.durable(1, replyTo.owner());
+        assertThat(deferredTurns).isEmpty();
         assertThat(next()).isEqualTo("0");
     }
 
     @Test
-    void who_does_no_turns_wakes_the_engines_thread() throws InterruptedException {
+    void submitter_that_cannot_run_turns_wakes_the_engine_thread() throws InterruptedException {
         inbox.offer(SYNC, new ReplyTo(batch -> {}, "a listener"), 1);
         assertThat(next()).isEqualTo("1");
     }
 
     @Test
-    void turns_never_overlap_and_nothing_is_left() throws InterruptedException {
+    void concurrent_turns_never_overlap_and_process_all_submissions() throws InterruptedException {
         Inbox busy = new Inbox(1 << 20, 1 << 24, PeerTransport.none());
         busy.acceptSubmissions();
         AtomicBoolean inTurn = new AtomicBoolean();
@@ -169,34 +169,34 @@ class TurnOwnerTest {
             }
         };
         busy.init(turn, () -> false);
-        Thread own = new Thread(() -> {
+        Thread engineThread = new Thread(() -> {
             do {
                 busy.take(shared);
                 work.run();
             } while (!shared.closed);
         });
-        own.start();
+        engineThread.start();
         List<Thread> loops = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            loops.add(new Thread(() -> bring(busy)));
+            loops.add(new Thread(() -> submitMany(busy)));
         }
         loops.forEach(Thread::start);
         for (Thread loop : loops) {
             loop.join();
         }
-        while (done.get() < 3 * MANY && own.isAlive()) {
-            Thread.onSpinWait(); // nothing else comes: whoever was to do the last turn does it, or this never ends
+        while (done.get() < 3 * MANY && engineThread.isAlive()) {
+            Thread.onSpinWait(); // no more input arrives, so a lost wake-up hangs here
         }
         busy.close();
-        own.join();
+        engineThread.join();
         assertThat(done.get()).isEqualTo(3 * MANY);
         assertThat(overlaps).hasValue(0);
         assertThat(otherTurns).as("turns of other threads").hasPositiveValue();
     }
 
-    private static void bring(Inbox to) {
+    private static void submitMany(Inbox to) {
         Queue<Runnable> later = new ArrayDeque<>();
-        ReplyTo whose = new ReplyTo(
+        ReplyTo replyTo = new ReplyTo(
                 new Subscriber() {
                     @Override
                     public void onBatch(Batch batch) {}
@@ -208,7 +208,7 @@ class TurnOwnerTest {
                 },
                 "a loop's");
         for (int i = 0; i < MANY; i++) {
-            to.offer(SYNC, whose, 1);
+            to.offer(SYNC, replyTo, 1);
             Runnable turn;
             while ((turn = later.poll()) != null) {
                 turn.run();

@@ -13,12 +13,12 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An earlier server gives up the link when it is told something that it does not understand. */
+/** An older server closes the link when it receives an unknown message, so the leader must check its version. */
 class CommitIfDurableTest {
     private static final int WRITES = 100;
 
     private final TestEnsemble ensemble = new TestEnsemble(UnaryOperator.identity());
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger notifications = new AtomicInteger();
 
     @AfterEach
     void close() {
@@ -28,9 +28,9 @@ class CommitIfDurableTest {
     private void start() {
         ensemble.start();
         ensemble.network.tap((from, to, frame) -> {
-            if (PeerCodec.decode(frame) instanceof PeerFrame.CoreMessage said
-                    && said.message() instanceof Message.CommitIfDurable) {
-                told.incrementAndGet();
+            if (PeerCodec.decode(frame) instanceof PeerFrame.CoreMessage core
+                    && core.message() instanceof Message.CommitIfDurable) {
+                notifications.incrementAndGet();
             }
         });
     }
@@ -41,21 +41,21 @@ class CommitIfDurableTest {
     }
 
     @Test
-    void followers_hear_what_the_leader_has_on_disk() {
+    void leader_sends_commit_if_durable_to_followers() {
         start();
         Waiting.until(() -> {
-            writeAtFollower(); // nothing is told if the follower's disk was faster
-            return told.get() > 0;
+            writeAtFollower(); // not sent if the follower's fsync finishes first
+            return notifications.get() > 0;
         });
     }
 
     @Test
-    void those_that_speak_an_earlier_version_hear_of_commits_alone() {
-        ensemble.network.speak(PeerTransport.IF_DURABLE_VERSION - 1);
+    void commit_if_durable_is_not_sent_to_older_peers() {
+        ensemble.network.setPeerVersion(PeerTransport.IF_DURABLE_VERSION - 1);
         start();
         for (int i = 0; i < WRITES; i++) {
             writeAtFollower();
         }
-        assertThat(told).hasValue(0);
+        assertThat(notifications).hasValue(0);
     }
 }

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** One submitter: counts up a node of its own, so that a write too few or too many would show. */
+/** A submitter that increments a dedicated znode, so that a lost or duplicated write is detected. */
 final class Counter {
     private final TestEnsemble.Member member;
     private final String path;
-    private final List<CompletableFuture<Committed>> answers = new ArrayList<>();
+    private final List<CompletableFuture<Committed>> responses = new ArrayList<>();
 
     Counter(TestEnsemble.Member member) {
         this(member, "/by-" + member.id());
@@ -27,24 +27,24 @@ final class Counter {
 
     Counter count(int times) {
         for (int i = 0; i < times; i++) {
-            answers.add(member.recorder()
-                    .submit(member.server(), Submission.ofServer(Requests.set(path, "" + answers.size()))));
+            responses.add(member.recorder()
+                    .submit(member.server(), Submission.ofServer(Requests.set(path, "" + responses.size()))));
         }
         return this;
     }
 
-    /** Each was answered, once, and in its order: the zxid of the last. */
+    /** Asserts that each write was applied once and in order, and returns the last zxid. */
     long awaitAll() {
         long zxid = 0;
-        for (int i = 0; i < answers.size(); i++) {
-            Committed one = Recorder.await(answers.get(i));
-            assertThat(((Result.Updated) one.result()).stat().version()).isEqualTo(i + 1);
-            zxid = one.zxid();
+        for (int i = 0; i < responses.size(); i++) {
+            Committed committed = Recorder.await(responses.get(i));
+            assertThat(((Result.Updated) committed.result()).stat().version()).isEqualTo(i + 1);
+            zxid = committed.zxid();
         }
         return zxid;
     }
 
-    void assertCounted(TestEnsemble.Member at) {
-        assertThat(at.recorder().tree().node(path).stat().version()).isEqualTo(answers.size());
+    void assertCounted(TestEnsemble.Member replica) {
+        assertThat(replica.recorder().tree().node(path).stat().version()).isEqualTo(responses.size());
     }
 }

@@ -31,12 +31,12 @@ class DiskFailureTest {
     private static final Submission SYNC = Submission.ofServer(new Request.Sync());
 
     private final FaultyStorage storage = new FaultyStorage();
-    private SingleServer solo = new SingleServer(SingleServer.CONFIG, storage);
+    private SingleServer single = new SingleServer(SingleServer.CONFIG, storage);
 
     @AfterEach
     void close() {
         storage.forceGate.countDown();
-        solo.close();
+        single.close();
         assertThat(Thread.getAllStackTraces().keySet())
                 .extracting(Thread::getName)
                 .noneMatch(name -> name.startsWith("latchkey-"));
@@ -44,35 +44,35 @@ class DiskFailureTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_write_or_sync_that_fails_ends_the_service_and_is_never_tried_again(boolean append) {
-        solo.serve();
-        solo.request(Requests.create("/a", "x"));
+    void failed_append_or_fsync_stops_the_server_and_is_never_retried(boolean append) {
+        single.serve();
+        single.request(Requests.create("/a", "x"));
         if (append) {
             storage.failAppend = true;
         } else {
             storage.failForce = true;
         }
-        CompletableFuture<Committed> answer = solo.recorder.submit(solo.server, SYNC);
-        solo.recorder.awaitBatch(batch -> !batch.state().serving());
-        assertThat(answer).isCompletedExceptionally();
+        CompletableFuture<Committed> response = single.recorder.submit(single.server, SYNC);
+        single.recorder.awaitBatch(batch -> !batch.state().serving());
+        assertThat(response).isCompletedExceptionally();
         int forces = storage.forces.get();
         storage.failAppend = false;
         storage.failForce = false;
-        assertThat(solo.recorder.trySubmit(solo.server, SYNC)).isNull();
-        solo.close();
+        assertThat(single.recorder.trySubmit(single.server, SYNC)).isNull();
+        single.close();
         assertThat(storage.forces).hasValue(forces);
-        assertThat(solo.fatal).hasSize(1);
-        assertThat(solo.fatal.get(0)).isInstanceOf(IOException.class);
+        assertThat(single.fatal).hasSize(1);
+        assertThat(single.fatal.get(0)).isInstanceOf(IOException.class);
     }
 
     @Test
-    void who_is_told_of_the_end_may_close_the_server_at_once() {
-        List<Throwable> told = new ArrayList<>();
+    void fatal_error_handler_may_close_the_server() {
+        List<Throwable> reported = new ArrayList<>();
         CompletableFuture<Void> closed = new CompletableFuture<>();
         Recorder recorder = new Recorder();
         ReplicatedServer[] server = new ReplicatedServer[1];
         server[0] = ReplicatedServer.create(SingleServer.CONFIG, storage, PeerTransport.none(), List.of(), problem -> {
-            told.add(problem);
+            reported.add(problem);
             server[0].close();
             closed.complete(null);
         });
@@ -83,20 +83,20 @@ class DiskFailureTest {
         recorder.submit(server[0], SYNC);
         Recorder.await(closed);
         server[0].close();
-        assertThat(told).hasSize(1);
+        assertThat(reported).hasSize(1);
     }
 
     @Test
-    void the_end_and_a_close_from_elsewhere_may_come_together() {
-        solo.serve();
+    void close_may_race_with_a_fatal_disk_error() {
+        single.serve();
         storage.failForce = true;
-        solo.recorder.submit(solo.server, SYNC);
-        solo.close(); // while the engine may be telling of the end, or not have met it yet
-        assertThat(solo.server.status().state().serving()).isFalse();
+        single.recorder.submit(single.server, SYNC);
+        single.close(); // races with the engine's failure handling
+        assertThat(single.server.status().state().serving()).isFalse();
     }
 
     @Test
-    void a_replica_that_computes_another_digest_stops() throws IOException {
+    void digest_mismatch_stops_the_replica() throws IOException {
         storage.disk.recover();
         Journal journal = storage.disk.journal();
         journal.append(new JournalRecord.Epochs(1, 1, 0));
@@ -104,57 +104,58 @@ class DiskFailureTest {
         journal.append(new JournalRecord.Append(new Proposal(Zxid.of(1, 1), wrong)));
         storage.disk.close();
 
-        solo.start();
-        assertThat(Recorder.await(solo.stopped)).isInstanceOf(StateDivergenceException.class);
-        solo.close();
-        assertThat(solo.fatal).hasSize(1);
-        assertThat(solo.recorder.batches()).noneMatch(batch -> batch.state().serving());
+        single.start();
+        assertThat(Recorder.await(single.stopped)).isInstanceOf(StateDivergenceException.class);
+        single.close();
+        assertThat(single.fatal).hasSize(1);
+        assertThat(single.recorder.batches()).noneMatch(batch -> batch.state().serving());
     }
 
     @Test
-    void while_a_sync_runs_submissions_gather_up_to_the_bound_and_then_share_the_next() throws Exception {
+    void submissions_queue_up_to_the_limit_during_an_fsync_and_are_group_committed() throws Exception {
         EngineConfig small = new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 50, 1 << 20, 100_000, 1 << 28, 3, 5);
-        solo.close();
-        solo = new SingleServer(small, storage).serve();
-        solo.request(Requests.create("/a", "x"));
+        single.close();
+        single = new SingleServer(small, storage).serve();
+        single.request(Requests.create("/a", "x"));
         storage.forceGate = new CountDownLatch(1);
         int before = storage.forces.get();
-        List<CompletableFuture<Committed>> answers = new ArrayList<>();
+        List<CompletableFuture<Committed>> responses = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            answers.add(solo.recorder.submit(solo.server, Submission.ofServer(Requests.set("/a", "" + i))));
+            responses.add(single.recorder.submit(single.server, Submission.ofServer(Requests.set("/a", "" + i))));
         }
-        assertThat(solo.recorder.trySubmit(solo.server, SYNC)).isNull();
+        assertThat(single.recorder.trySubmit(single.server, SYNC)).isNull();
         storage.forceGate.countDown();
-        answers.forEach(Recorder::await);
+        responses.forEach(Recorder::await);
         assertThat(storage.forces.get() - before).isLessThan(50);
-        Recorder.await(solo.recorder.submit(solo.server, SYNC));
-        assertThat(solo.server.status().pending()).isLessThanOrEqualTo(50);
+        Recorder.await(single.recorder.submit(single.server, SYNC));
+        assertThat(single.server.status().pending()).isLessThanOrEqualTo(50);
     }
 
     @Test
-    void a_snapshot_that_fails_is_tried_again_later_and_the_journal_stays_whole_until_then() {
-        EngineConfig often = new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 1_000, 64 << 20, 20, 1 << 28, 2, 5);
-        solo.close();
+    void failed_snapshot_is_retried_and_the_journal_is_not_purged_until_then() {
+        EngineConfig frequentSnapshots =
+                new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 1_000, 64 << 20, 20, 1 << 28, 2, 5);
+        single.close();
         storage.snapshotsToFail.set(1);
-        solo = new SingleServer(often, storage).serve();
-        solo.request(Requests.create("/a", "x"));
+        single = new SingleServer(frequentSnapshots, storage).serve();
+        single.request(Requests.create("/a", "x"));
         for (int i = 0; i < 19; i++) {
-            solo.request(Requests.set("/a", "" + i));
+            single.request(Requests.set("/a", "" + i));
         }
         assertThat(storage.snapshotsWritten).hasValue(0);
         assertThat(storage.purgedTo).isZero();
-        while (solo.server.status().lastSnapshotZxid() == 0) { // no write is needed, only time
-            solo.tick(1);
+        while (single.server.status().lastSnapshotZxid() == 0) { // the retry needs only ticks
+            single.tick(1);
         }
         assertThat(storage.snapshotsToFail).hasValue(0);
         assertThat(storage.snapshotsWritten).hasPositiveValue();
-        assertThat(solo.fatal).isEmpty();
-        solo.request(Requests.set("/a", "last"));
+        assertThat(single.fatal).isEmpty();
+        single.request(Requests.set("/a", "last"));
     }
 
     @Test
-    void after_snapshots_a_restart_finds_everything() throws IOException {
-        EngineConfig often = new EngineConfig(
+    void restart_after_snapshots_and_purging_recovers_the_same_tree() throws IOException {
+        EngineConfig frequentSnapshots = new EngineConfig(
                 TestEnsemble.withHistoryKeep(SingleServer.CONFIG.zab(), 5),
                 10,
                 1,
@@ -165,39 +166,39 @@ class DiskFailureTest {
                 1 << 28,
                 2,
                 5);
-        solo.close();
-        solo = new SingleServer(often, storage).serve();
-        solo.request(Requests.create("/a", "x"));
-        Committed last = solo.request(Requests.set("/a", "y"));
+        single.close();
+        single = new SingleServer(frequentSnapshots, storage).serve();
+        single.request(Requests.create("/a", "x"));
+        Committed last = single.request(Requests.set("/a", "y"));
         for (int i = 0; i < 200; i++) {
-            last = solo.request(Requests.set("/a", "" + i));
+            last = single.request(Requests.set("/a", "" + i));
         }
         while (storage.purgedTo == 0) {
-            last = solo.request(Requests.set("/a", "more"));
+            last = single.request(Requests.set("/a", "more"));
         }
-        solo.close();
+        single.close();
         assertThat(storage.disk.snapshots().list()).hasSizeLessThanOrEqualTo(3);
-        solo = new SingleServer(often, storage).serve();
-        assertThat(solo.recorder.tree().digest()).isEqualTo(last.tree().digest());
-        assertThat(solo.server.status().lastSnapshotZxid()).isPositive();
+        single = new SingleServer(frequentSnapshots, storage).serve();
+        assertThat(single.recorder.tree().digest()).isEqualTo(last.tree().digest());
+        assertThat(single.server.status().lastSnapshotZxid()).isPositive();
     }
 
     @Test
-    void a_disk_that_cannot_be_read_is_said_so_and_closed() {
+    void unreadable_storage_fails_the_start() {
         storage.failRecover = true;
-        assertThatThrownBy(solo.server::start)
+        assertThatThrownBy(single.server::start)
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("the disk is on fire");
-        solo.close();
-        assertThat(solo.recorder.trySubmit(solo.server, SYNC)).isNull();
+        single.close();
+        assertThat(single.recorder.trySubmit(single.server, SYNC)).isNull();
     }
 
     @Test
-    void a_damaged_snapshot_is_said_so() throws IOException {
+    void corrupt_snapshot_fails_the_start_and_reports_its_zxid() throws IOException {
         storage.disk.recover();
         storage.disk.snapshots().write(Zxid.of(1, 5), out -> out.write(new byte[] {1, 2, 3}));
         storage.disk.close();
-        assertThatThrownBy(solo.server::start)
+        assertThatThrownBy(single.server::start)
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("1:5");
     }

@@ -18,9 +18,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of submissions when their server loses its leader. */
+/** Tests the outcome of pending submissions when their server loses its leader. */
 class ElectionGraceTest {
-    private static final int SOME = 500;
+    private static final int WRITES = 500;
 
     private TestEnsemble ensemble = new TestEnsemble(UnaryOperator.identity());
 
@@ -47,77 +47,80 @@ class ElectionGraceTest {
     }
 
     @Test
-    void the_leader_dies_and_what_was_submitted_to_others_is_answered_once() {
+    void follower_submissions_are_applied_once_after_a_leader_crash() {
         ensemble.start();
         List<Counter> counters = followers().stream().map(Counter::new).toList();
-        counters.forEach(counter -> counter.count(SOME));
+        counters.forEach(counter -> counter.count(WRITES));
         ensemble.kill(ensemble.leader().id());
-        counters.forEach(counter -> counter.count(SOME));
+        counters.forEach(counter -> counter.count(WRITES));
         assertAllCounted(counters);
     }
 
     @Test
-    void what_a_leader_had_proposed_in_vain_it_submits_to_the_next() {
+    void deposed_leader_resubmits_its_uncommitted_proposals_to_the_new_leader() {
         ensemble.start();
         TestEnsemble.Member old = ensemble.leader();
         Counter counter = new Counter(old);
         ensemble.network.isolate(old.id());
-        counter.count(SOME);
+        counter.count(WRITES);
         int successor = 1 + old.id() % 3;
         ensemble.member(successor)
                 .recorder()
                 .awaitBatch(
                         batch -> batch.state().inBroadcast() && batch.state().leader() != old.id());
-        counter.count(SOME);
+        counter.count(WRITES);
         ensemble.network.heal(old.id());
         assertAllCounted(List.of(counter));
     }
 
     @Test
-    void leadership_is_handed_over_and_everybody_is_answered_once() {
+    void submissions_are_applied_once_across_a_leadership_transfer() {
         ensemble.start();
         TestEnsemble.Member old = ensemble.leader();
         TestEnsemble.Member successor = ensemble.follower();
         List<Counter> counters = new ArrayList<>();
-        ensemble.forEach(member -> counters.add(new Counter(member).count(SOME)));
+        ensemble.forEach(member -> counters.add(new Counter(member).count(WRITES)));
         old.recorder().submit(old.server(), Submission.ofServer(new Request.TransferLeadership(successor.id())));
-        counters.forEach(counter -> counter.count(SOME));
+        counters.forEach(counter -> counter.count(WRITES));
         successor.recorder().awaitBatch(batch -> batch.state().leading());
-        counters.forEach(counter -> counter.count(SOME));
+        counters.forEach(counter -> counter.count(WRITES));
         assertAllCounted(counters);
     }
 
     @Test
-    void a_follower_that_finds_the_same_leader_again_submits_nothing_twice() {
+    void follower_that_reconnects_to_the_same_leader_submits_nothing_twice() {
         ensemble.start();
         TestEnsemble.Member follower = ensemble.follower();
         int leader = ensemble.leader().id();
         long epoch = follower.server().status().state().epoch();
         Counter counter = new Counter(follower);
         for (int i = 0; i < 20; i++) {
-            counter.count(SOME / 5);
+            counter.count(WRITES / 5);
             ensemble.network.flap(follower.id(), leader);
         }
         assertAllCounted(List.of(counter));
         assertThat(follower.server().status().state().epoch()).isEqualTo(epoch);
     }
 
-    /** A follower that loses the link before it hears of the commit sends the request once more, or not: as it comes. */
+    /**
+     * A follower that loses the link before it receives the commit may or may not resend the request, depending on
+     * timing.
+     */
     @Test
-    void what_the_same_leader_has_proposed_before_is_not_proposed_again() {
+    void leader_does_not_propose_a_resent_request_again() {
         ensemble.start();
         TestEnsemble.Member follower = ensemble.follower();
         int leader = ensemble.leader().id();
         int third = 6 - follower.id() - leader;
         Counter counter = new Counter(follower);
-        ensemble.stop(third); // nothing is committed without the follower
+        ensemble.stop(third); // the follower is now required for a quorum
         AtomicReference<byte[]> forwarded = new AtomicReference<>();
         AtomicBoolean cut = new AtomicBoolean();
         ensemble.network.tap((from, to, frame) -> {
             if (frame[1] == PeerCodec.FORWARDED) {
                 forwarded.set(frame);
             } else if (frame[1] == PeerCodec.PROPOSED && to == follower.id() && cut.compareAndSet(false, true)) {
-                ensemble.network.flap(leader, follower.id()); // proposed, and this frame is lost
+                ensemble.network.flap(leader, follower.id()); // the proposal is lost
             }
         });
         counter.count(1).awaitAll();
@@ -128,7 +131,7 @@ class ElectionGraceTest {
     }
 
     @Test
-    void after_a_snapshot_nobody_knows_so_they_are_given_up() {
+    void pending_submissions_fail_after_a_snapshot_sync() {
         ensemble.close();
         ensemble = new TestEnsemble(config -> new EngineConfig(
                 TestEnsemble.withHistoryKeep(config.zab(), 5),
@@ -164,7 +167,7 @@ class ElectionGraceTest {
     }
 
     @Test
-    void a_leader_that_does_not_come_is_not_waited_for_longer_than_the_grace() {
+    void submissions_fail_when_the_election_grace_period_elapses() {
         ensemble.close();
         ensemble = new TestEnsemble(
                 config -> new EngineConfig(config.zab(), 10, 10, 5, 10_000, 64 << 20, 100_000, 1 << 28, 3, 3_000));

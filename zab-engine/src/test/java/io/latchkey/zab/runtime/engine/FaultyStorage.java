@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Storage in memory that fails, or stands still, when the test wants it. */
+/** In-memory storage that fails or stalls on demand. */
 public final class FaultyStorage implements Storage {
     static final int TXN_BYTES_MAX = 100_000;
 
@@ -42,8 +42,8 @@ public final class FaultyStorage implements Storage {
     }
 
     @Override
-    public void quarantine(String why) {
-        disk.quarantine(why);
+    public void quarantine(String reason) {
+        disk.quarantine(reason);
     }
 
     @Override

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Epochs that end because they are full, those among them that use the last counters that there are. */
+/** Tests epoch rollover, including epochs that use the highest possible zxid counter. */
 class FullEpochsTest {
-    private static final int SOME = 500;
+    private static final int WRITES = 500;
 
-    /** What is left of an epoch that begins late. */
-    private static final long LEFT = Zxid.COUNTER_MAX - Zxid.LATE_START;
+    /** The number of transactions in an epoch that starts late. */
+    private static final long EPOCH_CAPACITY = Zxid.COUNTER_MAX - Zxid.LATE_START;
 
     private @Nullable TestEnsemble started;
 
@@ -32,13 +32,15 @@ class FullEpochsTest {
         }
     }
 
-    /** @param starts where the epochs of each leader begin */
+    /**
+     * @param starts the first counter of each server's epochs, by server ID
+     */
     private TestEnsemble start(ToLongFunction<Integer> starts, int historyKeep, int snapshotTxns) {
         TestEnsemble ensemble = new TestEnsemble(c -> new EngineConfig(
                 TestEnsemble.withEpochs(
                         TestEnsemble.withHistoryKeep(c.zab(), historyKeep),
                         starts.applyAsLong(c.zab().self()),
-                        LEFT),
+                        EPOCH_CAPACITY),
                 10,
                 10,
                 1_000,
@@ -70,11 +72,11 @@ class FullEpochsTest {
         return member.recorder().committed().stream().map(Committed::zxid).toList();
     }
 
-    /** Every transaction has the counter after that of the one before it, or is the first of the next epoch. */
+    /** Asserts that each zxid directly follows the previous one or is the first of the next epoch. */
     private static void assertNothingSkipped(List<Long> zxids, long start) {
         for (int i = 1; i < zxids.size(); i++) {
             long before = zxids.get(i - 1);
-            boolean full = Zxid.counter(before) == start + LEFT;
+            boolean full = Zxid.counter(before) == start + EPOCH_CAPACITY;
             assertThat(zxids.get(i))
                     .as("after " + Zxid.toString(before))
                     .isEqualTo(full ? Zxid.of(Zxid.epoch(before) + 1, start + 1) : before + 1);
@@ -89,36 +91,36 @@ class FullEpochsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, Zxid.LATE_START})
-    void an_epoch_is_used_up_to_its_last_counter_and_everybody_is_answered_once(long epochStart) {
+    void epoch_rolls_over_at_its_last_counter_and_applies_each_write_once(long epochStart) {
         TestEnsemble ensemble = start(id -> epochStart, 10_000, 100_000);
         int leader = ensemble.leader().id();
         long epoch = ensemble.leader().server().status().state().epoch();
         List<Counter> counters = counters(ensemble);
-        counters.forEach(counter -> counter.count(SOME));
+        counters.forEach(counter -> counter.count(WRITES));
         long last = awaitAll(ensemble, counters);
-        assertThat(Zxid.epoch(last)).isEqualTo(epoch + 3 * SOME / LEFT);
+        assertThat(Zxid.epoch(last)).isEqualTo(epoch + 3 * WRITES / EPOCH_CAPACITY);
         assertThat(ensemble.leader().id()).isEqualTo(leader);
         ensemble.forEach(member -> assertNothingSkipped(zxids(member), epochStart));
         assertServedThroughout(ensemble);
     }
 
     @Test
-    void who_was_away_while_epochs_ended_is_brought_up_by_what_it_lacks_or_by_a_snapshot() {
+    void follower_that_missed_rollovers_catches_up_by_diff_or_snapshot() {
         for (int historyKeep : new int[] {10_000, 5}) {
             TestEnsemble ensemble = start(id -> Zxid.LATE_START, historyKeep, 50);
-            int away = ensemble.follower().id();
-            ensemble.kill(away);
+            int lagging = ensemble.follower().id();
+            ensemble.kill(lagging);
             List<Counter> counters = counters(ensemble);
-            counters.forEach(counter -> counter.count(SOME));
+            counters.forEach(counter -> counter.count(WRITES));
             awaitAll(ensemble, counters);
-            ensemble.start(away);
+            ensemble.start(lagging);
             awaitAll(ensemble, counters);
             ensemble.close();
         }
     }
 
     @Test
-    void all_start_again_from_disks_whose_last_counters_are_the_last_that_there_are() {
+    void cluster_restarts_from_logs_that_end_at_the_maximum_counter() {
         TestEnsemble ensemble = start(id -> Zxid.LATE_START, 10_000, 100);
         TestEnsemble.Member leader = ensemble.leader();
         Counter counter = new Counter(leader);
@@ -136,12 +138,12 @@ class FullEpochsTest {
         ensemble.forEach(counter::assertCounted);
         List<Counter> counters =
                 List.of(new Counter(ensemble.follower(), "/follower"), new Counter(ensemble.leader(), "/leader"));
-        counters.forEach(again -> again.count(SOME));
+        counters.forEach(again -> again.count(WRITES));
         assertThat(awaitAll(ensemble, counters)).isGreaterThan(Zxid.of(Zxid.epoch(full) + 3, 0));
     }
 
     @Test
-    void a_hand_over_asked_for_at_the_last_counter_comes_in_the_next_epoch() {
+    void leadership_transfer_at_the_last_counter_happens_in_the_next_epoch() {
         TestEnsemble ensemble = start(id -> Zxid.LATE_START, 10_000, 100_000);
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member next = ensemble.follower();
@@ -152,26 +154,26 @@ class FullEpochsTest {
         }
         ensemble.awaitEqualTrees(last);
         long full = Zxid.epoch(last);
-        Committed asked = leader.recorder().request(leader.server(), new Request.TransferLeadership(next.id()));
-        assertThat(Zxid.epoch(asked.zxid())).isEqualTo(full + 1);
-        if (asked.result() instanceof Result.Failed) {
-            transferTo(next); // it was not up to date yet in the new epoch
+        Committed transfer = leader.recorder().request(leader.server(), new Request.TransferLeadership(next.id()));
+        assertThat(Zxid.epoch(transfer.zxid())).isEqualTo(full + 1);
+        if (transfer.result() instanceof Result.Failed) {
+            transferTo(next); // the target had not caught up in the new epoch yet
         } else {
             next.recorder()
                     .awaitBatch(batch ->
                             batch.state().inBroadcast() && batch.state().epoch() > full + 1);
         }
         assertThat(ensemble.leader().id()).isEqualTo(next.id());
-        counter.count(SOME);
+        counter.count(WRITES);
         awaitAll(ensemble, List.of(counter));
     }
 
-    /** It is refused as long as an epoch is so new that nobody is up to date. */
+    /** Retries, because the transfer is rejected until the target has caught up in a new epoch. */
     private static void transferTo(TestEnsemble.Member next) {
         while (!next.server().status().state().leading()) {
             long epoch = next.server().status().state().epoch();
-            Committed asked = next.recorder().request(next.server(), new Request.TransferLeadership(next.id()));
-            if (!(asked.result() instanceof Result.Failed)) {
+            Committed transfer = next.recorder().request(next.server(), new Request.TransferLeadership(next.id()));
+            if (!(transfer.result() instanceof Result.Failed)) {
                 next.recorder()
                         .awaitBatch(batch ->
                                 batch.state().inBroadcast() && batch.state().epoch() > epoch);
@@ -180,13 +182,13 @@ class FullEpochsTest {
     }
 
     @Test
-    void servers_may_differ_in_where_their_epochs_begin() {
+    void servers_may_use_different_epoch_start_counters() {
         TestEnsemble ensemble = start(id -> id == 1 ? 0 : Zxid.LATE_START, 10_000, 100);
         List<Counter> counters = counters(ensemble);
         for (int next : new int[] {1, 2, 1, 3}) {
-            counters.forEach(counter -> counter.count(SOME));
+            counters.forEach(counter -> counter.count(WRITES));
             transferTo(ensemble.member(next));
-            counters.forEach(counter -> counter.count(SOME));
+            counters.forEach(counter -> counter.count(WRITES));
             long last = awaitAll(ensemble, counters);
             assertThat(Zxid.counter(last) > Zxid.LATE_START).isEqualTo(next != 1);
         }

@@ -13,41 +13,41 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** A sync that neither ends nor fails. The simulator's test of the same name has the rules of who leads then. */
+/** An fsync that neither completes nor fails. The simulator's test of the same name covers leadership in this case. */
 class HungDiskTest {
     private static final int SYNC_LIMIT_TICKS = SingleServer.CONFIG.zab().syncLimitTicks();
 
     private final Map<Integer, FaultyStorage> disks = new HashMap<>();
 
     @Test
-    void it_is_told_for_as_long_as_it_lasts_and_nothing_is_lost() {
+    void hung_fsync_is_reported_until_it_completes_and_the_write_succeeds() {
         FaultyStorage storage = new FaultyStorage();
-        try (SingleServer solo = new SingleServer(SingleServer.CONFIG, storage).serve()) {
-            solo.tick(1);
-            assertThat(solo.server.status().disk()).isEqualTo(DiskStatus.UNKNOWN);
+        try (SingleServer single = new SingleServer(SingleServer.CONFIG, storage).serve()) {
+            single.tick(1);
+            assertThat(single.server.status().disk()).isEqualTo(DiskStatus.UNKNOWN);
             CountDownLatch gate = new CountDownLatch(1);
             storage.forceGate = gate;
-            CompletableFuture<Committed> answer =
-                    solo.recorder.submit(solo.server, Submission.ofServer(Requests.create("/a", "x")));
+            CompletableFuture<Committed> response =
+                    single.recorder.submit(single.server, Submission.ofServer(Requests.create("/a", "x")));
             Waiting.until(() -> {
-                solo.tick(1);
-                return solo.server.status().disk().writingMs() > 0;
+                single.tick(1);
+                return single.server.status().disk().writingMs() > 0;
             });
-            solo.tick(SYNC_LIMIT_TICKS - 1);
-            assertThat(solo.server.status().disk().hangs()).isFalse();
-            solo.tick(1);
-            assertThat(solo.server.status().disk().hangs()).isTrue();
-            assertThat(solo.server.status().disk().writingMs()).isEqualTo(10L * (SYNC_LIMIT_TICKS + 1));
-            assertThat(answer).isNotDone();
+            single.tick(SYNC_LIMIT_TICKS - 1);
+            assertThat(single.server.status().disk().hangs()).isFalse();
+            single.tick(1);
+            assertThat(single.server.status().disk().hangs()).isTrue();
+            assertThat(single.server.status().disk().writingMs()).isEqualTo(10L * (SYNC_LIMIT_TICKS + 1));
+            assertThat(response).isNotDone();
             gate.countDown();
-            Recorder.await(answer);
-            solo.tick(1);
-            assertThat(solo.server.status().disk()).isEqualTo(DiskStatus.UNKNOWN);
+            Recorder.await(response);
+            single.tick(1);
+            assertThat(single.server.status().disk()).isEqualTo(DiskStatus.UNKNOWN);
         }
     }
 
     @Test
-    void the_leader_knows_for_how_long_a_follower_has_lacked_what_is_committed() {
+    void leader_reports_the_lag_of_a_follower_with_a_hung_disk() {
         try (TestEnsemble ensemble = new TestEnsemble(
                 config -> config, TestEnsemble::ticker, id -> disks.computeIfAbsent(id, any -> new FaultyStorage()))) {
             ensemble.start();
@@ -57,16 +57,16 @@ class HungDiskTest {
             disks.get(follower.id()).forceGate = gate;
             ensemble.requestUntilDone(leader, Requests.create("/a", "x"));
             Waiting.until(() -> follower.server().status().disk().hangs());
-            LearnerStatus behind = seen(leader, follower.id());
+            LearnerStatus behind = learnerStatus(leader, follower.id());
             assertThat(behind.behindMs()).isPositive();
             assertThat(behind.ackedZxid()).isLessThan(leader.server().status().committedZxid());
             gate.countDown();
-            Waiting.until(() -> seen(leader, follower.id()).behindMs() == 0);
+            Waiting.until(() -> learnerStatus(leader, follower.id()).behindMs() == 0);
             assertThat(follower.server().status().state().serving()).isTrue();
         }
     }
 
-    private static LearnerStatus seen(TestEnsemble.Member leader, int follower) {
+    private static LearnerStatus learnerStatus(TestEnsemble.Member leader, int follower) {
         return leader.server().status().learners().stream()
                 .filter(l -> l.serverId() == follower)
                 .findFirst()

@@ -16,20 +16,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Followers at which nobody waits are told of commits together with something else, or at the next tick. */
+/** Idle followers, where no client is waiting, receive commits piggybacked on other messages or at the next tick. */
 class IdleReporterTest {
     private static final int WRITES = 200;
     private static final long TICK_NANOS = 10_000_000;
 
     private final TestEnsemble ensemble = new TestEnsemble(config -> config);
-    /** What each follower has said last of its patience. */
-    private final Map<Integer, Boolean> said = new ConcurrentHashMap<>();
+    /** The idle state that each follower reported last. */
+    private final Map<Integer, Boolean> idleByFollower = new ConcurrentHashMap<>();
 
-    /** Those who have said since that somebody waits, as often as they did. */
+    /** The sender of each report that a client is waiting. */
     private final List<Integer> awaited = new CopyOnWriteArrayList<>();
 
-    /** What was said of commits behind a later proposal, and so with it. */
-    private final List<Message> accompanied = new CopyOnWriteArrayList<>();
+    /** Commit messages that were sent after a later proposal, and therefore piggybacked on it. */
+    private final List<Message> piggybacked = new CopyOnWriteArrayList<>();
 
     private long proposed;
 
@@ -38,32 +38,32 @@ class IdleReporterTest {
         ensemble.close();
     }
 
-    private void listen() {
+    private void startAndTap() {
         ensemble.start();
         int leader = ensemble.leader().id();
         int follower = ensemble.follower().id();
         ensemble.network.tap((from, to, frame) -> {
-            PeerFrame one = PeerCodec.decode(frame);
-            if (one instanceof PeerFrame.Idle p) {
-                said.put(from, p.idle());
+            PeerFrame decoded = PeerCodec.decode(frame);
+            if (decoded instanceof PeerFrame.Idle p) {
+                idleByFollower.put(from, p.idle());
                 if (!p.idle()) {
                     awaited.add(from);
                 }
             } else if (from == leader && to == follower) {
-                onFrame(one);
+                onFrame(decoded);
             }
         });
     }
 
-    private void onFrame(PeerFrame one) {
-        if (one instanceof PeerFrame.Proposed p) {
+    private void onFrame(PeerFrame decoded) {
+        if (decoded instanceof PeerFrame.Proposed p) {
             proposed = p.proposal().zxid();
-        } else if (one instanceof PeerFrame.CoreMessage s && committed(s.message()) < proposed) {
-            accompanied.add(s.message());
+        } else if (decoded instanceof PeerFrame.CoreMessage s && committed(s.message()) < proposed) {
+            piggybacked.add(s.message());
         }
     }
 
-    /** What the message says of commits; no zxid is as large if it says nothing. */
+    /** Returns the zxid that the message commits, or {@code Long.MAX_VALUE} if it is not a commit. */
     private static long committed(Message m) {
         if (m instanceof Message.Commit c) {
             return c.zxid();
@@ -75,12 +75,12 @@ class IdleReporterTest {
         ensemble.forEach(member -> member.recorder().setAwaited(awaited));
     }
 
-    /** Until both followers have said so. */
-    private void awaitSaid(boolean idle) {
-        Waiting.until(() -> Collections.frequency(said.values(), idle) >= 2);
+    /** Waits until both followers have reported this state. */
+    private void awaitIdleReports(boolean idle) {
+        Waiting.until(() -> Collections.frequency(idleByFollower.values(), idle) >= 2);
     }
 
-    /** What the follower has said before, the leader has heard when this returns. */
+    /** When this returns, the leader has received all of the follower's earlier messages. */
     private void writeAtFollower() {
         TestEnsemble.Member follower = ensemble.follower();
         follower.recorder().request(follower.server(), new Request.Sync());
@@ -98,41 +98,41 @@ class IdleReporterTest {
     }
 
     @Test
-    void where_nobody_waits_commits_come_in_company_and_the_last_one_by_itself() {
-        listen();
+    void idle_followers_receive_piggybacked_commits_and_still_converge() {
+        startAndTap();
         setAwaited(false);
-        awaitSaid(true);
+        awaitIdleReports(true);
         ensemble.awaitEqualTrees(write());
-        assertThat(accompanied).hasSizeGreaterThan(WRITES / 4); // a tick may come between any two
+        assertThat(piggybacked).hasSizeGreaterThan(WRITES / 4); // any tick may flush a commit
 
         setAwaited(true);
-        awaitSaid(false);
+        awaitIdleReports(false);
         writeAtFollower();
-        accompanied.clear();
+        piggybacked.clear();
         ensemble.awaitEqualTrees(write());
-        assertThat(accompanied).as("where somebody waits").doesNotHaveAnyElementsOfTypes(Message.Commit.class);
+        assertThat(piggybacked).as("where somebody waits").doesNotHaveAnyElementsOfTypes(Message.Commit.class);
     }
 
     @Test
-    void who_writes_at_an_idle_follower_is_answered_at_once() {
-        listen();
+    void write_at_an_idle_follower_reports_it_as_no_longer_idle() {
+        startAndTap();
         setAwaited(false);
-        awaitSaid(true);
+        awaitIdleReports(true);
         awaited.clear();
         writeAtFollower();
         assertThat(awaited).containsExactly(ensemble.follower().id());
     }
 
     @Test
-    void an_earlier_leader_hears_nothing_of_it() {
-        ensemble.network.speak(PeerTransport.IDLE_VERSION - 1);
-        listen();
+    void idle_state_is_not_reported_to_an_older_leader() {
+        ensemble.network.setPeerVersion(PeerTransport.IDLE_VERSION - 1);
+        startAndTap();
         setAwaited(false);
         long until = System.nanoTime() + 2L * IdleReporter.QUIET_TICKS * TICK_NANOS;
         while (System.nanoTime() - until < 0) {
             ensemble.awaitEqualTrees(write());
         }
-        assertThat(said).isEmpty();
-        assertThat(accompanied).isEmpty();
+        assertThat(idleByFollower).isEmpty();
+        assertThat(piggybacked).isEmpty();
     }
 }

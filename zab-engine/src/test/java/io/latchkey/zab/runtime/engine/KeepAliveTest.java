@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An engine that is at one turn for longer than its peers wait for its word. */
+/** An engine whose turn takes longer than its peers' heartbeat timeout. */
 class KeepAliveTest {
-    private static final int SYNC_LIMIT_TICKS = 100; // of 10 ms
+    private static final int SYNC_LIMIT_TICKS = 100; // ticks of 10 ms
     private static final int TURN_MS = 2_500;
 
     private final TestEnsemble ensemble = new TestEnsemble(config -> new EngineConfig(
@@ -60,20 +60,20 @@ class KeepAliveTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void is_given_up_by_nobody(boolean leads) throws InterruptedException {
+    void long_engine_turn_does_not_trigger_a_peer_timeout(boolean leads) throws InterruptedException {
         TestEnsemble.Member busy = leads ? ensemble.leader() : ensemble.follower();
         List<ServerState> states = new CopyOnWriteArrayList<>();
         ensemble.forEach(member -> member.server().subscribe(batch -> states.add(batch.state())));
-        CountDownLatch over = new CountDownLatch(1);
+        CountDownLatch turnFinished = new CountDownLatch(1);
         busy.server().subscribe(batch -> {
-            if (!batch.committed().isEmpty() && over.getCount() > 0) {
+            if (!batch.committed().isEmpty() && turnFinished.getCount() > 0) {
                 sleep();
-                over.countDown();
+                turnFinished.countDown();
             }
         });
         Request request = new Request.Create("/long", null, Acl.OPEN, CreateMode.PERSISTENT);
         var unused = busy.recorder().request(busy.server(), request);
-        assertThat(over.await(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(turnFinished.await(1, TimeUnit.MINUTES)).isTrue();
         long last = busy.recorder()
                 .request(busy.server(), new Request.Delete("/long", Request.ANY_VERSION))
                 .zxid();

@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** With the history that servers keep by default. */
+/** Uses the default history retention. */
 class LaggingFollowerTest {
     private static final int WRITES = 100_000;
     private static final int PENDING = 5_000;
 
-    private static EngineConfig asByDefault(EngineConfig config) {
+    private static EngineConfig withDefaultHistory(EngineConfig config) {
         ZabConfig given = config.zab();
-        ZabConfig usual = ZabConfig.of(given.self(), given.quorum());
+        ZabConfig defaults = ZabConfig.of(given.self(), given.quorum());
         ZabConfig zab = new ZabConfig(
                 given.self(),
                 given.quorum(),
@@ -27,19 +27,19 @@ class LaggingFollowerTest {
                 given.discoveryLimitTicks(),
                 given.initLimitTicks(),
                 given.syncLimitTicks(),
-                usual.historyKeep(),
-                usual.diffBytesMax(),
-                usual.epochTxnsMax(),
-                usual.epochStart());
+                defaults.historyKeep(),
+                defaults.diffBytesMax(),
+                defaults.epochTxnsMax(),
+                defaults.epochStart());
         return new EngineConfig(zab, 10, 10, 1_000, 10_000, 64 << 20, 60_000, 1 << 28, 3, 3_000);
     }
 
     @Test
-    void a_follower_that_lacks_a_hundred_thousand_transactions_gets_them_one_by_one() {
-        try (TestEnsemble ensemble = new TestEnsemble(LaggingFollowerTest::asByDefault)) {
+    void follower_100000_transactions_behind_catches_up_without_a_snapshot() {
+        try (TestEnsemble ensemble = new TestEnsemble(LaggingFollowerTest::withDefaultHistory)) {
             ensemble.start();
-            int away = ensemble.follower().id();
-            ensemble.kill(away);
+            int lagging = ensemble.follower().id();
+            ensemble.kill(lagging);
             TestEnsemble.Member leader = ensemble.leader();
             leader.recorder().request(leader.server(), Requests.create("/n", "x".repeat(100)));
             Committed last = write(leader);
@@ -51,7 +51,7 @@ class LaggingFollowerTest {
                     snapshots.incrementAndGet();
                 }
             });
-            ensemble.start(away);
+            ensemble.start(lagging);
             ensemble.awaitEqualTrees(last.zxid());
             assertThat(snapshots).hasValue(0);
         }

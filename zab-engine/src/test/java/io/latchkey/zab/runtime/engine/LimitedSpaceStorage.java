@@ -9,7 +9,7 @@ import io.latchkey.zab.storage.Storage;
 import java.io.IOException;
 import java.util.List;
 
-/** Another storage, with as much room as the test wants. */
+/** Wraps a storage and reports the disk space that the test sets. */
 final class LimitedSpaceStorage implements Storage {
     volatile DiskSpace space = DiskSpace.UNLIMITED;
     private final Storage disk;
@@ -34,8 +34,8 @@ final class LimitedSpaceStorage implements Storage {
     }
 
     @Override
-    public void quarantine(String why) throws IOException {
-        disk.quarantine(why);
+    public void quarantine(String reason) throws IOException {
+        disk.quarantine(reason);
     }
 
     @Override

@@ -17,12 +17,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Clients that create one node after the other through whatever server serves, and remember what was acknowledged. */
+/** Clients that create znodes sequentially through any available server and record the acknowledged writes. */
 final class Load implements AutoCloseable {
     private final TestEnsemble ensemble;
     private final List<Thread> threads = new ArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition more = lock.newCondition();
+    private final Condition progress = lock.newCondition();
     private final List<Committed> acknowledged = new ArrayList<>();
     private volatile boolean stopped;
 
@@ -46,7 +46,7 @@ final class Load implements AutoCloseable {
             lock.lock();
             try {
                 acknowledged.add(done);
-                more.signalAll();
+                progress.signalAll();
             } finally {
                 lock.unlock();
             }
@@ -58,13 +58,13 @@ final class Load implements AutoCloseable {
         if (member == null) {
             return null;
         }
-        CompletableFuture<Committed> answer =
+        CompletableFuture<Committed> response =
                 member.recorder().trySubmit(member.server(), Submission.ofServer(request));
-        if (answer == null) {
+        if (response == null) {
             return null;
         }
         try {
-            return Recorder.await(answer);
+            return Recorder.await(response);
         } catch (CompletionException e) {
             assertThat(e).hasCauseInstanceOf(Recorder.Lost.class);
             return null;
@@ -88,7 +88,7 @@ final class Load implements AutoCloseable {
                 assertThat(left)
                         .as("patience, %s of %s are done", acknowledged.size(), count)
                         .isPositive();
-                left = more.awaitNanos(left);
+                left = progress.awaitNanos(left);
             }
         } catch (InterruptedException e) {
             throw new AssertionError(e);
@@ -97,17 +97,17 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** No more writes. */
+    /** Stops writing. */
     void pause() {
         stopped = true;
         threads.forEach(EngineThreads::join);
     }
 
-    /** No more writes; and everything acknowledged is in all trees, which are equal. */
+    /** Stops writing, and asserts that all trees are equal and contain every acknowledged write. */
     void finish() {
         pause();
         long last = acknowledged.stream().mapToLong(Committed::zxid).max().orElseThrow();
-        // whatever was proposed before this is committed before it, on every server
+        // every earlier proposal is committed before this request, on every server
         TestEnsemble.Member member = ensemble.awaitServing();
         Committed end = member.recorder().request(member.server(), new Request.Sync());
         assertThat(end.zxid()).isGreaterThan(last);

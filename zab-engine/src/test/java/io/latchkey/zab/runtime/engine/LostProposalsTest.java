@@ -23,11 +23,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three servers with real disks, of which several are damaged. */
+/** Three servers on real disks, with corrupt journals on several of them. */
 class LostProposalsTest {
     private static final int WRITES = 30;
-    /** So that some hundred fill more than a segment. */
-    private static final String LONG = "x".repeat(4_000);
+    /** Large enough that a few hundred writes fill more than one segment. */
+    private static final String LARGE_VALUE = "x".repeat(4_000);
 
     @TempDir
     private Path root;
@@ -57,22 +57,22 @@ class LostProposalsTest {
     }
 
     @Test
-    void servers_damaged_in_different_places_help_each_other() throws IOException {
+    void servers_with_different_corrupt_proposals_repair_each_other() throws IOException {
         writeAndStopAll();
-        damage(1, "/w-10");
-        damage(2, "/w-20");
-        damage(3, "/w-15");
-        damage(3, "/w-16");
+        corrupt(1, "/w-10");
+        corrupt(2, "/w-20");
+        corrupt(3, "/w-15");
+        corrupt(3, "/w-16");
         for (int id = 1; id <= 3; id++) {
             ensemble.start(id);
         }
-        assertAllIsThere();
-        assertNothingIsSetAside();
+        assertAllWritesPresent();
+        assertNothingQuarantined();
     }
 
-    /** Two have lost a proposal that the third has a snapshot of, and would need no more if it served. */
+    /** Two servers have lost a proposal that the third has in a snapshot, and would discard once it serves. */
     @Test
-    void one_that_does_not_serve_yet_gives_what_its_snapshot_covers() throws IOException {
+    void starting_server_supplies_proposals_that_its_snapshot_covers() throws IOException {
         ensemble = ensemble(config -> config.zab().self() == 3 ? TestEnsemble.withSnapshots(config, 12) : config);
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
@@ -83,25 +83,25 @@ class LostProposalsTest {
         }
         String covered = "/w-" + (Zxid.counter(snapshotOf(3)) - 1);
         Committed last = null;
-        for (int i = 0; i < 2; i++) { // what is at the very end would pass for torn
+        for (int i = 0; i < 2; i++) { // corruption at the very end would look like a torn write
             last = leader.recorder().request(leader.server(), Requests.create("/end-" + i, "x"));
         }
         ensemble.awaitEqualTrees(last.zxid());
         for (int id = 1; id <= 3; id++) {
             ensemble.stop(id);
         }
-        damage(1, covered);
-        damage(2, covered);
+        corrupt(1, covered);
+        corrupt(2, covered);
         for (int id = 3; id >= 1; id--) {
             ensemble.start(id);
         }
         Committed again = ensemble.requestUntilDone(ensemble.member(1), Requests.create("/afterwards", ""));
         ensemble.awaitEqualTrees(again.zxid());
         assertThat(ensemble.member(1).recorder().tree().node(covered)).isNotNull();
-        assertNothingIsSetAside();
+        assertNothingQuarantined();
     }
 
-    /** Its figures are renewed with each tick. */
+    /** The status is refreshed on each tick. */
     private static void awaitStatusAt(TestEnsemble.Member member, long zxid) {
         Waiting.until(() -> member.server().status().committedZxid() >= zxid);
     }
@@ -111,10 +111,10 @@ class LostProposalsTest {
     }
 
     @Test
-    void what_all_have_lost_stops_all_and_they_say_so() throws IOException {
+    void proposal_lost_on_all_servers_blocks_startup_with_a_reason() throws IOException {
         writeAndStopAll();
         for (int id = 1; id <= 3; id++) {
-            damage(id, "/w-10");
+            corrupt(id, "/w-10");
             ensemble.start(id);
         }
         awaitWaitsFor(1, "servers [2, 3] do not have proposal 1:11, which server 1 has lost.");
@@ -122,7 +122,7 @@ class LostProposalsTest {
         awaitWaitsFor(3, "servers [1, 2] do not have proposal 1:11, which server 3 has lost.");
         ensemble.forEach(
                 member -> assertThat(member.server().status().state().serving()).isFalse());
-        assertNothingIsSetAside();
+        assertNothingQuarantined();
     }
 
     private void awaitWaitsFor(int id, String expected) {
@@ -133,35 +133,35 @@ class LostProposalsTest {
     }
 
     @Test
-    void one_that_is_damaged_while_the_others_serve_gets_it_back_and_keeps_its_vote() throws IOException {
+    void corrupt_follower_is_repaired_by_running_peers_and_keeps_its_vote() throws IOException {
         ensemble.start();
         write();
-        int damaged = ensemble.follower().id();
-        ensemble.stop(damaged);
-        damage(damaged, "/w-10");
-        ensemble.start(damaged);
-        assertAllIsThere();
-        assertNothingIsSetAside();
-        ensemble.stop(damaged == 3 ? 2 : 3); // now it is needed for the quorum
-        TestEnsemble.Member member = ensemble.member(damaged);
+        int corrupted = ensemble.follower().id();
+        ensemble.stop(corrupted);
+        corrupt(corrupted, "/w-10");
+        ensemble.start(corrupted);
+        assertAllWritesPresent();
+        assertNothingQuarantined();
+        ensemble.stop(corrupted == 3 ? 2 : 3); // the repaired server is now required for a quorum
+        TestEnsemble.Member member = ensemble.member(corrupted);
         ensemble.requestUntilDone(member, Requests.create("/with-it", ""));
     }
 
     @Test
-    void what_the_others_have_in_memory_no_more_comes_from_their_journals() throws IOException {
+    void proposals_evicted_from_memory_are_fetched_from_peer_journals() throws IOException {
         ensemble = ensemble(LostProposalsTest::withoutHistory);
         ensemble.start();
         write();
-        int damaged = ensemble.follower().id();
-        ensemble.stop(damaged);
-        damage(damaged, "/w-10");
-        ensemble.start(damaged);
-        assertAllIsThere();
-        assertNothingIsSetAside();
+        int corrupted = ensemble.follower().id();
+        ensemble.stop(corrupted);
+        corrupt(corrupted, "/w-10");
+        ensemble.start(corrupted);
+        assertAllWritesPresent();
+        assertNothingQuarantined();
     }
 
-    private static EngineConfig withoutHistory(EngineConfig usual) {
-        ZabConfig zab = usual.zab();
+    private static EngineConfig withoutHistory(EngineConfig base) {
+        ZabConfig zab = base.zab();
         ZabConfig none = new ZabConfig(
                 zab.self(),
                 zab.quorum(),
@@ -175,60 +175,60 @@ class LostProposalsTest {
                 zab.epochStart());
         return new EngineConfig(
                 none,
-                usual.tickMs(),
-                usual.sessionBucketTicks(),
-                usual.electionGraceTicks(),
-                usual.pendingMax(),
-                usual.pendingBytesMax(),
-                usual.snapshotTxns(),
-                usual.snapshotBytes(),
-                usual.snapshotsKept(),
-                usual.containerCheckTicks());
+                base.tickMs(),
+                base.sessionBucketTicks(),
+                base.electionGraceTicks(),
+                base.pendingMax(),
+                base.pendingBytesMax(),
+                base.snapshotTxns(),
+                base.snapshotBytes(),
+                base.snapshotsKept(),
+                base.containerCheckTicks());
     }
 
     @Test
-    void one_whom_the_others_can_t_help_starts_with_an_empty_disk() throws IOException {
+    void journal_is_quarantined_if_peers_have_purged_the_lost_proposal() throws IOException {
         ensemble = ensemble(config -> TestEnsemble.withSnapshots(config, 50));
         ensemble.start();
         write();
-        int damaged = ensemble.follower().id();
-        ensemble.stop(damaged);
-        damage(damaged, "/w-10");
+        int corrupted = ensemble.follower().id();
+        ensemble.stop(corrupted);
+        corrupt(corrupted, "/w-10");
         Committed last = null;
         for (int i = 0; i < 300; i++) {
             TestEnsemble.Member member = ensemble.leader();
-            last = member.recorder().request(member.server(), Requests.create("/more-" + i, LONG));
+            last = member.recorder().request(member.server(), Requests.create("/more-" + i, LARGE_VALUE));
         }
-        ensemble.start(damaged);
+        ensemble.start(corrupted);
         ensemble.awaitEqualTrees(last.zxid());
-        assertThat(data(damaged).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
+        assertThat(data(corrupted).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
     }
 
     @Test
-    void so_does_one_whose_peers_can_t_be_asked() throws IOException {
+    void journal_is_quarantined_if_peers_are_too_old_to_support_repair() throws IOException {
         writeAndStopAll();
-        ensemble.network.speak(PeerTransport.REPAIR_VERSION - 1);
-        damage(1, "/w-10");
+        ensemble.network.setPeerVersion(PeerTransport.REPAIR_VERSION - 1);
+        corrupt(1, "/w-10");
         for (int id = 1; id <= 3; id++) {
             ensemble.start(id);
         }
-        assertAllIsThere();
+        assertAllWritesPresent();
         assertThat(data(1).resolve("damaged-1")).isDirectory();
     }
 
     @Test
-    void a_server_that_waits_can_be_stopped() throws IOException {
+    void server_waiting_for_repair_can_be_stopped() throws IOException {
         writeAndStopAll();
-        damage(1, "/w-10");
+        corrupt(1, "/w-10");
         TestEnsemble.Member member = ensemble.start(1);
         assertThat(member.server().status().waitsFor()).contains("the journal is corrupt");
         assertThat(member.recorder().batches()).isEmpty();
         ensemble.stop(1);
         assertThat(member.fatal()).isNotDone();
-        assertNothingIsSetAside();
+        assertNothingQuarantined();
     }
 
-    // ---- what they share
+    // ---- helpers
 
     private void writeAndStopAll() {
         ensemble.start();
@@ -238,7 +238,7 @@ class LostProposalsTest {
         }
     }
 
-    /** Each is on the disks of all when this returns. */
+    /** When this returns, every write is on all disks. */
     private void write() {
         TestEnsemble.Member leader = ensemble.leader();
         Committed last = null;
@@ -248,7 +248,7 @@ class LostProposalsTest {
         ensemble.awaitEqualTrees(last.zxid());
     }
 
-    private void assertAllIsThere() {
+    private void assertAllWritesPresent() {
         Committed again = ensemble.requestUntilDone(ensemble.member(1), Requests.create("/afterwards", ""));
         ensemble.awaitEqualTrees(again.zxid());
         ensemble.forEach(member -> {
@@ -258,29 +258,29 @@ class LostProposalsTest {
         });
     }
 
-    private void assertNothingIsSetAside() {
+    private void assertNothingQuarantined() {
         for (int id = 1; id <= 3; id++) {
             assertThat(data(id).resolve("damaged-1")).doesNotExist();
         }
     }
 
-    /** A bit of the transaction that creates this znode. */
-    private void damage(int id, String path) throws IOException {
+    /** Flips one bit in the transaction that creates this znode. */
+    private void corrupt(int id, String path) throws IOException {
         List<Path> segments;
         try (Stream<Path> files = Files.list(data(id).resolve("journal"))) {
             segments =
                     files.filter(f -> f.toString().matches(".*[.](cq4|sealed)")).toList();
         }
-        int damaged = 0;
+        int corrupted = 0;
         for (Path segment : segments) {
             byte[] bytes = Files.readAllBytes(segment);
-            int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(path);
-            if (at >= 0) {
-                bytes[at] ^= 1;
+            int offset = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(path);
+            if (offset >= 0) {
+                bytes[offset] ^= 1;
                 Files.write(segment, bytes);
-                damaged++;
+                corrupted++;
             }
         }
-        assertThat(damaged).isEqualTo(1);
+        assertThat(corrupted).isEqualTo(1);
     }
 }

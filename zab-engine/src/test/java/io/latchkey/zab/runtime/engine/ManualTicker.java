@@ -5,7 +5,7 @@ import io.latchkey.zab.runtime.Ticker;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.ZabServer;
 
-/** Time passes when the test says so. */
+/** A ticker that the test advances manually. */
 public final class ManualTicker implements Ticker {
     private volatile Runnable tick = () -> {};
 
@@ -19,7 +19,7 @@ public final class ManualTicker implements Ticker {
         tick = () -> {};
     }
 
-    /** One tick, and returns once {@code server} has dealt with it: ticks that pile up count as one. */
+    /** Ticks once and waits until {@code server} has processed the tick, because pending ticks are coalesced. */
     public void tick(ZabServer server) {
         EngineStatus before = server.status();
         tick.run();

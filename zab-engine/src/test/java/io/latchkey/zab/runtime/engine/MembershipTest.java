@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** An ensemble that changes while it serves. */
+/** Tests membership and leadership changes in a running cluster. */
 class MembershipTest {
     private static final long ANY = -1;
 
@@ -43,20 +43,20 @@ class MembershipTest {
         int wiped = ensemble.follower().id();
         ensemble.kill(wiped);
         ensemble.replaceDisk(wiped);
-        TestEnsemble.Member back = ensemble.start(wiped);
-        QuorumConfig readmitted = awaitSettled(back, config -> !config.isVoter(wiped, 0));
+        TestEnsemble.Member restarted = ensemble.start(wiped);
+        QuorumConfig readmitted = awaitSettled(restarted, config -> !config.isVoter(wiped, 0));
         assertThat(readmitted.ids()).containsExactly(1, 2, 3);
-        assertThat(back.recorder().tree().node("/before")).isNotNull();
-        // Its vote counts again: with it, and without the third, there is a quorum.
+        assertThat(restarted.recorder().tree().node("/before")).isNotNull();
+        // Its vote counts again: it forms a quorum without the third server.
         int other = 6 - wiped - leader.id();
         ensemble.kill(other);
-        Committed after = ensemble.requestUntilDone(back, Requests.create("/after", ""));
+        Committed after = ensemble.requestUntilDone(restarted, Requests.create("/after", ""));
         assertThat(after.zxid()).isGreaterThan(before.zxid());
         ensemble.awaitEqualTrees(after.zxid());
     }
 
     @Test
-    void a_server_with_an_empty_disk_makes_no_quorum_with_one_that_lags() {
+    void wiped_server_does_not_form_a_quorum_with_a_lagging_one() {
         ensemble.start();
         int lagging = ensemble.follower().id();
         TestEnsemble.Member leader = ensemble.leader();
@@ -65,13 +65,14 @@ class MembershipTest {
         Committed known = leader.recorder().request(leader.server(), Requests.create("/known", ""));
         ensemble.kill(third);
         ensemble.replaceDisk(third);
-        int dead = leader.id();
-        ensemble.kill(dead);
+        int crashed = leader.id();
+        ensemble.kill(crashed);
         TestEnsemble.Member wiped = ensemble.start(third);
         TestEnsemble.Member behind = ensemble.start(lagging);
         wiped.recorder().awaitBatch(batch -> !batch.state().inBroadcast());
-        // Nothing can be waited for here, but that what was known is there when the one that knows it is back.
-        ensemble.start(dead);
+        // The absence of a quorum cannot be awaited. Instead, check that the write is present once the only server that
+        // has it returns.
+        ensemble.start(crashed);
         behind.recorder().awaitBatch(batch -> batch.tree().zxid() >= known.zxid());
         assertThat(behind.recorder().tree().node("/known")).isNotNull();
         awaitSettled(wiped, config -> !config.isVoter(third, 0));
@@ -107,7 +108,7 @@ class MembershipTest {
     }
 
     @Test
-    void a_leader_that_is_removed_hands_over_and_no_request_is_lost() {
+    void removed_leader_transfers_leadership_without_losing_requests() {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
@@ -130,7 +131,7 @@ class MembershipTest {
     }
 
     @Test
-    void leadership_is_handed_over_and_no_request_is_lost() {
+    void leadership_transfer_loses_no_request() {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member next = ensemble.follower();
@@ -138,8 +139,8 @@ class MembershipTest {
         for (int i = 0; i < 100; i++) {
             writes.add(write(leader, i));
         }
-        Committed answer = leader.recorder().request(leader.server(), new Request.TransferLeadership(next.id()));
-        assertThat(answer.result()).isNotInstanceOf(Result.Failed.class);
+        Committed response = leader.recorder().request(leader.server(), new Request.TransferLeadership(next.id()));
+        assertThat(response.result()).isNotInstanceOf(Result.Failed.class);
         for (int i = 100; i < 200; i++) {
             writes.add(write(leader, i));
         }
@@ -148,15 +149,15 @@ class MembershipTest {
         }
         leader.recorder().awaitBatch(b -> b.state().inBroadcast() && b.state().leader() == next.id());
         List<Batch> batches = leader.recorder().batches();
-        long served = batches.stream()
+        long interruptions = batches.stream()
                 .dropWhile(b -> !b.state().serving())
                 .filter(b -> !b.state().serving())
                 .count();
-        assertThat(served).as("times that it stopped serving").isZero();
+        assertThat(interruptions).as("times that it stopped serving").isZero();
     }
 
     @Test
-    void a_leader_whose_disk_is_nearly_full_hands_over_once() {
+    void leader_with_a_nearly_full_disk_transfers_leadership() {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         ensemble.setSpace(leader.id(), new DiskSpace(99, 100));
@@ -167,23 +168,24 @@ class MembershipTest {
                         .request(next.server(), Requests.create("/after", ""))
                         .result())
                 .isInstanceOf(Result.Created.class);
-        // When the next leader's disk is full as well, and that of the last one still is, it stays where it then is.
+        // If the new leader's disk is also full, leadership moves on, and not back to a server whose disk is still
+        // full.
         ensemble.setSpace(next.id(), new DiskSpace(99, 100));
         next.recorder().awaitBatch(b -> b.state().inBroadcast() && b.state().leader() != next.id());
     }
 
     @Test
-    void what_cannot_be_is_refused_with_the_reason() {
+    void invalid_reconfigurations_and_transfers_are_rejected() {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
-        assertRefused(reconfigure(leader, 1, 2, 3, 4), ErrorCode.NEW_CONFIG_NO_QUORUM);
-        assertRefused(
+        assertRejected(reconfigure(leader, 1, 2, 3, 4), ErrorCode.NEW_CONFIG_NO_QUORUM);
+        assertRejected(
                 leader.recorder().request(leader.server(), new Request.Reconfigure(new byte[] {1}, ANY)),
                 ErrorCode.BAD_ARGUMENTS);
         byte[] members = QuorumFormat.encode(QuorumConfig.majorityOf(1, 2, 3));
-        assertRefused(
+        assertRejected(
                 leader.recorder().request(leader.server(), new Request.Reconfigure(members, 7)), ErrorCode.BAD_VERSION);
-        assertRefused(
+        assertRejected(
                 leader.recorder().request(leader.server(), new Request.TransferLeadership(9)), ErrorCode.BAD_ARGUMENTS);
         assertThat(leader.recorder()
                         .request(leader.server(), Requests.create("/still", ""))
@@ -191,8 +193,8 @@ class MembershipTest {
                 .isInstanceOf(Result.Created.class);
     }
 
-    private static void assertRefused(Committed answer, ErrorCode why) {
-        assertThat(answer.result()).isEqualTo(new Result.Failed(why));
+    private static void assertRejected(Committed response, ErrorCode code) {
+        assertThat(response.result()).isEqualTo(new Result.Failed(code));
     }
 
     private static CompletableFuture<Committed> write(TestEnsemble.Member member, int i) {
@@ -208,10 +210,10 @@ class MembershipTest {
         return member.recorder().request(member.server(), new Request.Reconfigure(bytes, ANY));
     }
 
-    private static QuorumConfig awaitSettled(TestEnsemble.Member member, Predicate<QuorumConfig> wanted) {
+    private static QuorumConfig awaitSettled(TestEnsemble.Member member, Predicate<QuorumConfig> condition) {
         Batch batch = member.recorder().awaitBatch(b -> {
             QuorumConfig config = QuorumNode.of(b.tree());
-            return b.state().inBroadcast() && config != null && !config.isJoint() && wanted.test(config);
+            return b.state().inBroadcast() && config != null && !config.isJoint() && condition.test(config);
         });
         return Objects.requireNonNull(QuorumNode.of(batch.tree()));
     }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Links between servers of one process, that break when the test wants it. Frames arrive on a thread of the receiver's
- * transport. Thread-safe.
+ * In-process links between servers, which the test can break. Frames are delivered on the receiving transport's thread.
+ * Thread-safe.
  */
 public final class MemoryNetwork {
     private final ReentrantLock lock = new ReentrantLock();
@@ -21,7 +21,7 @@ public final class MemoryNetwork {
     private long lastLink;
     private int version = PeerTransport.IF_DURABLE_VERSION;
 
-    /** Hears every frame that is sent. */
+    /** Observes every frame that is sent. */
     public interface Tap {
         void onFrame(int from, int to, byte[] frame);
     }
@@ -46,13 +46,13 @@ public final class MemoryNetwork {
         }
     }
 
-    /** The transport of a server; one in each of its lives. */
+    /** Creates a transport for one run of a server. */
     public PeerTransport transport(int id) {
         return new MemoryTransport(this, id);
     }
 
-    /** Links that come up from now on speak this version of the peer protocol. */
-    public void speak(int peerVersion) {
+    /** Sets the peer protocol version of links that come up from now on. */
+    public void setPeerVersion(int peerVersion) {
         lock.lock();
         try {
             version = peerVersion;
@@ -70,7 +70,7 @@ public final class MemoryNetwork {
         }
     }
 
-    /** Breaks the link between the two, and lets none come up until {@link #heal}. */
+    /** Breaks the link between two servers and keeps it down until {@link #heal}. */
     public void cut(int a, int b) {
         lock.lock();
         try {
@@ -81,7 +81,7 @@ public final class MemoryNetwork {
         }
     }
 
-    /** Cuts a server off from all that are started. */
+    /** Partitions a server from all running servers. */
     public void isolate(int id) {
         lock.lock();
         try {
@@ -95,7 +95,7 @@ public final class MemoryNetwork {
         }
     }
 
-    /** Undoes all cuts of a server. */
+    /** Heals all partitions of a server. */
     public void heal(int id) {
         lock.lock();
         try {
@@ -106,7 +106,7 @@ public final class MemoryNetwork {
         }
     }
 
-    /** Breaks the link between the two; a new one comes up at once. */
+    /** Breaks the link between two servers, which reconnect immediately. */
     public void flap(int a, int b) {
         lock.lock();
         try {
@@ -117,7 +117,7 @@ public final class MemoryNetwork {
         }
     }
 
-    /** As if {@code from} had sent this to {@code to}. */
+    /** Delivers a frame as if {@code from} had sent it to {@code to}. */
     public void inject(int from, int to, byte[] frame) {
         lock.lock();
         try {
@@ -131,7 +131,7 @@ public final class MemoryNetwork {
         }
     }
 
-    /** Links so far, broken ones too. */
+    /** Returns the number of links so far, including broken ones. */
     public long linkCount() {
         lock.lock();
         try {
@@ -186,7 +186,7 @@ public final class MemoryNetwork {
             for (byte[] frame : frames) {
                 taps.forEach(tap -> tap.onFrame(from, to, frame));
                 target.run(listener -> {
-                    if (isLink(from, to, link)) { // what was under way is lost with its link
+                    if (isLink(from, to, link)) { // frames in flight are lost with their link
                         listener.onFrame(from, link, frame);
                     }
                 });
@@ -213,9 +213,9 @@ public final class MemoryNetwork {
                 if (!cuts.contains(pair) && !links.containsKey(pair)) {
                     long link = ++lastLink;
                     links.put(pair, link);
-                    int spoken = version;
-                    tell(pair, low, listener -> listener.onLinkUp(high, link, spoken));
-                    tell(pair, high, listener -> listener.onLinkUp(low, link, spoken));
+                    int linkVersion = version;
+                    notifyListener(pair, low, listener -> listener.onLinkUp(high, link, linkVersion));
+                    notifyListener(pair, high, listener -> listener.onLinkUp(low, link, linkVersion));
                 }
             }
         }
@@ -224,15 +224,15 @@ public final class MemoryNetwork {
     private void breakLink(Pair pair) {
         Long link = links.remove(pair);
         if (link != null) {
-            tell(pair, pair.low(), listener -> listener.onLinkDown(pair.high(), link));
-            tell(pair, pair.high(), listener -> listener.onLinkDown(pair.low(), link));
+            notifyListener(pair, pair.low(), listener -> listener.onLinkDown(pair.high(), link));
+            notifyListener(pair, pair.high(), listener -> listener.onLinkDown(pair.low(), link));
         }
     }
 
-    private void tell(Pair pair, int id, MemoryTransport.Word word) {
+    private void notifyListener(Pair pair, int id, MemoryTransport.Event event) {
         MemoryTransport transport = started.get(id);
         if (transport != null && pair.has(id)) {
-            transport.run(word);
+            transport.run(event);
         }
     }
 }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** One server's end of a {@link MemoryNetwork}. */
 final class MemoryTransport implements PeerTransport {
-    /** Something to be told to the listener, on this transport's thread. */
-    interface Word {
-        void tell(Listener listener);
+    /** An event to deliver to the listener on this transport's thread. */
+    interface Event {
+        void deliverTo(Listener listener);
     }
 
     private final MemoryNetwork network;
@@ -26,10 +26,10 @@ final class MemoryTransport implements PeerTransport {
         this.network = network;
         this.id = id;
         wire = Executors.newSingleThreadExecutor(work -> {
-            Thread made = new Thread(work, "wire-" + id);
-            made.setDaemon(true);
-            thread = made;
-            return made;
+            Thread created = new Thread(work, "wire-" + id);
+            created.setDaemon(true);
+            thread = created;
+            return created;
         });
     }
 
@@ -43,18 +43,18 @@ final class MemoryTransport implements PeerTransport {
         network.start(this);
     }
 
-    void run(Word word) {
+    void run(Event event) {
         Listener to = listener;
         if (to != null) {
             try {
-                wire.execute(() -> word.tell(to));
+                wire.execute(() -> event.deliverTo(to));
             } catch (RejectedExecutionException e) {
                 listener = null; // closed
             }
         }
     }
 
-    /** As an event loop does. */
+    /** Defers the turn like an event loop. */
     @Override
     public boolean defer(Runnable turn) {
         if (Thread.currentThread() != thread || wire.isShutdown()) {
@@ -68,7 +68,7 @@ final class MemoryTransport implements PeerTransport {
         }
     }
 
-    /** Everybody reaches everybody here. */
+    /** Ignored, because this network is fully connected. */
     @Override
     public void peersChanged(Map<Integer, String> addressById) {}
 

@@ -29,8 +29,8 @@ class MisbehavingPeersTest {
         ensemble.close();
     }
 
-    /** All servers serve, and agree on what is written last. */
-    private void assertUnharmed() {
+    /** Asserts that all servers accept a write and converge. */
+    private void assertClusterHealthy() {
         Committed last = null;
         for (int id = 1; id <= 3; id++) {
             TestEnsemble.Member member = ensemble.member(id);
@@ -40,8 +40,8 @@ class MisbehavingPeersTest {
     }
 
     @Test
-    void what_cant_be_read_costs_the_sender_its_link_and_nothing_else() {
-        Random luck = new Random(3);
+    void malformed_frame_only_resets_the_link() {
+        Random random = new Random(3);
         List<byte[]> bad = List.of(
                 new byte[0],
                 new byte[] {1},
@@ -53,15 +53,15 @@ class MisbehavingPeersTest {
                 PeerCodec.numbers(PeerCodec.SNAPSHOT_END, 3));
         for (byte[] frame : bad) {
             long links = ensemble.network.linkCount();
-            int from = 1 + luck.nextInt(3);
+            int from = 1 + random.nextInt(3);
             ensemble.network.inject(from, 1 + from % 3, frame);
-            assertUnharmed();
+            assertClusterHealthy();
             assertThat(ensemble.network.linkCount()).isGreaterThan(links);
         }
     }
 
     @Test
-    void a_request_that_is_forwarded_again_is_not_proposed_again() {
+    void request_forwarded_twice_is_proposed_once() {
         int leader = ensemble.leader().id();
         TestEnsemble.Member follower = ensemble.follower();
         ConcurrentLinkedQueue<byte[]> forwarded = new ConcurrentLinkedQueue<>();
@@ -73,7 +73,7 @@ class MisbehavingPeersTest {
         Committed once = follower.recorder().request(follower.server(), Requests.create("/once-", "x"));
         byte[] frame = forwarded.remove();
         ensemble.network.inject(follower.id(), leader, frame);
-        assertUnharmed();
+        assertClusterHealthy();
         assertThat(ensemble.member(1).recorder().committed())
                 .filteredOn(c -> c.txn().originServer() == follower.id()
                         && c.txn().originNumber() == once.txn().originNumber())
@@ -81,14 +81,14 @@ class MisbehavingPeersTest {
     }
 
     @Test
-    void a_request_of_another_epoch_is_not_proposed() {
+    void request_forwarded_in_another_epoch_is_not_proposed() {
         int leader = ensemble.leader().id();
         int follower = ensemble.follower().id();
         Submission stale = Submission.ofServer(Requests.create("/stale", "x"));
         long epoch = ensemble.leader().server().status().state().epoch();
         ensemble.network.inject(follower, leader, forwarded(epoch - 1, 1, stale));
         ensemble.network.inject(follower, leader, forwarded(epoch + 1, 2, stale));
-        assertUnharmed();
+        assertClusterHealthy();
         assertThat(ensemble.member(1).recorder().tree().node("/stale")).isNull();
     }
 

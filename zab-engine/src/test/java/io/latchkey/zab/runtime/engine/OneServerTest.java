@@ -44,7 +44,7 @@ class OneServerTest {
     }
 
     @Test
-    void a_write_is_answered_with_the_tree_that_shows_it() {
+    void write_result_carries_the_tree_that_contains_the_write() {
         start();
         Committed created = recorder.request(server, Requests.create("/a", "x"));
         assertThat(created.result()).isInstanceOf(Result.Created.class);
@@ -54,31 +54,31 @@ class OneServerTest {
     }
 
     @Test
-    void a_refused_request_is_answered_in_its_place() {
+    void failed_request_returns_its_error_code() {
         start();
         Committed failed = recorder.request(server, Requests.set("/none", "x"));
         assertThat(failed.result()).isEqualTo(new Result.Failed(ErrorCode.NO_NODE));
     }
 
     @Test
-    void many_at_once_are_committed_in_the_order_of_their_submission() {
+    void pipelined_writes_are_committed_in_submission_order() {
         start();
         recorder.request(server, Requests.create("/a", "0"));
-        List<CompletableFuture<Committed>> answers = new ArrayList<>();
+        List<CompletableFuture<Committed>> responses = new ArrayList<>();
         for (int i = 0; i < 2_000; i++) {
-            answers.add(recorder.submit(server, Submission.ofServer(Requests.set("/a", "" + i))));
+            responses.add(recorder.submit(server, Submission.ofServer(Requests.set("/a", "" + i))));
         }
         long last = 0;
-        for (int i = 0; i < answers.size(); i++) {
-            Committed one = Recorder.await(answers.get(i));
-            assertThat(one.zxid()).isGreaterThan(last);
-            assertThat(((Result.Updated) one.result()).stat().version()).isEqualTo(i + 1);
-            last = one.zxid();
+        for (int i = 0; i < responses.size(); i++) {
+            Committed committed = Recorder.await(responses.get(i));
+            assertThat(committed.zxid()).isGreaterThan(last);
+            assertThat(((Result.Updated) committed.result()).stat().version()).isEqualTo(i + 1);
+            last = committed.zxid();
         }
     }
 
     @Test
-    void everything_is_there_again_after_a_clean_restart() {
+    void clean_restart_recovers_the_same_tree() {
         start();
         recorder.request(server, Requests.create("/a", "x"));
         Committed last = recorder.request(server, Requests.set("/a", "y"));
@@ -95,7 +95,7 @@ class OneServerTest {
     }
 
     @Test
-    void one_who_comes_late_is_told_the_state_first() {
+    void late_subscriber_first_receives_the_current_state() {
         start();
         Committed created = recorder.request(server, Requests.create("/a", "x"));
         Recorder late = new Recorder();
@@ -107,30 +107,30 @@ class OneServerTest {
     }
 
     @Test
-    void one_who_has_left_hears_nothing_more() {
+    void unsubscribed_subscriber_receives_no_more_commits() {
         start();
-        Recorder guest = new Recorder();
-        server.subscribe(guest);
-        guest.awaitServing();
-        server.unsubscribe(guest);
+        Recorder subscriber = new Recorder();
+        server.subscribe(subscriber);
+        subscriber.awaitServing();
+        server.unsubscribe(subscriber);
         recorder.request(server, Requests.create("/a", "x"));
-        assertThat(guest.committed()).isEmpty();
+        assertThat(subscriber.committed()).isEmpty();
     }
 
     @Test
-    void one_who_comes_and_goes_at_once_hears_nothing_more_either() {
+    void immediate_unsubscribe_after_subscribe_receives_no_commits() {
         start();
         for (int i = 0; i < 100; i++) {
-            Recorder guest = new Recorder();
-            server.subscribe(guest);
-            server.unsubscribe(guest);
+            Recorder subscriber = new Recorder();
+            server.subscribe(subscriber);
+            server.unsubscribe(subscriber);
             recorder.request(server, new Request.Sync());
-            assertThat(guest.committed()).isEmpty();
+            assertThat(subscriber.committed()).isEmpty();
         }
     }
 
     @Test
-    void a_closed_server_says_so_and_takes_nothing() {
+    void closed_server_reports_not_serving_and_rejects_submissions() {
         start();
         server.close();
         server.close();
@@ -150,7 +150,7 @@ class OneServerTest {
     }
 
     @Test
-    void before_it_is_started_it_takes_nothing() {
+    void server_rejects_submissions_before_it_is_started() {
         assertThat(recorder.trySubmit(server, Submission.ofServer(new Request.Sync())))
                 .isNull();
         assertThat(server.status().state().serving()).isFalse();

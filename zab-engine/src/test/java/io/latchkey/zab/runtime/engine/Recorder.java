@@ -19,9 +19,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A subscriber that remembers everything and can wait for what is to come. Any thread. */
+/** A subscriber that records all batches and can wait for future ones. Thread-safe. */
 public final class Recorder implements Subscriber {
-    private static final long PATIENCE_SECONDS = 300;
+    private static final long TIMEOUT_SECONDS = 300;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition arrival = lock.newCondition();
@@ -31,7 +31,7 @@ public final class Recorder implements Subscriber {
     private final Set<CompletableFuture<Committed>> outstanding = ConcurrentHashMap.newKeySet();
     private volatile boolean awaited = true;
 
-    /** What {@link #isAwaited} says from now on. */
+    /** Sets the result of {@link #isAwaited}. */
     public void setAwaited(boolean awaited) {
         this.awaited = awaited;
     }
@@ -50,9 +50,9 @@ public final class Recorder implements Subscriber {
             batch.committed().forEach(this::answer);
             batch.synced().forEach(replyTo -> synced(replyTo, batch.tree()));
             if (!batch.state().serving()) {
-                syncs.forEach(answer -> answer.completeExceptionally(new Lost()));
+                syncs.forEach(response -> response.completeExceptionally(new Lost()));
                 syncs.clear();
-                outstanding.forEach(answer -> answer.completeExceptionally(new Lost()));
+                outstanding.forEach(response -> response.completeExceptionally(new Lost()));
                 outstanding.clear();
             }
             arrival.signalAll();
@@ -61,25 +61,25 @@ public final class Recorder implements Subscriber {
         }
     }
 
-    private void answer(Committed one) {
-        ReplyTo replyTo = one.replyTo();
+    private void answer(Committed txn) {
+        ReplyTo replyTo = txn.replyTo();
         if (replyTo != null && replyTo.owner() == this) {
-            CompletableFuture<Committed> answer = answer(replyTo);
-            outstanding.remove(answer);
-            answer.complete(one);
+            CompletableFuture<Committed> response = answer(replyTo);
+            outstanding.remove(response);
+            response.complete(txn);
         }
     }
 
     @SuppressWarnings("unchecked")
     private void synced(ReplyTo replyTo, DataTree tree) {
         if (replyTo.owner() == this) {
-            CompletableFuture<DataTree> answer = (CompletableFuture<DataTree>) replyTo.handle();
-            syncs.remove(answer);
-            answer.complete(tree);
+            CompletableFuture<DataTree> response = (CompletableFuture<DataTree>) replyTo.handle();
+            syncs.remove(response);
+            response.complete(tree);
         }
     }
 
-    /** The server stopped serving before it could answer. */
+    /** The server stopped serving before it could respond. */
     public static final class Lost extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
@@ -89,55 +89,55 @@ public final class Recorder implements Subscriber {
         return (CompletableFuture<Committed>) replyTo.handle();
     }
 
-    /** Null if it was refused. */
+    /** Returns null if the submission was rejected. */
     public @Nullable CompletableFuture<Committed> trySubmit(ZabServer server, Submission submission) {
-        CompletableFuture<Committed> answer = new CompletableFuture<>();
-        outstanding.add(answer);
-        if (!server.submit(submission, new ReplyTo(this, answer))) {
-            outstanding.remove(answer);
+        CompletableFuture<Committed> response = new CompletableFuture<>();
+        outstanding.add(response);
+        if (!server.submit(submission, new ReplyTo(this, response))) {
+            outstanding.remove(response);
             return null;
         }
-        return answer;
+        return response;
     }
 
     public CompletableFuture<Committed> submit(ZabServer server, Submission submission) {
-        CompletableFuture<Committed> answer = trySubmit(server, submission);
-        if (answer == null) {
+        CompletableFuture<Committed> response = trySubmit(server, submission);
+        if (response == null) {
             throw new AssertionError("refused: " + submission);
         }
-        return answer;
+        return response;
     }
 
-    /** Completed with the tree that has all that was committed anywhere. */
+    /** Completes with a tree that contains every write committed before the call. */
     public CompletableFuture<DataTree> sync(ZabServer server) {
-        CompletableFuture<DataTree> answer = new CompletableFuture<>();
-        syncs.add(answer);
-        if (!server.sync(new ReplyTo(this, answer))) {
+        CompletableFuture<DataTree> response = new CompletableFuture<>();
+        syncs.add(response);
+        if (!server.sync(new ReplyTo(this, response))) {
             throw new AssertionError("a sync was refused");
         }
-        return answer;
+        return response;
     }
 
-    /** What the server's own request did. */
+    /** Submits a request as the server itself and waits for the result. */
     public Committed request(ZabServer server, Request request) {
         return await(submit(server, Submission.ofServer(request)));
     }
 
     public static <T> T await(CompletableFuture<T> future) {
-        return future.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+        return future.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    /** With a leader. */
+    /** Waits until the server has a leader. */
     public Batch awaitServing() {
         return awaitBatch(batch -> batch.state().inBroadcast());
     }
 
-    /** The last batch, as soon as it is as wanted. */
-    public Batch awaitBatch(Predicate<Batch> wanted) {
+    /** Waits until the latest batch matches, and returns it. */
+    public Batch awaitBatch(Predicate<Batch> condition) {
         lock.lock();
         try {
-            long left = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-            while (batches.isEmpty() || !wanted.test(batches.get(batches.size() - 1))) {
+            long left = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+            while (batches.isEmpty() || !condition.test(batches.get(batches.size() - 1))) {
                 if (left <= 0) {
                     throw new AssertionError("waited in vain; the last batch is "
                             + (batches.isEmpty()

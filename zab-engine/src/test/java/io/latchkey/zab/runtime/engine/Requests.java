@@ -5,7 +5,7 @@ import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.Request;
 import java.nio.charset.StandardCharsets;
 
-/** Requests as tests want them. */
+/** Request factories for tests. */
 public final class Requests {
     private Requests() {}
 

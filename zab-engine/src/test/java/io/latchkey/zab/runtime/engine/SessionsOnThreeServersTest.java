@@ -19,14 +19,14 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Time is in the test's hand; the core is patient enough not to mind that it runs fast. */
+/** The test drives time manually. The core's timeouts are long enough to tolerate the fast ticks. */
 class SessionsOnThreeServersTest {
     private static final long SESSION = 0x2_0000_0001L;
     private static final int TIMEOUT_TICKS = 20;
-    /** Of a lock-delay of 200 ms, and two more, so that it is never shorter. */
+    /** A lock-delay of 200 ms plus two ticks, so that it is never too short. */
     private static final int DELAY_TICKS = 22;
 
-    private static final int HAND_OVER_TICKS = 100;
+    private static final int TRANSFER_TICKS = 100;
 
     private TestEnsemble ensemble = new TestEnsemble(c -> config(c, 1_000_000), config -> new ManualTicker());
 
@@ -88,7 +88,7 @@ class SessionsOnThreeServersTest {
         tickUntilServing();
     }
 
-    /** Whatever this member has said before, the leader has heard when this returns. */
+    /** When this returns, the leader has received all of the member's earlier messages. */
     private static void sync(TestEnsemble.Member member) {
         member.recorder().request(member.server(), new Request.Sync());
     }
@@ -103,7 +103,7 @@ class SessionsOnThreeServersTest {
     }
 
     @Test
-    void a_session_lives_as_long_as_a_follower_hears_of_it() {
+    void session_stays_alive_while_it_is_touched_at_a_follower() {
         serve();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
@@ -122,12 +122,12 @@ class SessionsOnThreeServersTest {
     }
 
     @Test
-    void whose_sync_is_answered_the_leader_has_heard_of() {
+    void follower_sync_carries_session_touches_to_the_leader() {
         serve();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
         open(follower);
-        for (int i = 0; i < 3 * TIMEOUT_TICKS; i++) { // of the leader alone
+        for (int i = 0; i < 3 * TIMEOUT_TICKS; i++) { // only the leader ticks
             follower.server().touch(new long[] {SESSION});
             Recorder.await(follower.recorder().sync(follower.server()));
             tick(leader);
@@ -135,13 +135,15 @@ class SessionsOnThreeServersTest {
         assertThat(isOpen(follower)).isTrue();
     }
 
-    /** Nothing can be proposed while leadership is handed over, and a leader that gives that up is no new one. */
+    /**
+     * Nothing can be proposed during a leadership transfer, and a leader that aborts one does not restart the timeouts.
+     */
     @Test
-    void it_ends_also_if_its_time_comes_while_a_hand_over_fails() {
+    void session_due_during_a_failed_leadership_transfer_still_expires() {
         Map<Integer, FaultyStorage> disks = new HashMap<>();
         ensemble.close();
         ensemble = new TestEnsemble(
-                c -> config(c, HAND_OVER_TICKS),
+                c -> config(c, TRANSFER_TICKS),
                 config -> new ManualTicker(),
                 id -> disks.computeIfAbsent(id, any -> new FaultyStorage()));
         serve();
@@ -153,7 +155,7 @@ class SessionsOnThreeServersTest {
         leader.recorder().request(leader.server(), new Request.TransferLeadership(successor.id()));
         CompletableFuture<Committed> write =
                 leader.recorder().submit(leader.server(), Submission.ofServer(new Request.Sync()));
-        while (!write.isDone()) { // it waits until the hand-over is given up
+        while (!write.isDone()) { // blocked until the transfer is aborted
             ensemble.forEach(SessionsOnThreeServersTest::tick);
         }
         gate.countDown();
@@ -165,7 +167,7 @@ class SessionsOnThreeServersTest {
     }
 
     @Test
-    void a_new_leader_gives_it_a_full_timeout() {
+    void new_leader_restarts_the_session_timeout() {
         serve();
         TestEnsemble.Member old = ensemble.leader();
         open(old);
@@ -173,19 +175,19 @@ class SessionsOnThreeServersTest {
             tick(old);
         }
         ensemble.kill(old.id());
-        TestEnsemble.Member now = tickUntilOneLeads();
-        for (int i = 0; i < TIMEOUT_TICKS - 2; i++) { // a tick may have passed before it was found to lead
-            tick(now);
+        TestEnsemble.Member newLeader = tickUntilOneLeads();
+        for (int i = 0; i < TIMEOUT_TICKS - 2; i++) { // one tick may precede the leadership check
+            tick(newLeader);
         }
-        assertThat(isOpen(now)).isTrue();
+        assertThat(isOpen(newLeader)).isTrue();
         for (int i = 0; i < TIMEOUT_TICKS; i++) {
-            tick(now);
+            tick(newLeader);
         }
-        assertThat(isOpen(now)).isFalse();
+        assertThat(isOpen(newLeader)).isFalse();
     }
 
     @Test
-    void a_lock_delay_goes_on_under_a_new_leader_and_is_never_shorter() {
+    void lock_delay_survives_a_leader_change_and_is_never_shortened() {
         serve();
         String entry = "/locks/_c_11111111-1111-8111-8111-111111111111-delay200-lock-";
         String tombstone = entry.replace("_c_", "_d_") + "0000000000";
@@ -193,8 +195,9 @@ class SessionsOnThreeServersTest {
         open(old);
         long attachment = old.recorder().tree().session(SESSION).attachment();
         Request create = Requests.create(entry, CreateMode.EPHEMERAL_SEQUENTIAL);
-        Caller anybody = new Caller(List.of(), false);
-        Recorder.await(old.recorder().submit(old.server(), new Submission(SESSION, attachment, anybody, null, create)));
+        Caller anonymous = new Caller(List.of(), false);
+        Recorder.await(
+                old.recorder().submit(old.server(), new Submission(SESSION, attachment, anonymous, null, create)));
         old.recorder().request(old.server(), new Request.ExpireSession(SESSION));
         for (int i = 0; i < DELAY_TICKS - 1; i++) {
             tick(old);
@@ -203,33 +206,33 @@ class SessionsOnThreeServersTest {
         sync(follower);
         assertThat(follower.recorder().tree().tombstones()).containsExactly(tombstone);
         ensemble.kill(old.id());
-        TestEnsemble.Member now = tickUntilOneLeads();
-        for (int i = 0; i < DELAY_TICKS - 2; i++) { // a tick may have passed before it was found to lead
-            tick(now);
+        TestEnsemble.Member newLeader = tickUntilOneLeads();
+        for (int i = 0; i < DELAY_TICKS - 2; i++) { // one tick may precede the leadership check
+            tick(newLeader);
         }
-        sync(now);
-        assertThat(now.recorder().tree().tombstones()).containsExactly(tombstone);
+        sync(newLeader);
+        assertThat(newLeader.recorder().tree().tombstones()).containsExactly(tombstone);
         for (int i = 0; i < 3; i++) {
-            tick(now);
+            tick(newLeader);
         }
-        sync(now);
-        assertThat(now.recorder().tree().node(tombstone)).isNull();
+        sync(newLeader);
+        assertThat(newLeader.recorder().tree().node(tombstone)).isNull();
         ensemble.start(old.id());
         tickUntilServing();
-        ensemble.awaitEqualTrees(now.recorder().tree().zxid());
+        ensemble.awaitEqualTrees(newLeader.recorder().tree().zxid());
     }
 
     @Test
-    void a_leader_cut_off_answers_nobody_and_its_clients_are_told() {
+    void partitioned_leader_does_not_acknowledge_and_fails_pending_writes_on_stop() {
         serve();
         TestEnsemble.Member old = ensemble.leader();
         ensemble.network.isolate(old.id());
-        CompletableFuture<Committed> answer =
+        CompletableFuture<Committed> response =
                 old.recorder().submit(old.server(), Submission.ofServer(Requests.create("/lost", "x")));
         TestEnsemble.Member other = ensemble.member(1 + old.id() % 3);
         tick(other);
-        assertThat(answer).isNotDone();
+        assertThat(response).isNotDone();
         ensemble.stop(old.id());
-        assertThat(answer).isCompletedExceptionally();
+        assertThat(response).isCompletedExceptionally();
     }
 }

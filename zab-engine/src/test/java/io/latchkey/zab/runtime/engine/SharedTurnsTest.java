@@ -19,9 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * What is too much for a thread that has others to serve is done by the engine's own, on leader and followers alike.
- */
+/** Work that is too large for a borrowed turn runs on the engine thread, on both leader and followers. */
 class SharedTurnsTest {
     private static final String ENGINE = "latchkey-engine-";
     private static final long SESSION = 0x2_0000_0001L;
@@ -54,14 +52,14 @@ class SharedTurnsTest {
     }
 
     @Test
-    void the_end_of_a_session_with_many_ephemerals_is_for_the_engines_threads() throws InterruptedException {
-        BlockingQueue<String> enders = new LinkedBlockingQueue<>();
+    void closing_a_session_with_many_ephemerals_runs_on_the_engine_threads() throws InterruptedException {
+        BlockingQueue<String> applyingThreads = new LinkedBlockingQueue<>();
         ensemble.forEach(member -> member.server().subscribe(batch -> {
-            boolean ends = batch.committed().stream()
+            boolean closesSession = batch.committed().stream()
                     .flatMap(one -> one.changes().stream())
                     .anyMatch(change -> change instanceof Change.SessionClosed);
-            if (ends) {
-                enders.add(Thread.currentThread().getName());
+            if (closesSession) {
+                applyingThreads.add(Thread.currentThread().getName());
             }
         }));
         TestEnsemble.Member follower = ensemble.follower();
@@ -70,16 +68,16 @@ class SharedTurnsTest {
             Request open = new Request.OpenSession(SESSION, new byte[16], 30_000);
             long attachment = client.request(follower.server(), open).zxid();
             Recorder.await(client.submit(follower.server(), ofSession(attachment, manyEphemerals(i))));
-            Request end = new Request.CloseSession(SESSION);
+            Request close = new Request.CloseSession(SESSION);
             CompletableFuture<Committed> before = client.submit(follower.server(), Submission.ofServer(SYNC));
-            CompletableFuture<Committed> ended = client.submit(follower.server(), ofSession(attachment, end));
+            CompletableFuture<Committed> closed = client.submit(follower.server(), ofSession(attachment, close));
             CompletableFuture<Committed> after = client.submit(follower.server(), Submission.ofServer(SYNC));
             assertThat(Recorder.await(before).zxid())
-                    .isLessThan(Recorder.await(ended).zxid());
+                    .isLessThan(Recorder.await(closed).zxid());
             assertThat(Recorder.await(after).zxid())
-                    .isGreaterThan(Recorder.await(ended).zxid());
+                    .isGreaterThan(Recorder.await(closed).zxid());
             for (int id = 1; id <= 3; id++) {
-                assertThat(enders.poll(300, TimeUnit.SECONDS)).startsWith(ENGINE);
+                assertThat(applyingThreads.poll(300, TimeUnit.SECONDS)).startsWith(ENGINE);
             }
         }
         ensemble.awaitEqualTrees(client.tree().zxid());

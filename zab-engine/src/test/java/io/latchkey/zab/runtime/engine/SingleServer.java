@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One life of an ensemble of one, whose clocks are in the test's hand: ticks of 10 ms, buckets of one tick. */
+/** One run of a single-server cluster with manual clocks, 10 ms ticks and one-tick expiry buckets. */
 public final class SingleServer implements AutoCloseable {
     public static final EngineConfig CONFIG = new EngineConfig(
             ZabConfig.of(1, QuorumConfig.majorityOf(1)), 10, 1, 0, 1_000, 64 << 20, 100_000, 1 << 28, 3, 5);

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A follower that lacks much gets a tree of some 80 chunks, while others go on writing. */
+/** A lagging follower receives a snapshot of about 80 chunks while writes continue. */
 class SnapshotTransferTest {
     private static final int NODES = 20;
 
@@ -24,18 +24,18 @@ class SnapshotTransferTest {
     private final AtomicInteger chunks = new AtomicInteger();
     private final AtomicInteger windowMax = new AtomicInteger();
     private final ConcurrentLinkedQueue<PeerFrame.SnapshotStart> offers = new ConcurrentLinkedQueue<>();
-    private final ConcurrentLinkedQueue<PeerFrame.SnapshotResume> answers = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<PeerFrame.SnapshotResume> resumes = new ConcurrentLinkedQueue<>();
 
     @AfterEach
     void close() {
         ensemble.close();
     }
 
-    /** Ends with one follower down that is too far behind for a DIFF. */
+    /** Leaves one follower down and too far behind for a DIFF, and returns its ID. */
     private int startAndLeaveOneBehind() {
         ensemble.start();
-        int away = ensemble.follower().id();
-        ensemble.kill(away);
+        int lagging = ensemble.follower().id();
+        ensemble.kill(lagging);
         TestEnsemble.Member leader = ensemble.leader();
         for (int i = 0; i < NODES; i++) {
             leader.recorder().request(leader.server(), Requests.create("/large-" + i, incompressible(i)));
@@ -49,10 +49,10 @@ class SnapshotTransferTest {
             } else if (frame[1] == PeerCodec.SNAPSHOT_START) {
                 offers.add((PeerFrame.SnapshotStart) PeerCodec.decode(frame));
             } else if (frame[1] == PeerCodec.SNAPSHOT_RESUME) {
-                answers.add((PeerFrame.SnapshotResume) PeerCodec.decode(frame));
+                resumes.add((PeerFrame.SnapshotResume) PeerCodec.decode(frame));
             }
         });
-        return away;
+        return lagging;
     }
 
     private static String incompressible(long seed) {
@@ -72,9 +72,9 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void a_tree_is_sent_in_chunks_beside_the_traffic() {
-        int away = startAndLeaveOneBehind();
-        ensemble.start(away);
+    void snapshot_is_sent_in_windowed_chunks_while_writes_continue() {
+        int lagging = startAndLeaveOneBehind();
+        ensemble.start(lagging);
         ensemble.awaitEqualTrees(write(100).zxid());
         assertThat(offers).hasSize(1);
         assertThat(offers.element().tailCount()).isZero();
@@ -83,17 +83,17 @@ class SnapshotTransferTest {
     }
 
     @Test
-    void after_a_broken_link_it_goes_on_where_it_was_and_what_was_written_since_follows() {
-        int away = startAndLeaveOneBehind();
+    void snapshot_transfer_resumes_after_a_broken_link() {
+        int lagging = startAndLeaveOneBehind();
         int leader = ensemble.leader().id();
         AtomicInteger breaks = new AtomicInteger();
         ensemble.network.tap((from, to, frame) -> {
             if (frame[1] == PeerCodec.SNAPSHOT_CHUNK && chunks.get() >= 20 * (breaks.get() + 1) && breaks.get() < 2) {
                 breaks.incrementAndGet();
-                ensemble.network.flap(leader, away);
+                ensemble.network.flap(leader, lagging);
             }
         });
-        ensemble.start(away);
+        ensemble.start(lagging);
         Committed last = write(100);
         ensemble.awaitEqualTrees(last.zxid());
         assertThat(breaks).hasValue(2);
@@ -103,31 +103,31 @@ class SnapshotTransferTest {
         assertThat(offered)
                 .extracting(PeerFrame.SnapshotStart::base)
                 .containsOnly(offered.get(0).base());
-        PeerFrame.SnapshotResume second = List.copyOf(answers).get(1);
+        PeerFrame.SnapshotResume second = List.copyOf(resumes).get(1);
         assertThat(second.chunks()).isGreaterThanOrEqualTo(20 - SnapshotOffer.WINDOW_CHUNKS);
         assertThat(chunks).hasValueLessThan(20 * 4 + 10 + 2 * SnapshotOffer.WINDOW_CHUNKS);
 
-        ensemble.kill(away); // what it has put together is on its disk
-        ensemble.start(away);
+        ensemble.kill(lagging); // the assembled snapshot must be on its disk
+        ensemble.start(lagging);
         ensemble.awaitEqualTrees(write(1).zxid());
     }
 
     @Test
-    void a_tree_that_arrives_damaged_is_sent_again_and_never_served() {
-        int away = startAndLeaveOneBehind();
-        AtomicInteger damaged = new AtomicInteger();
+    void corrupt_snapshot_is_transferred_again_from_the_start() {
+        int lagging = startAndLeaveOneBehind();
+        AtomicInteger corrupted = new AtomicInteger();
         ensemble.network.tap((from, to, frame) -> {
-            if (frame[1] == PeerCodec.SNAPSHOT_CHUNK && chunks.get() == 30 && damaged.getAndIncrement() == 0) {
+            if (frame[1] == PeerCodec.SNAPSHOT_CHUNK && chunks.get() == 30 && corrupted.getAndIncrement() == 0) {
                 byte[] chunk = Arrays.copyOfRange(frame, 6, frame.length);
                 chunk[chunk.length / 2] ^= 1;
-                byte[] wrong = PeerCodec.chunk(chunk); // the frame's own checksum is right
+                byte[] wrong = PeerCodec.chunk(chunk); // the frame's own checksum is valid
                 System.arraycopy(wrong, 0, frame, 0, frame.length);
             }
         });
-        ensemble.start(away);
+        ensemble.start(lagging);
         ensemble.awaitEqualTrees(write(10).zxid());
-        assertThat(damaged).hasPositiveValue();
+        assertThat(corrupted).hasPositiveValue();
         assertThat(offers).hasSizeGreaterThanOrEqualTo(2);
-        assertThat(List.copyOf(answers).get(1).chunks()).isZero();
+        assertThat(List.copyOf(resumes).get(1).chunks()).isZero();
     }
 }

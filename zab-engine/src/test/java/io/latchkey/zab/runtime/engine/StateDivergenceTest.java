@@ -20,7 +20,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A replica whose tree is not the leader's: it is found out, says where, and gets the right one. */
+/** A replica whose tree differs from the leader's must detect it, report the zxid, and resynchronize. */
 class StateDivergenceTest {
     private final TestEnsemble ensemble = new TestEnsemble(config -> config);
 
@@ -29,11 +29,11 @@ class StateDivergenceTest {
         ensemble.close();
     }
 
-    /** A tree at that zxid that no ensemble has: one node and a session, sound in itself. */
-    private static DataTree strange(long zxid) {
+    /** Returns a valid tree at this zxid, with one znode and one session, that no server of the cluster has. */
+    private static DataTree divergentTree(long zxid) {
         try {
             return loader(zxid).finish(0);
-        } catch (IllegalArgumentException e) { // it names the digest that it has computed
+        } catch (IllegalArgumentException e) { // the message contains the computed digest
             String text = String.valueOf(e.getMessage());
             return loader(zxid).finish(Long.parseUnsignedLong(text.replaceFirst("^the digest is (\\w+),.*", "$1"), 16));
         }
@@ -48,7 +48,7 @@ class StateDivergenceTest {
     }
 
     @Test
-    void a_replica_with_another_tree_stops_says_where_and_gets_the_right_one() throws IOException {
+    void diverged_replica_stops_reports_the_zxid_and_resyncs_after_quarantine() throws IOException {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
@@ -56,33 +56,33 @@ class StateDivergenceTest {
         ensemble.stop(follower.id());
         Committed last = leader.recorder().request(leader.server(), Requests.set("/a", "y"));
 
-        // its disk says that it has a tree of the right zxid, and it is sound, but another one
+        // give the follower a valid snapshot with the right zxid but different content
         MemoryStorage disk = ensemble.disk(follower.id());
-        disk.snapshots().write(last.zxid(), out -> TreeFormat.write(strange(last.zxid()), out));
+        disk.snapshots().write(last.zxid(), out -> TreeFormat.write(divergentTree(last.zxid()), out));
         TestEnsemble.Member diverged = ensemble.start(follower.id());
         diverged.recorder().awaitServing();
         Committed next = leader.recorder().request(leader.server(), Requests.set("/a", "z"));
 
-        Throwable why = Recorder.await(diverged.fatal());
-        assertThat(why)
+        Throwable failure = Recorder.await(diverged.fatal());
+        assertThat(failure)
                 .isInstanceOf(StateDivergenceException.class)
                 .hasMessageContaining("at transaction " + Zxid.toString(next.zxid()) + " (setData /a)")
                 .hasMessageContaining(
                         "expected digest " + Long.toHexString(next.tree().digest()))
                 .hasMessageContaining("own digest before it, at " + Zxid.toString(last.zxid()) + ": "
-                        + Long.toHexString(strange(last.zxid()).digest()));
-        assertThat(((StateDivergenceException) why).zxid()).isEqualTo(next.zxid());
+                        + Long.toHexString(divergentTree(last.zxid()).digest()));
+        assertThat(((StateDivergenceException) failure).zxid()).isEqualTo(next.zxid());
         diverged.recorder().awaitBatch(batch -> !batch.state().serving());
 
         ensemble.abandon(follower.id());
-        disk.quarantine(String.valueOf(why.getMessage()));
+        disk.quarantine(String.valueOf(failure.getMessage()));
         ensemble.start(follower.id()).recorder().awaitServing();
         Committed more = leader.recorder().request(leader.server(), Requests.set("/a", "more"));
         ensemble.awaitEqualTrees(more.zxid());
     }
 
     @Test
-    void a_snapshot_that_the_journal_contradicts_is_set_aside_at_the_start() throws IOException {
+    void snapshot_that_contradicts_the_journal_is_quarantined_at_startup() throws IOException {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
@@ -91,7 +91,7 @@ class StateDivergenceTest {
         ensemble.stop(follower.id());
 
         MemoryStorage disk = ensemble.disk(follower.id());
-        disk.snapshots().write(last.zxid(), out -> TreeFormat.write(strange(last.zxid()), out));
+        disk.snapshots().write(last.zxid(), out -> TreeFormat.write(divergentTree(last.zxid()), out));
         ensemble.start(follower.id());
         Committed more = leader.recorder().request(leader.server(), Requests.set("/a", "more"));
         ensemble.awaitEqualTrees(more.zxid());
@@ -99,17 +99,17 @@ class StateDivergenceTest {
     }
 
     @Test
-    void a_server_alone_does_not_start_with_such_a_snapshot() throws IOException {
+    void standalone_server_fails_to_start_if_its_snapshot_contradicts_the_journal() throws IOException {
         FaultyStorage storage = new FaultyStorage();
-        try (SingleServer solo = new SingleServer(SingleServer.CONFIG, storage).serve()) {
-            solo.request(Requests.create("/a", "x"));
+        try (SingleServer single = new SingleServer(SingleServer.CONFIG, storage).serve()) {
+            single.request(Requests.create("/a", "x"));
         }
         DurableState disk = storage.disk.recover();
         long last = disk.log().get(disk.log().size() - 1).zxid();
-        storage.disk.snapshots().write(last, out -> TreeFormat.write(strange(last), out));
+        storage.disk.snapshots().write(last, out -> TreeFormat.write(divergentTree(last), out));
         storage.disk.close();
-        try (SingleServer solo = new SingleServer(SingleServer.CONFIG, storage)) {
-            assertThatThrownBy(solo::start).hasMessageContaining("but the journal expects");
+        try (SingleServer single = new SingleServer(SingleServer.CONFIG, storage)) {
+            assertThatThrownBy(single::start).hasMessageContaining("but the journal expects");
             assertThat(storage.disk.snapshots().list()).containsExactly(last);
         }
     }

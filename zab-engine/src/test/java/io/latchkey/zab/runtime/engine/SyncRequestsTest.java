@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whoever has synced sees all that anybody was told of before. */
+/** After a sync, a server has every write that was acknowledged to any client before the sync. */
 class SyncRequestsTest {
     private final TestEnsemble ensemble = new TestEnsemble(UnaryOperator.identity());
 
@@ -34,7 +34,7 @@ class SyncRequestsTest {
     }
 
     @Test
-    void on_every_server_it_shows_what_was_acknowledged_by_any_other() {
+    void sync_on_any_server_sees_writes_acknowledged_by_any_other() {
         TestEnsemble.Member leader = ensemble.leader();
         leader.recorder().request(leader.server(), Requests.create("/n", ""));
         for (int i = 0; i < 200; i++) {
@@ -46,42 +46,42 @@ class SyncRequestsTest {
     }
 
     @Test
-    void it_is_no_transaction_and_many_share_a_round() {
+    void syncs_consume_no_zxid_and_are_batched() {
         TestEnsemble.Member follower = ensemble.follower();
         Committed last = follower.recorder().request(follower.server(), Requests.create("/n", ""));
-        AtomicInteger questions = new AtomicInteger();
+        AtomicInteger syncRequests = new AtomicInteger();
         ensemble.network.tap((from, to, frame) -> {
             if (frame[1] == PeerCodec.SYNC_REQUEST) {
-                questions.incrementAndGet();
+                syncRequests.incrementAndGet();
             }
         });
-        List<CompletableFuture<DataTree>> answers = new ArrayList<>();
+        List<CompletableFuture<DataTree>> responses = new ArrayList<>();
         for (int i = 0; i < 5_000; i++) {
-            answers.add(sync(follower));
+            responses.add(sync(follower));
         }
-        for (CompletableFuture<DataTree> answer : answers) {
-            assertThat(Recorder.await(answer).zxid()).isEqualTo(last.zxid());
+        for (CompletableFuture<DataTree> response : responses) {
+            assertThat(Recorder.await(response).zxid()).isEqualTo(last.zxid());
         }
-        assertThat(questions).hasValueLessThan(answers.size());
+        assertThat(syncRequests).hasValueLessThan(responses.size());
     }
 
     @Test
-    void a_leader_that_has_been_replaced_answers_with_what_its_successor_has() {
+    void sync_on_a_deposed_leader_includes_the_writes_of_its_successor() {
         TestEnsemble.Member old = ensemble.leader();
         ensemble.network.isolate(old.id());
-        CompletableFuture<DataTree> answer = sync(old);
+        CompletableFuture<DataTree> response = sync(old);
         TestEnsemble.Member other = ensemble.member(1 + old.id() % 3);
         other.recorder()
                 .awaitBatch(
                         batch -> batch.state().inBroadcast() && batch.state().leader() != old.id());
         Committed done = other.recorder().request(other.server(), Requests.create("/n", ""));
-        assertThat(answer).isNotDone();
+        assertThat(response).isNotDone();
         ensemble.network.heal(old.id());
-        assertThat(Recorder.await(answer).zxid()).isGreaterThanOrEqualTo(done.zxid());
+        assertThat(Recorder.await(response).zxid()).isGreaterThanOrEqualTo(done.zxid());
     }
 
     @Test
-    void one_that_waits_when_the_leader_dies_is_answered_by_the_next() {
+    void pending_sync_completes_under_the_next_leader() {
         List<TestEnsemble.Member> survivors = new ArrayList<>();
         TestEnsemble.Member leader = ensemble.leader();
         ensemble.forEach(member -> {
@@ -91,18 +91,19 @@ class SyncRequestsTest {
         });
         Committed done = leader.recorder().request(leader.server(), Requests.create("/n", ""));
         ensemble.network.isolate(leader.id());
-        List<CompletableFuture<DataTree>> answers =
+        List<CompletableFuture<DataTree>> responses =
                 survivors.stream().map(SyncRequestsTest::sync).toList();
         ensemble.kill(leader.id());
-        answers.forEach(answer -> assertThat(Recorder.await(answer).zxid()).isGreaterThanOrEqualTo(done.zxid()));
+        responses.forEach(
+                response -> assertThat(Recorder.await(response).zxid()).isGreaterThanOrEqualTo(done.zxid()));
     }
 
     @Test
-    void one_that_waits_when_the_server_stops_is_told() {
+    void pending_sync_fails_when_the_server_stops() {
         TestEnsemble.Member follower = ensemble.follower();
         ensemble.network.isolate(follower.id());
-        CompletableFuture<DataTree> answer = sync(follower);
+        CompletableFuture<DataTree> response = sync(follower);
         ensemble.stop(follower.id());
-        assertThatThrownBy(() -> Recorder.await(answer)).hasCauseInstanceOf(Recorder.Lost.class);
+        assertThatThrownBy(() -> Recorder.await(response)).hasCauseInstanceOf(Recorder.Lost.class);
     }
 }

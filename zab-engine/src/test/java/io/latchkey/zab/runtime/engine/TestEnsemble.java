@@ -29,12 +29,12 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Three servers of one process, with disks that outlive them. */
+/** A three-server cluster in one process, with disks that survive restarts. */
 final class TestEnsemble implements AutoCloseable {
-    private static final int SIZE = 3; // the first voters; more may join
+    private static final int SIZE = 3; // the initial voters; more may join
     private static final int IDS = 5;
 
-    /** One life of a server, and who follows it. */
+    /** One run of a server, with its subscriber. */
     record Member(
             int id, ReplicatedServer server, Recorder recorder, Ticker ticker, CompletableFuture<Throwable> fatal) {}
 
@@ -58,7 +58,9 @@ final class TestEnsemble implements AutoCloseable {
         this(tuning, tickers, null);
     }
 
-    /** @param storageOf what a server has in its next life, by id; null for memory */
+    /**
+     * @param storageOf supplies the storage for each start of a server, by ID; null for in-memory storage
+     */
     TestEnsemble(
             UnaryOperator<EngineConfig> tuning,
             Function<EngineConfig, Ticker> tickers,
@@ -85,7 +87,7 @@ final class TestEnsemble implements AutoCloseable {
                 c.epochStart());
     }
 
-    /** One is taken after that many transactions, and nothing is kept below it. */
+    /** Takes a snapshot every {@code txns} transactions and retains no history before it. */
     static EngineConfig withSnapshots(EngineConfig c, int txns) {
         return new EngineConfig(
                 withHistoryKeep(c.zab(), 0),
@@ -114,7 +116,7 @@ final class TestEnsemble implements AutoCloseable {
                 start);
     }
 
-    /** All of them. */
+    /** Starts all initial voters and waits until they serve. */
     void start() {
         for (int id = 1; id <= SIZE; id++) {
             start(id);
@@ -125,7 +127,7 @@ final class TestEnsemble implements AutoCloseable {
     }
 
     Member start(int id) {
-        // ticks of 10 ms, and patience for a machine that has other things to do
+        // 10 ms ticks, with timeouts generous enough for a loaded machine
         QuorumConfig quorum = id <= SIZE ? QuorumConfig.majorityOf(1, 2, 3) : QuorumConfig.majorityOf(1, 2, 3, id);
         ZabConfig zab = new ZabConfig(id, quorum, 3, 200, 1_500, 300, 10_000, 1 << 20, Zxid.COUNTER_MAX, 0);
         EngineConfig config =
@@ -158,19 +160,19 @@ final class TestEnsemble implements AutoCloseable {
         return members.get(id);
     }
 
-    /** Any that serves, as soon as one does. */
+    /** Waits until a running server serves, and returns it. */
     Member awaitServing() {
         Member any = memberIfUp(1) == null ? member(2) : member(1);
         any.recorder().awaitServing();
         return any;
     }
 
-    /** The disk of a server that is down is replaced by an empty one. */
+    /** Replaces the disk of a stopped server with an empty one. */
     void replaceDisk(int id) {
         disks[id] = MemoryStorage.empty();
     }
 
-    /** How much room the disk of a running server has. */
+    /** Sets the disk space that a running server reports. */
     void setSpace(int id, DiskSpace space) {
         storages.get(id).space = space;
     }
@@ -194,15 +196,15 @@ final class TestEnsemble implements AutoCloseable {
         return all[0];
     }
 
-    /** Tries again when the answer is lost with the leader or a link: the request must bear that. */
+    /** Retries if the response is lost with the leader or a link, so the request must be safe to repeat. */
     Committed requestUntilDone(Member member, Request request) {
         while (true) {
             member.recorder().awaitServing();
-            CompletableFuture<Committed> answer =
+            CompletableFuture<Committed> response =
                     member.recorder().trySubmit(member.server(), Submission.ofServer(request));
-            if (answer != null) {
+            if (response != null) {
                 try {
-                    return Recorder.await(answer);
+                    return Recorder.await(response);
                 } catch (CompletionException e) {
                     assertThat(e).hasCauseInstanceOf(Recorder.Lost.class);
                 }
@@ -210,7 +212,7 @@ final class TestEnsemble implements AutoCloseable {
         }
     }
 
-    /** One that serves and leads now. */
+    /** Returns the current leader. */
     Member leader() {
         for (int id = 1; id <= IDS; id++) {
             Member member = members.get(id);
@@ -221,7 +223,7 @@ final class TestEnsemble implements AutoCloseable {
         throw new AssertionError("has no leader");
     }
 
-    /** One that serves and follows now. */
+    /** Returns a follower that is currently serving. */
     Member follower() {
         for (int id = 1; id <= IDS; id++) {
             Member member = members.get(id);
@@ -232,7 +234,7 @@ final class TestEnsemble implements AutoCloseable {
         throw new AssertionError("nobody follows");
     }
 
-    /** As if its power failed: what was not forced is lost, and nobody hears of it any more. */
+    /** Simulates power loss: writes that were not fsynced are lost, and the server sends no further messages. */
     void kill(int id) {
         Member member = member(id);
         network.isolate(id);
@@ -247,15 +249,15 @@ final class TestEnsemble implements AutoCloseable {
         members.set(id, null);
     }
 
-    /** Closes one that has stopped by itself. */
+    /** Closes a server that has stopped with a fatal error. */
     void abandon(int id) {
         assertThat(member(id).fatal()).isDone();
         stop(id);
     }
 
     /**
-     * Waits until all that run have the same tree at {@code zxid} or later, then compares every node. What the leader
-     * does by itself, as letting a server in again, may come behind {@code zxid}.
+     * Waits until all running servers have the same tree at {@code zxid} or later, then compares every znode. The
+     * leader's own transactions, such as readmitting a server, may follow {@code zxid}.
      */
     void awaitEqualTrees(long zxid) {
         List<DataTree> trees = awaitTrees(zxid);

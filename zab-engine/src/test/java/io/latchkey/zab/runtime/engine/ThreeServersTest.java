@@ -25,7 +25,7 @@ class ThreeServersTest {
     }
 
     @Test
-    void a_write_through_any_server_reaches_all() {
+    void write_through_any_server_is_replicated_to_all() {
         ensemble.start();
         for (int id = 1; id <= 3; id++) {
             TestEnsemble.Member member = ensemble.member(id);
@@ -38,76 +38,76 @@ class ThreeServersTest {
     }
 
     @Test
-    void each_submitter_keeps_its_order_through_leader_and_follower() {
+    void writes_through_leader_and_follower_keep_their_submission_order() {
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         leader.recorder().request(leader.server(), Requests.create("/leader", ""));
         leader.recorder().request(leader.server(), Requests.create("/follower", ""));
         TestEnsemble.Member follower = ensemble.follower();
-        List<CompletableFuture<Committed>> ofLeader = new ArrayList<>();
-        List<CompletableFuture<Committed>> ofFollower = new ArrayList<>();
+        List<CompletableFuture<Committed>> leaderWrites = new ArrayList<>();
+        List<CompletableFuture<Committed>> followerWrites = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            ofLeader.add(submit(leader, Requests.set("/leader", "" + i)));
-            ofFollower.add(submit(follower, Requests.set("/follower", "" + i)));
+            leaderWrites.add(submit(leader, Requests.set("/leader", "" + i)));
+            followerWrites.add(submit(follower, Requests.set("/follower", "" + i)));
         }
-        assertInOrder(ofLeader);
-        assertInOrder(ofFollower);
+        assertInOrder(leaderWrites);
+        assertInOrder(followerWrites);
     }
 
     private static CompletableFuture<Committed> submit(TestEnsemble.Member member, Request request) {
         return member.recorder().submit(member.server(), Submission.ofServer(request));
     }
 
-    private static void assertInOrder(List<CompletableFuture<Committed>> answers) {
-        for (int i = 0; i < answers.size(); i++) {
-            Committed one = Recorder.await(answers.get(i));
-            assertThat(((Result.Updated) one.result()).stat().version()).isEqualTo(i + 1);
+    private static void assertInOrder(List<CompletableFuture<Committed>> responses) {
+        for (int i = 0; i < responses.size(); i++) {
+            Committed committed = Recorder.await(responses.get(i));
+            assertThat(((Result.Updated) committed.result()).stat().version()).isEqualTo(i + 1);
         }
     }
 
     @Test
-    void a_follower_that_was_away_is_brought_up_by_the_missing_proposals() {
+    void restarted_follower_catches_up_by_diff() {
         ensemble.start();
         AtomicInteger snapshots = countSnapshots();
-        int away = ensemble.follower().id();
-        ensemble.kill(away);
+        int lagging = ensemble.follower().id();
+        ensemble.kill(lagging);
         Committed last = writeThroughLeader(500);
-        ensemble.start(away);
+        ensemble.start(lagging);
         ensemble.awaitEqualTrees(last.zxid());
         assertThat(snapshots).hasValue(0);
     }
 
     @Test
-    void a_follower_that_was_away_too_long_is_brought_up_by_a_snapshot() {
+    void follower_behind_the_retained_history_catches_up_by_snapshot() {
         ensemble.close();
         ensemble = new TestEnsemble(config -> new EngineConfig(
                 TestEnsemble.withHistoryKeep(config.zab(), 5), 10, 10, 1_000, 10_000, 64 << 20, 50, 1 << 20, 2, 3_000));
         ensemble.start();
         AtomicInteger snapshots = countSnapshots();
-        int away = ensemble.follower().id();
-        ensemble.kill(away);
+        int lagging = ensemble.follower().id();
+        ensemble.kill(lagging);
         Committed last = writeThroughLeader(100);
         TestEnsemble.Member leader = ensemble.leader();
         while (leader.server().status().lastSnapshotZxid() == 0) {
             last = leader.recorder().request(leader.server(), Requests.set("/n", "more"));
         }
-        TestEnsemble.Member back = ensemble.start(away);
+        TestEnsemble.Member restarted = ensemble.start(lagging);
         ensemble.awaitEqualTrees(last.zxid());
         assertThat(snapshots).hasPositiveValue();
-        Committed more = back.recorder().request(back.server(), Requests.set("/n", "last"));
+        Committed more = restarted.recorder().request(restarted.server(), Requests.set("/n", "last"));
         ensemble.awaitEqualTrees(more.zxid());
 
-        ensemble.kill(away); // the snapshot that came from the leader is on disk
-        ensemble.start(away);
+        ensemble.kill(lagging); // the leader's snapshot must be on its disk
+        ensemble.start(lagging);
         ensemble.awaitEqualTrees(more.zxid());
     }
 
     @Test
-    void a_follower_that_lacks_too_much_to_send_at_once_is_brought_up_by_a_snapshot() {
-        ensemble.start(); // nobody takes a snapshot of its own: all that was proposed is in the leader's history
+    void follower_whose_diff_exceeds_the_size_limit_catches_up_by_snapshot() {
+        ensemble.start(); // no snapshot is taken, so the leader's history has every proposal
         AtomicInteger snapshots = countSnapshots();
-        int away = ensemble.follower().id();
-        ensemble.kill(away);
+        int lagging = ensemble.follower().id();
+        ensemble.kill(lagging);
         TestEnsemble.Member leader = ensemble.leader();
         String data = "x".repeat(100_000);
         Committed last = leader.recorder().request(leader.server(), Requests.create("/n", data));
@@ -115,7 +115,7 @@ class ThreeServersTest {
             last = leader.recorder().request(leader.server(), Requests.set("/n", data + i));
         }
         assertThat(leader.server().status().lastSnapshotZxid()).isZero();
-        ensemble.start(away);
+        ensemble.start(lagging);
         ensemble.awaitEqualTrees(last.zxid());
         assertThat(snapshots).hasPositiveValue();
     }
@@ -140,7 +140,7 @@ class ThreeServersTest {
     }
 
     @Test
-    void links_that_break_under_load_lose_nothing_that_was_acknowledged() {
+    void link_failures_under_load_lose_no_acknowledged_write() {
         ensemble.start();
         try (Load load = new Load(ensemble, 4)) {
             for (int i = 0; i < 10; i++) {
@@ -152,7 +152,7 @@ class ThreeServersTest {
     }
 
     @Test
-    void a_leader_that_is_killed_under_load_takes_nothing_along_that_was_acknowledged() {
+    void leader_crashes_under_load_lose_no_acknowledged_write() {
         ensemble.start();
         try (Load load = new Load(ensemble, 6)) {
             for (int i = 0; i < 3; i++) {
@@ -168,7 +168,7 @@ class ThreeServersTest {
     }
 
     @Test
-    void all_that_lose_power_at_once_come_back_with_everything_acknowledged() {
+    void power_loss_on_all_servers_loses_no_acknowledged_write() {
         ensemble.start();
         try (Load load = new Load(ensemble, 4)) {
             load.awaitAcknowledged(200);

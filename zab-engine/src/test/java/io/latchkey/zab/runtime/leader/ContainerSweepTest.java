@@ -28,7 +28,7 @@ class ContainerSweepTest {
                 .tree();
     }
 
-    private void leaveContainers(int from, int to) {
+    private void createEmptyContainers(int from, int to) {
         for (int i = from; i < to; i++) {
             request(new Request.Multi(List.of(
                     Requests.create("/c" + i, CreateMode.CONTAINER),
@@ -37,40 +37,40 @@ class ContainerSweepTest {
         }
     }
 
-    private List<String> tick(ContainerSweep rounds, long tick) {
-        List<String> now = rounds.onTick(tick, tree, 0);
-        now.forEach(path -> request(new Request.ReapContainer(path)));
-        return now;
+    private List<String> tick(ContainerSweep sweep, long tick) {
+        List<String> due = sweep.onTick(tick, tree, 0);
+        due.forEach(path -> request(new Request.ReapContainer(path)));
+        return due;
     }
 
     @Test
-    void a_round_that_is_too_long_goes_on_where_it_was_while_the_tree_changes() {
-        leaveContainers(0, 3 * MAX);
-        ContainerSweep rounds = new ContainerSweep(2);
-        TreeSet<String> gone = new TreeSet<>(tick(rounds, 2));
-        assertThat(gone).hasSize(MAX);
+    void overlong_sweep_round_continues_across_ticks_while_the_tree_changes() {
+        createEmptyContainers(0, 3 * MAX);
+        ContainerSweep sweep = new ContainerSweep(2);
+        TreeSet<String> reaped = new TreeSet<>(tick(sweep, 2));
+        assertThat(reaped).hasSize(MAX);
         String used = tree.reapable().iterator().next();
         request(Requests.create(used + "/x", CreateMode.PERSISTENT));
-        leaveContainers(3 * MAX, 4 * MAX);
+        createEmptyContainers(3 * MAX, 4 * MAX);
         assertThat(tree.reapable()).hasSize(3 * MAX - 1);
-        List<String> later = new ArrayList<>(tick(rounds, 3));
-        later.addAll(tick(rounds, 4));
+        List<String> later = new ArrayList<>(tick(sweep, 3));
+        later.addAll(tick(sweep, 4));
         assertThat(later).doesNotContain(used).hasSize(2 * MAX - 1);
         assertThat(tree.reapable()).as("those of the next round").hasSize(MAX);
-        assertThat(tick(rounds, 5)).as("between rounds").isEmpty();
-        assertThat(tick(rounds, 6)).hasSize(MAX / 2);
-        assertThat(tick(rounds, 7)).hasSize(MAX / 2);
+        assertThat(tick(sweep, 5)).as("between rounds").isEmpty();
+        assertThat(tick(sweep, 6)).hasSize(MAX / 2);
+        assertThat(tick(sweep, 7)).hasSize(MAX / 2);
         assertThat(tree.reapable()).isEmpty();
     }
 
     @Test
-    void the_work_of_a_tick_does_not_grow_with_the_containers() {
-        leaveContainers(0, 100 * MAX);
-        ContainerSweep rounds = new ContainerSweep(3_000);
+    void allocation_per_tick_does_not_grow_with_the_number_of_containers() {
+        createEmptyContainers(0, 100 * MAX);
+        ContainerSweep sweep = new ContainerSweep(3_000);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        rounds.onTick(1, tree, 0);
+        sweep.onTick(1, tree, 0);
         long before = threads.getCurrentThreadAllocatedBytes();
-        List<String> first = rounds.onTick(3_000, tree, 0);
+        List<String> first = sweep.onTick(3_000, tree, 0);
         long allocated = threads.getCurrentThreadAllocatedBytes() - before;
         assertThat(first).hasSize(17);
         assertThat(allocated).as("bytes, where a list of all takes 200,000").isLessThan(50_000);

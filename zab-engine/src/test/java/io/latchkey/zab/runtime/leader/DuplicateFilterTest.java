@@ -7,14 +7,14 @@ import io.latchkey.zab.runtime.peers.PeerFrame;
 import org.junit.jupiter.api.Test;
 
 class DuplicateFilterTest {
-    private final DuplicateFilter origins = new DuplicateFilter();
+    private final DuplicateFilter filter = new DuplicateFilter();
 
-    private boolean isNew(int server, long life, long number) {
-        return origins.isNew(server, new PeerFrame.Forwarded(1, life, number, new byte[0]));
+    private boolean isNew(int server, long startId, long number) {
+        return filter.isNew(server, new PeerFrame.Forwarded(1, startId, number, new byte[0]));
     }
 
     @Test
-    void what_is_forwarded_again_is_not_new() {
+    void request_forwarded_again_is_a_duplicate() {
         assertThat(isNew(2, 100, 101)).isTrue();
         assertThat(isNew(2, 100, 102)).isTrue();
         assertThat(isNew(2, 100, 101)).isFalse();
@@ -23,7 +23,7 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void each_server_and_each_of_its_lives_has_numbers_of_its_own() {
+    void request_numbers_are_tracked_per_server_and_start_id() {
         assertThat(isNew(2, 100, 107)).isTrue();
         assertThat(isNew(3, 100, 107)).isTrue();
         assertThat(isNew(2, 50, 51)).isTrue();
@@ -31,9 +31,9 @@ class DuplicateFilterTest {
     }
 
     @Test
-    void in_a_new_epoch_all_is_new() {
+    void clear_forgets_all_request_numbers() {
         assertThat(isNew(2, 100, 101)).isTrue();
-        origins.clear();
+        filter.clear();
         assertThat(isNew(2, 100, 101)).isTrue();
     }
 }

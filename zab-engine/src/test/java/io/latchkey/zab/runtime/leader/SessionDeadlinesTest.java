@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Ticks of 100 ms, buckets of 20 ticks: a session of 4 s ends 4 to 6 s after it was last heard of. */
+/** With 100 ms ticks and 20-tick buckets, a 4 s session expires 4 to 6 s after its last touch. */
 class SessionDeadlinesTest {
     private final SessionDeadlines sessions = new SessionDeadlines(100, 20);
 
@@ -18,7 +18,7 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void a_silent_session_ends_at_the_bucket_after_its_timeout() {
+    void idle_session_expires_at_the_first_bucket_after_its_timeout() {
         sessions.add(session(1, 4_000), 5);
         assertThat(sessions.expired(45)).isEmpty();
         assertThat(sessions.expired(59)).isEmpty();
@@ -28,7 +28,7 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void a_touch_gives_the_full_timeout_again() {
+    void touch_restarts_the_timeout() {
         sessions.add(session(1, 4_000), 0);
         assertThat(sessions.touch(1, 30)).isTrue();
         assertThat(sessions.expired(79)).isEmpty();
@@ -36,14 +36,14 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void a_timeout_that_is_no_whole_number_of_ticks_is_rounded_up() {
+    void timeout_is_rounded_up_to_whole_ticks() {
         sessions.add(session(1, 4_001), 19);
         assertThat(sessions.expired(79)).isEmpty();
         assertThat(sessions.expired(80)).containsExactly(1L);
     }
 
     @Test
-    void who_has_ended_or_was_never_there_can_not_be_touched() {
+    void touch_fails_for_expired_removed_and_unknown_sessions() {
         sessions.add(session(1, 100), 0);
         sessions.add(session(2, 100), 0);
         sessions.remove(2);
@@ -55,7 +55,7 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void a_new_leader_gives_everybody_a_full_timeout() {
+    void reset_gives_every_session_a_full_timeout() {
         sessions.add(session(1, 4_000), 0);
         sessions.add(session(9, 4_000), 0);
         sessions.reset(List.of(session(1, 4_000), session(2, 8_000)), 50);
@@ -66,7 +66,7 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void adding_again_takes_the_new_timeout() {
+    void adding_a_session_again_replaces_its_timeout() {
         sessions.add(session(1, 40_000), 0);
         sessions.add(session(1, 4_000), 0);
         assertThat(sessions.size()).isEqualTo(1);
@@ -75,29 +75,29 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void ticks_and_buckets_must_have_a_length() {
+    void zero_tick_or_bucket_length_is_rejected() {
         assertThatThrownBy(() -> new SessionDeadlines(0, 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new SessionDeadlines(1, 0)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void no_session_ends_early_or_more_than_a_bucket_late() {
+    void no_session_expires_early_or_more_than_one_bucket_late() {
         Random random = new Random(11);
-        TreeMap<Long, Long> lastHeard = new TreeMap<>();
+        TreeMap<Long, Long> lastTouched = new TreeMap<>();
         for (long now = 0; now < 20_000; now++) {
             long id = random.nextInt(50);
-            if (lastHeard.containsKey(id)) {
+            if (lastTouched.containsKey(id)) {
                 assertThat(sessions.touch(id, now)).isTrue();
             } else {
                 sessions.add(session(id, 5_000), now);
             }
-            lastHeard.put(id, now);
-            for (long gone : sessions.expired(now)) {
-                Long heard = lastHeard.remove(gone);
-                assertThat(heard).isNotNull();
-                assertThat(now - (heard == null ? 0 : heard)).isBetween(50L, 70L);
+            lastTouched.put(id, now);
+            for (long expired : sessions.expired(now)) {
+                Long touched = lastTouched.remove(expired);
+                assertThat(touched).isNotNull();
+                assertThat(now - (touched == null ? 0 : touched)).isBetween(50L, 70L);
             }
-            assertThat(sessions.size()).isEqualTo(lastHeard.size());
+            assertThat(sessions.size()).isEqualTo(lastTouched.size());
         }
     }
 }

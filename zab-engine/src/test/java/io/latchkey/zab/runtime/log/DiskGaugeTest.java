@@ -11,7 +11,7 @@ import io.latchkey.zab.storage.DiskSpace;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** When a disk counts as nearly full. */
+/** Tests the low disk space threshold. */
 class DiskGaugeTest {
     private static final long MIN = 1_000;
 
@@ -25,7 +25,7 @@ class DiskGaugeTest {
     }
 
     @Test
-    void it_is_low_below_the_limit_and_until_there_is_a_quarter_more() throws IOException {
+    void low_space_is_set_below_the_limit_and_cleared_25_percent_above_it() throws IOException {
         DiskGauge gauge = new DiskGauge(storage);
         assertThat(gauge.status()).isEqualTo(DiskStatus.UNKNOWN);
         assertThat(lowWith(gauge, 1_000)).isFalse();
@@ -37,7 +37,7 @@ class DiskGaugeTest {
     }
 
     @Test
-    void without_a_limit_it_never_is() throws IOException {
+    void space_is_never_low_without_a_limit() throws IOException {
         DiskGauge gauge = new DiskGauge(storage);
         storage.space = new DiskSpace(0, 0);
         gauge.measure();
@@ -45,22 +45,22 @@ class DiskGaugeTest {
     }
 
     @Test
-    void a_server_measures_at_its_start_and_every_now_and_then() throws Exception {
+    void server_measures_disk_space_at_startup_and_periodically() throws Exception {
         storage.space = new DiskSpace(500, MIN);
-        try (SingleServer solo = new SingleServer(SingleServer.CONFIG, storage).start()) {
-            solo.tick(1);
-            awaitLow(solo, true);
+        try (SingleServer single = new SingleServer(SingleServer.CONFIG, storage).start()) {
+            single.tick(1);
+            awaitLow(single, true);
             storage.space = new DiskSpace(5_000, MIN);
-            awaitLow(solo, false);
+            awaitLow(single, false);
             storage.space = new DiskSpace(100, MIN);
-            awaitLow(solo, true);
+            awaitLow(single, true);
         }
     }
 
-    private static void awaitLow(SingleServer solo, boolean low) {
+    private static void awaitLow(SingleServer single, boolean low) {
         Waiting.until(() -> {
-            solo.tick(1);
-            return solo.server.status().disk().low() == low;
+            single.tick(1);
+            return single.server.status().disk().low() == low;
         });
     }
 }

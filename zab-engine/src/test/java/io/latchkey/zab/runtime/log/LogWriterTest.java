@@ -24,7 +24,7 @@ class LogWriterTest {
     }
 
     @Test
-    void what_is_to_follow_is_done_once_and_behind_the_sync() throws IOException {
+    void after_durable_action_runs_once_after_the_fsync() throws IOException {
         LogWriter writer = started();
         LogWriter.Write write = journal -> {
             done.add("written");
@@ -36,7 +36,7 @@ class LogWriterTest {
     }
 
     @Test
-    void of_what_is_to_follow_nothing_takes_the_place_of_another() throws IOException {
+    void all_after_durable_actions_run_in_order() throws IOException {
         LogWriter writer = started();
         writer.afterDurable(journal -> done.add("first"));
         writer.afterDurable(journal -> done.add("second"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The journal goes between the log thread and an event loop; here it is this thread. */
+/** The journal passes between the log thread and an event loop, which is the test thread here. */
 class LoopWritesTest {
     private static final int SEGMENT_BYTES = 1 << 20;
 
@@ -56,13 +56,13 @@ class LoopWritesTest {
         batch.flush();
     }
 
-    /** The last ticket that has become durable since the last call; waits for one. */
+    /** Waits until a ticket becomes durable, and returns the latest durable ticket. */
     private long durable() {
         inbox.take(input);
         return input.durableTicket;
     }
 
-    /** Until the loop gets the next write: it has none while the next segment is prepared. */
+    /** Writes until the loop gets a write. It gets none while the next segment is being prepared. */
     private void writeOnLoop() {
         write(100);
         while (loop.waiting() == 0) {
@@ -72,7 +72,7 @@ class LoopWritesTest {
     }
 
     @Test
-    void what_comes_while_the_loop_writes_follows_together() throws IOException {
+    void writes_arriving_during_an_event_loop_write_are_batched() throws IOException {
         writeOnLoop();
         long first = last;
         write(100);
@@ -89,16 +89,16 @@ class LoopWritesTest {
         if (loop.waiting() > 0) {
             loop.end();
         }
-        long told = durable();
-        while (told < last) { // two of them are too much for the loop
-            told = durable();
+        long durableTicket = durable();
+        while (durableTicket < last) { // two such writes exceed the loop's limit
+            durableTicket = durable();
         }
         assertThat(loop.waiting()).isZero();
         closeAndCheck();
     }
 
     @Test
-    void both_write_in_turns_through_many_segments() throws IOException {
+    void log_thread_and_event_loop_alternate_across_many_segments() throws IOException {
         long onLoop = 0;
         for (int i = 0; i < 5_000; i++) {
             write(i % 7 == 0 ? 5_000 : 300);
@@ -106,13 +106,13 @@ class LoopWritesTest {
                 batch.add(++last, new JournalRecord.Epochs(1, 1, 1));
                 batch.flush();
             }
-            long told = 0;
-            while (told < last) {
+            long durableTicket = 0;
+            while (durableTicket < last) {
                 if (loop.waiting() > 0) {
                     loop.end();
                     onLoop++;
                 }
-                told = durable();
+                durableTicket = durable();
             }
         }
         assertThat(onLoop).isGreaterThan(2_500);
@@ -129,36 +129,36 @@ class LoopWritesTest {
     }
 
     @Test
-    void the_log_thread_gives_it_back_before_it_answers() throws IOException {
+    void log_thread_releases_the_journal_before_it_runs_a_turn() throws IOException {
         writeOnLoop();
         loop.end();
         assertThat(durable()).isEqualTo(last);
-        CompletableFuture<Void> answers = new CompletableFuture<>();
-        CompletableFuture<Void> goesOn = new CompletableFuture<>();
+        CompletableFuture<Void> turnStarted = new CompletableFuture<>();
+        CompletableFuture<Void> resume = new CompletableFuture<>();
         inbox.init(
                 () -> {
-                    answers.complete(null);
-                    goesOn.join();
+                    turnStarted.complete(null);
+                    resume.join();
                 },
                 () -> false);
         inbox.acceptSubmissions();
         Thread engine = new Thread(() -> inbox.take(input));
         engine.setDaemon(true);
         engine.start();
-        Waiting.until(() -> engine.getState() == Thread.State.WAITING); // so that the log thread does the next turn
+        Waiting.until(() -> engine.getState() == Thread.State.WAITING); // so that the log thread runs the next turn
         batch.add(++last, new JournalRecord.Epochs(1, 1, 1));
         batch.flush();
-        answers.join();
+        turnStarted.join();
         write(100);
         int onLoop = loop.waiting();
-        goesOn.complete(null);
+        resume.complete(null);
         assertThat(onLoop).isEqualTo(1);
         loop.end();
         closeAndCheck();
     }
 
     @Test
-    void a_write_that_fails_on_the_loop_stops_the_server() throws IOException {
+    void failed_event_loop_write_stops_the_server() throws IOException {
         writeOnLoop();
         loop.fail(new IOException("on fire"));
         inbox.take(input);
@@ -170,7 +170,7 @@ class LoopWritesTest {
     }
 
     @Test
-    void to_close_waits_for_the_loop() throws IOException {
+    void close_waits_for_pending_event_loop_writes() throws IOException {
         writeOnLoop();
         write(100);
         CompletableFuture<Void> closed = CompletableFuture.runAsync(writer::close);

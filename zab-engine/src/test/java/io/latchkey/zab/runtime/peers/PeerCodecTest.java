@@ -48,8 +48,8 @@ class PeerCodecTest {
             new Message.Abdicate(1, 254),
             new Message.Ping(Long.MAX_VALUE, 5));
 
-    /** Remembers what a link says, arrays as lists so that they can be compared. */
-    private static final class Heard implements LinkReader.Handler, LinkReader.SnapshotHandler {
+    /** Records what a link delivers. Arrays are converted so that they can be compared. */
+    private static final class RecordingHandler implements LinkReader.Handler, LinkReader.SnapshotHandler {
         final List<Object> all = new ArrayList<>();
 
         @Override
@@ -93,13 +93,13 @@ class PeerCodecTest {
         }
 
         @Override
-        public void onSyncRequest(int from, PeerFrame.SyncRequest asked) {
-            all.add(asked);
+        public void onSyncRequest(int from, PeerFrame.SyncRequest request) {
+            all.add(request);
         }
 
         @Override
-        public void onSyncResponse(PeerFrame.SyncResponse answered) {
-            all.add(answered);
+        public void onSyncResponse(PeerFrame.SyncResponse response) {
+            all.add(response);
         }
 
         @Override
@@ -108,8 +108,8 @@ class PeerCodecTest {
         }
 
         @Override
-        public void onFetchProposalsRequest(int from, PeerFrame.FetchProposalsRequest asked) {
-            all.add(asked);
+        public void onFetchProposalsRequest(int from, PeerFrame.FetchProposalsRequest request) {
+            all.add(request);
         }
 
         @Override
@@ -165,15 +165,15 @@ class PeerCodecTest {
         return frames;
     }
 
-    private static Heard read(List<byte[]> frames) {
-        Heard heard = new Heard();
-        LinkReader reader = new LinkReader(2, heard, heard);
+    private static RecordingHandler read(List<byte[]> frames) {
+        RecordingHandler handler = new RecordingHandler();
+        LinkReader reader = new LinkReader(2, handler, handler);
         frames.forEach(reader::read);
-        return heard;
+        return handler;
     }
 
     @Test
-    void every_message_arrives_as_it_was_said() {
+    void every_message_round_trips() {
         LinkWriter writer = writer();
         MESSAGES.forEach(writer::write);
         List<Object> expected = new ArrayList<>();
@@ -185,7 +185,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void proposals_leave_before_the_commit_that_came_first_and_nothing_else_does() {
+    void only_proposals_overtake_a_pending_commit() {
         LinkWriter writer = writer();
         writer.write(new Message.Propose(1, new Proposal(5, TXN)));
         writer.write(new Message.Commit(1, 4));
@@ -206,7 +206,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void what_is_neither_yes_nor_no_is_refused() {
+    void idle_frame_with_a_non_boolean_value_is_rejected() {
         assertThatThrownBy(() -> PeerCodec.decode(PeerCodec.numbers(PeerCodec.IDLE, 2)))
                 .isInstanceOf(FormatException.class);
     }
@@ -223,7 +223,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void what_was_received_is_sent_on_as_it_is() {
+    void received_proposal_frame_is_reused_without_encoding() {
         byte[] frame = PeerCodec.proposed(new Proposal(5, TXN));
         byte[] sent = frame.clone();
         Proposal received = ((PeerFrame.Proposed) PeerCodec.decode(frame)).proposal();
@@ -232,7 +232,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void a_transaction_stays_as_it_is_when_its_bytes_become_a_frame() {
+    void proposal_with_header_space_is_framed_in_place() {
         byte[] bytes = new byte[PeerCodec.PROPOSED_HEADER_BYTES + TXN.length];
         System.arraycopy(TXN, 0, bytes, PeerCodec.PROPOSED_HEADER_BYTES, TXN.length);
         Proposal proposal = new Proposal(5, bytes, PeerCodec.PROPOSED_HEADER_BYTES, null);
@@ -241,8 +241,8 @@ class PeerCodecTest {
     }
 
     @Test
-    void what_is_not_the_cores_business_arrives_too() {
-        Heard heard = read(List.of(
+    void frames_outside_the_core_protocol_reach_their_handlers() {
+        RecordingHandler handler = read(List.of(
                 forwarded(17, TXN),
                 forwarded(18, new byte[0]),
                 PeerCodec.numbers(PeerCodec.TOUCHED, 1, -1),
@@ -255,7 +255,7 @@ class PeerCodecTest {
                 PeerCodec.numbers(PeerCodec.SNAPSHOT_RESUME, 5, 3),
                 PeerCodec.numbers(PeerCodec.SNAPSHOT_CREDIT, 2),
                 PeerCodec.numbers(PeerCodec.SNAPSHOT_ACK, 5)));
-        assertThat(heard.all)
+        assertThat(handler.all)
                 .containsExactly(
                         List.of(3L, 5L, 17L, Arrays.toString(TXN)),
                         List.of(3L, 5L, 18L, "[]"),
@@ -272,7 +272,7 @@ class PeerCodecTest {
     }
 
     @Test
-    void the_transactions_behind_a_snapshot_arrive() {
+    void snapshot_tail_round_trips() {
         byte[] frame = PeerCodec.snapshotTail(List.of(new Proposal(7, TXN), new Proposal(8, new byte[] {1})));
         PeerFrame.SnapshotTail tail = (PeerFrame.SnapshotTail) PeerCodec.decode(frame);
         assertThat(tail.proposals()).extracting(Proposal::zxid).containsExactly(7L, 8L);
@@ -280,67 +280,67 @@ class PeerCodecTest {
     }
 
     @Test
-    void proposals_that_were_asked_for_arrive_with_what_they_bring() {
+    void fetch_proposals_response_round_trips_with_configurations() {
         QuorumConfig config = QuorumConfig.majorityOf(1, 2, 3);
         byte[] frame = PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(
                 9, true, List.of(new Proposal(7, TXN), new Proposal(8, new byte[0], config))));
-        PeerFrame.FetchProposalsResponse answer = (PeerFrame.FetchProposalsResponse) PeerCodec.decode(frame);
-        assertThat(answer.to()).isEqualTo(9);
-        assertThat(answer.serves()).isTrue();
-        assertThat(answer.proposals()).extracting(Proposal::zxid).containsExactly(7L, 8L);
-        assertThat(answer.proposals()).extracting(Proposal::config).containsExactly(null, config);
-        assertThat(answer.proposals().get(0).txn()).isEqualTo(TXN);
+        PeerFrame.FetchProposalsResponse response = (PeerFrame.FetchProposalsResponse) PeerCodec.decode(frame);
+        assertThat(response.to()).isEqualTo(9);
+        assertThat(response.serves()).isTrue();
+        assertThat(response.proposals()).extracting(Proposal::zxid).containsExactly(7L, 8L);
+        assertThat(response.proposals()).extracting(Proposal::config).containsExactly(null, config);
+        assertThat(response.proposals().get(0).txn()).isEqualTo(TXN);
     }
 
     @Test
-    void frames_out_of_place_are_refused() {
+    void unexpected_frames_are_rejected() {
         assertThatThrownBy(() -> read(List.of(PeerCodec.proposed(new Proposal(1, TXN)))))
                 .hasMessageContaining("outside a follower session");
-        byte[] answer = PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(9, true, List.of()));
-        assertThatThrownBy(() -> read(List.of(answer))).hasMessageContaining("unsolicited");
+        byte[] response = PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(9, true, List.of()));
+        assertThatThrownBy(() -> read(List.of(response))).hasMessageContaining("unsolicited");
         assertThatThrownBy(() -> read(List.of(PeerCodec.chunk(TXN)))).hasMessageContaining("without a snapshot");
     }
 
     @Test
-    void a_frame_cut_anywhere_is_refused() {
+    void frame_truncated_at_any_offset_is_rejected() {
         for (byte[] frame : allFrames()) {
             for (int length = 0; length < frame.length; length++) {
-                byte[] cut = Arrays.copyOf(frame, length);
-                assertThatThrownBy(() -> PeerCodec.decode(cut)).isInstanceOf(FormatException.class);
+                byte[] truncated = Arrays.copyOf(frame, length);
+                assertThatThrownBy(() -> PeerCodec.decode(truncated)).isInstanceOf(FormatException.class);
             }
         }
     }
 
     @Test
-    void a_frame_damaged_anywhere_is_refused() {
-        Random luck = new Random(1);
+    void frame_with_a_corrupt_byte_is_rejected() {
+        Random random = new Random(1);
         for (byte[] frame : allFrames()) {
             for (int round = 0; round < 200; round++) {
-                byte[] damaged = frame.clone();
-                damaged[luck.nextInt(damaged.length)] ^= (byte) (1 + luck.nextInt(255));
-                assertThatThrownBy(() -> PeerCodec.decode(damaged)).isInstanceOf(FormatException.class);
+                byte[] corrupted = frame.clone();
+                corrupted[random.nextInt(corrupted.length)] ^= (byte) (1 + random.nextInt(255));
+                assertThatThrownBy(() -> PeerCodec.decode(corrupted)).isInstanceOf(FormatException.class);
             }
         }
     }
 
-    /** With a right checksum: a peer that is wrong, not a wire that is. */
+    /** The checksum is valid, so this simulates a faulty peer, not a faulty network. */
     @Test
-    void a_frame_of_nonsense_is_refused_or_read_and_nothing_else() {
-        Random luck = new Random(2);
-        int refused = 0;
+    void random_frame_with_a_valid_checksum_does_not_crash_the_reader() {
+        Random random = new Random(2);
+        int rejected = 0;
         for (int round = 0; round < 50_000; round++) {
             BinaryWriter body = new BinaryWriter();
-            int length = luck.nextInt(40);
+            int length = random.nextInt(40);
             for (int i = 0; i < length; i++) {
-                body.u8(luck.nextInt(256));
+                body.u8(random.nextInt(256));
             }
-            byte[] frame = PeerCodec.frame(luck.nextInt(50), body);
+            byte[] frame = PeerCodec.frame(random.nextInt(50), body);
             try {
                 read(List.of(frame));
             } catch (FormatException e) {
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 }

@@ -24,8 +24,8 @@ class SnapshotSenderTest {
     private static final int PEER = 2;
     private static final long LINK = 7;
 
-    /** Remembers the kinds of the frames that were sent, in order. */
-    private static final class Sent implements PeerTransport {
+    /** Records the types of the sent frames, in order. */
+    private static final class RecordingTransport implements PeerTransport {
         private final List<Integer> kinds = new ArrayList<>();
         private int resets;
 
@@ -66,7 +66,7 @@ class SnapshotSenderTest {
         public void close() {}
     }
 
-    private final Sent sent = new Sent();
+    private final RecordingTransport sent = new RecordingTransport();
     private final Inbox inbox = new Inbox(1, 1 << 20, sent);
     private final SnapshotSender sender = sender(List.of());
 
@@ -80,14 +80,14 @@ class SnapshotSenderTest {
                 new RateLimit(1L << 40, () -> 0));
     }
 
-    /** Of a little more than 10 chunks: data that can't be compressed. */
+    /** Returns a tree of slightly more than 10 chunks of incompressible data. */
     private static DataTree tree() {
         Preparer preparer = new Preparer(List.of());
         DataTree tree = DataTree.empty();
-        Random luck = new Random(1);
+        Random random = new Random(1);
         for (int i = 1; i <= 10; i++) {
             byte[] data = new byte[SnapshotOffer.CHUNK_BYTES];
-            luck.nextBytes(data);
+            random.nextBytes(data);
             Request create = new Request.Create("/n" + i, data, Acl.OPEN, CreateMode.PERSISTENT);
             tree = preparer.prepare(tree, i, 1, 0, 0, Submission.ofServer(create))
                     .applied()
@@ -96,41 +96,41 @@ class SnapshotSenderTest {
         return tree;
     }
 
-    private static void awaitStandstill() {
+    private static void awaitSenderBlocked() {
         Waiting.until(() -> Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getName().equals("latchkey-snapshot-to-" + PEER)
                         && thread.getState() != Thread.State.WAITING));
     }
 
     @Test
-    void so_many_chunks_are_under_way_as_the_peer_has_taken() throws InterruptedException {
+    void chunks_in_flight_are_limited_by_the_peers_credit() throws InterruptedException {
         sender.start(0);
         sent.await(8);
-        awaitStandstill();
+        awaitSenderBlocked();
         assertThat(sent.kinds()).hasSize(8).containsOnly(PeerCodec.SNAPSHOT_CHUNK);
         sender.credit(1);
         sent.await(9);
-        awaitStandstill();
+        awaitSenderBlocked();
         assertThat(sent.kinds()).hasSize(9);
         inbox.onLinkUp(PEER, LINK, PeerTransport.ACQUIRE_VERSION);
         sender.credit(1_000);
         sent.await(11);
-        awaitStandstill();
+        awaitSenderBlocked();
         assertThat(sent.kinds()).hasSize(11).containsOnly(PeerCodec.SNAPSHOT_CHUNK);
         sender.onAcknowledged();
         sender.join();
         assertThat(sent.kinds()).hasSize(12).endsWith(PeerCodec.SNAPSHOT_END);
-        TurnInput intake = new TurnInput();
-        inbox.take(intake);
-        assertThat(intake.peerInputs.get(0).snapshotSent()).isTrue();
+        TurnInput input = new TurnInput();
+        inbox.take(input);
+        assertThat(input.peerInputs.get(0).snapshotSent()).isTrue();
     }
 
     @Test
-    void what_the_peer_has_already_is_not_sent_again_and_the_transactions_behind_it_follow() {
-        SnapshotSender rest = sender(List.of(new Proposal(11, new byte[] {1}), new Proposal(12, new byte[] {2})));
-        rest.onAcknowledged();
-        rest.start(9);
-        rest.join();
+    void resumed_transfer_skips_received_chunks_and_sends_the_tail() {
+        SnapshotSender resumed = sender(List.of(new Proposal(11, new byte[] {1}), new Proposal(12, new byte[] {2})));
+        resumed.onAcknowledged();
+        resumed.start(9);
+        resumed.join();
         assertThat(sent.kinds())
                 .containsExactly(
                         PeerCodec.SNAPSHOT_CHUNK,
@@ -140,7 +140,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void a_peer_that_claims_more_than_there_is_loses_its_link() {
+    void resume_offset_beyond_the_snapshot_resets_the_link() {
         sender.start(1_000);
         sender.join();
         assertThat(sent.kinds()).isEmpty();
@@ -148,7 +148,7 @@ class SnapshotSenderTest {
     }
 
     @Test
-    void it_ends_with_its_link() throws InterruptedException {
+    void cancel_stops_the_sender() throws InterruptedException {
         sender.start(0);
         sent.await(8);
         sender.cancel();

@@ -22,9 +22,9 @@ class PeerRepairTest {
             new MissingProposalsException(new CorruptDataException("the journal is corrupt"), List.of(LOST), List.of()),
             1_000);
 
-    /** Peers may be quicker than the thread that waits for them. */
+    /** A peer may respond before the recovering thread starts to wait. */
     @Test
-    void what_has_come_before_anybody_waits_for_it_is_found() {
+    void response_that_arrives_before_await_is_not_missed() {
         Proposal copy = new Proposal(LOST, new byte[] {1, 2, 3});
         peerRepair.onLinkUp(PEER, LINK, PeerTransport.REPAIR_VERSION);
         assertThat(peerRepair.waitsFor()).contains("is fetching proposal 1:11");
@@ -37,19 +37,19 @@ class PeerRepairTest {
     }
 
     @Test
-    void more_than_there_is_memory_for_is_left_to_a_snapshot_if_the_others_serve() {
+    void repair_over_the_memory_limit_falls_back_to_a_snapshot_if_peers_serve() {
         assertThat(outcomeOf(1_000, true)).isEqualTo(ProposalFetcher.Outcome.OPEN);
         assertThat(outcomeOf(1_001, true)).isEqualTo(ProposalFetcher.Outcome.NEEDLESS);
         assertThat(outcomeOf(1_001, false)).as("nobody has a snapshot to give").isEqualTo(ProposalFetcher.Outcome.OPEN);
     }
 
-    /** Of two that are missing, one has come. */
+    /** Returns the outcome after one of two missing proposals has arrived. */
     private static ProposalFetcher.Outcome outcomeOf(int bytes, boolean serves) {
-        ProposalFetcher search = new ProposalFetcher(List.of(LOST, LOST + 1), 1_000);
-        search.linkUp(PEER, PeerTransport.REPAIR_VERSION);
-        search.nextRequest(PEER);
-        search.onResponse(
+        ProposalFetcher fetcher = new ProposalFetcher(List.of(LOST, LOST + 1), 1_000);
+        fetcher.linkUp(PEER, PeerTransport.REPAIR_VERSION);
+        fetcher.nextRequest(PEER);
+        fetcher.onResponse(
                 PEER, new PeerFrame.FetchProposalsResponse(LOST, serves, List.of(new Proposal(LOST, new byte[bytes]))));
-        return search.outcome();
+        return fetcher.outcome();
     }
 }

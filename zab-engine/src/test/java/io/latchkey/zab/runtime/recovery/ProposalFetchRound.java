@@ -7,41 +7,42 @@ import io.latchkey.zab.runtime.peers.PeerFrame;
 import java.util.Collection;
 import java.util.List;
 
-/** One round of questions for what a journal has lost, by the rules of the real server, without its network. */
+/** One round of fetching a journal's lost proposals, with the production logic but without a network. */
 public final class ProposalFetchRound {
-    private final ProposalFetcher search;
+    private final ProposalFetcher fetcher;
 
     public ProposalFetchRound(Collection<Long> lost) {
-        search = new ProposalFetcher(lost);
+        fetcher = new ProposalFetcher(lost);
     }
 
     /**
-     * Asks one server until it has nothing more to give.
+     * Fetches from one peer until it has nothing more to supply.
      *
-     * @param has its proposals, rising
-     * @param serves whether it has a leader
+     * @param proposals the peer's proposals, in zxid order
+     * @param serves whether the peer has a leader
      */
-    public void ask(int peer, List<Proposal> has, boolean serves) {
-        search.linkUp(peer, PeerTransport.REPAIR_VERSION);
-        for (PeerFrame.FetchProposalsRequest asked = search.nextRequest(peer);
-                asked != null;
-                asked = search.nextRequest(peer)) {
-            byte[] answer = PeerCodec.fetchProposalsResponse(ProposalFetchHandler.respond(asked, has, serves));
-            search.onResponse(peer, (PeerFrame.FetchProposalsResponse) PeerCodec.decode(answer));
+    public void ask(int peer, List<Proposal> proposals, boolean serves) {
+        fetcher.linkUp(peer, PeerTransport.REPAIR_VERSION);
+        for (PeerFrame.FetchProposalsRequest request = fetcher.nextRequest(peer);
+                request != null;
+                request = fetcher.nextRequest(peer)) {
+            byte[] response =
+                    PeerCodec.fetchProposalsResponse(ProposalFetchHandler.respond(request, proposals, serves));
+            fetcher.onResponse(peer, (PeerFrame.FetchProposalsResponse) PeerCodec.decode(response));
         }
     }
 
-    /** Whether nothing is missing any more. */
+    /** Returns whether all lost proposals have been found. */
     public boolean isDone() {
-        return search.outcome() == ProposalFetcher.Outcome.FOUND;
+        return fetcher.outcome() == ProposalFetcher.Outcome.FOUND;
     }
 
-    /** Whether the others serve, and can't help. */
+    /** Returns whether the peers are serving but cannot supply the proposals. */
     public boolean isNeedless() {
-        return search.outcome() == ProposalFetcher.Outcome.NEEDLESS;
+        return fetcher.outcome() == ProposalFetcher.Outcome.NEEDLESS;
     }
 
     public List<Proposal> found() {
-        return search.found();
+        return fetcher.found();
     }
 }

@@ -9,28 +9,28 @@ class RateLimitTest {
     private static final long MS = 1_000_000;
 
     private final AtomicLong now = new AtomicLong();
-    private final RateLimit pace = new RateLimit(1_000_000, now::get); // a byte takes a microsecond
+    private final RateLimit limit = new RateLimit(1_000_000, now::get); // one byte per microsecond
 
     @Test
-    void it_pauses_as_long_as_the_work_may_take() {
-        assertThat(pace.pauseNanos(2_000)).isEqualTo(2 * MS);
+    void pause_is_proportional_to_the_bytes_written() {
+        assertThat(limit.pauseNanos(2_000)).isEqualTo(2 * MS);
         now.addAndGet(2 * MS);
-        assertThat(pace.pauseNanos(3_000)).isEqualTo(3 * MS);
+        assertThat(limit.pauseNanos(3_000)).isEqualTo(3 * MS);
     }
 
     @Test
-    void work_that_took_longer_than_that_is_followed_by_no_pause() {
-        pace.pauseNanos(2_000);
+    void slow_work_is_not_followed_by_a_pause() {
+        limit.pauseNanos(2_000);
         now.addAndGet(12 * MS);
-        assertThat(pace.pauseNanos(2_000)).isNotPositive();
-        assertThat(pace.pauseNanos(9_000)).isEqualTo(MS);
+        assertThat(limit.pauseNanos(2_000)).isNotPositive();
+        assertThat(limit.pauseNanos(9_000)).isEqualTo(MS);
     }
 
     @Test
-    void it_catches_up_a_little_and_not_more() {
-        pace.pauseNanos(1_000);
+    void burst_after_an_idle_period_is_bounded() {
+        limit.pauseNanos(1_000);
         now.addAndGet(3_600_000 * MS);
-        assertThat(pace.pauseNanos(20_000)).isZero();
-        assertThat(pace.pauseNanos(5_000)).isEqualTo(5 * MS);
+        assertThat(limit.pauseNanos(20_000)).isZero();
+        assertThat(limit.pauseNanos(5_000)).isEqualTo(5 * MS);
     }
 }
