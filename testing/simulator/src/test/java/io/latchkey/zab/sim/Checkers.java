@@ -17,80 +17,78 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Watches all nodes and disks at once, at every step. Names are those of ZooKeeper's TLA+ specification, and ours
- * beside them. Each says what must hold:
+ * Checks the invariants of all servers and disks at every step. The names come from ZooKeeper's TLA+ specification,
+ * with additions:
  *
  * <ul>
- *   <li>Leadership: an epoch has one leader, and only it proposes in that epoch
- *   <li>PromisedOnce: a server promises an epoch to one leader, restarts included, as long as it has its disk; who
- *       goes on to phase 2 has the promises of a quorum, on disk
- *   <li>Integrity: what is delivered was proposed, byte for byte, and is delivered once
- *   <li>Agreement: no two servers deliver what the other never will
- *   <li>TotalOrder: nobody leaves out what another delivered before
- *   <li>PrefixConsistency: what a server holds as committed is what was delivered there; its tree is at that zxid
- *   <li>LocalPrimaryOrder: the transactions of an epoch come one after the other, from 1
- *   <li>GlobalPrimaryOrder: epochs come one after the other
- *   <li>PrimaryIntegrity: a leader starts with all that was delivered; nothing of an earlier epoch is delivered first
- *       after that
- *   <li>ProcessConsistency: a follower serves only with what its epoch started from
- *   <li>MonotonicRead: a server never goes back, but by a restart
- *   <li>AckedIsDurable: what is acknowledged or promised is on that disk, and still there when it starts again; what
- *       a client was answered is committed
- *   <li>CommittedIsNeverLost: what is delivered is on the disks of a quorum, with the labels that the configuration
- *       names, and never truncated
- *   <li>Recovery: a start finds on the sectors of a disk just what is durable on it, and refuses only what is damaged
- *   <li>Versions: nobody is sent a frame of a version that it does not speak
- *   <li>HistoryBeforeEpoch: an epoch gets to disk after the history that it starts from
- *   <li>EpochsOrdered: epochs on disk never go back, and cover the history on that disk
- *   <li>TreesEqual: digests are equal at equal zxids, however the tree came about; at the end the tree is the model's
- *   <li>Linearizability: each answer is the reference model's at its place in the order, and takes effect between
- *       question and answer; a read after a sync sees all that was complete before
+ *   <li>Leadership: an epoch has one leader, and only that leader proposes in it
+ *   <li>PromisedOnce: a server promises an epoch to one leader, across restarts, as long as it keeps its disk; a leader
+ *       that enters phase 2 has durable promises from a quorum
+ *   <li>Integrity: a delivered transaction was proposed, byte for byte, and is delivered once
+ *   <li>Agreement: no two servers each deliver a transaction that the other never will
+ *   <li>TotalOrder: no server skips a transaction that another delivered earlier
+ *   <li>PrefixConsistency: a server's committed history matches the delivered sequence, and its tree is at that zxid
+ *   <li>LocalPrimaryOrder: the transactions of an epoch are consecutive, starting at 1
+ *   <li>GlobalPrimaryOrder: epochs are delivered in increasing order
+ *   <li>PrimaryIntegrity: a leader starts with every delivered transaction; after that, no transaction of an earlier
+ *       epoch is delivered for the first time
+ *   <li>ProcessConsistency: a follower serves only once it has its epoch's initial history
+ *   <li>MonotonicRead: a server's state never regresses, except by a restart
+ *   <li>AckedIsDurable: acks and promises are on the sender's disk, and still there after a restart; a write that was
+ *       acknowledged to a client is committed
+ *   <li>CommittedIsNeverLost: a delivered transaction is on the disks of a quorum, with the labels that the
+ *       configuration specifies, and is never truncated
+ *   <li>Recovery: recovery finds exactly the durable state in a disk's sectors, and rejects only corrupt disks
+ *   <li>Versions: no server is sent a frame in a version that it does not support
+ *   <li>HistoryBeforeEpoch: an epoch becomes durable only after its initial history
+ *   <li>EpochsOrdered: durable epochs never decrease, and cover the history on that disk
+ *   <li>TreesEqual: digests are equal at equal zxids, however the tree was built; the final tree equals the model's
+ *   <li>Linearizability: each response matches the reference model at its position in the order, and takes effect
+ *       between request and response; a read after a sync sees all previously completed writes
  *   <li>SessionOrder: a session's requests take effect and are answered in order; it never sees an older state; close
  *       deletes its ephemerals
- *   <li>Watches: a client hears of every change that it watches for, once, in order, and before it is shown data that
- *       has the change; what it missed without a connection the next server tells, but not of recursive watches,
- *       which stand there as of then
+ *   <li>Watches: a client receives every watched change once, in order, and before any data that reflects it; after a
+ *       reconnect the next server reports missed changes, except for recursive watches, which restart from that point
  *   <li>SessionExpiry: no session expires before its timeout
- *   <li>SessionsEnd: a leader that can propose expires a silent session soon after its timeout
+ *   <li>SessionsEnd: a leader that can propose expires an idle session soon after its timeout
  *   <li>DataLimit: data is rejected only at the limit and never exceeds it; sessions and locks may use the reserve
  *   <li>Releases: a subscriber sees only whole, committed releases, in order, and finally the last one
  *   <li>Deadlocks: the servers end every deadlock with a victim, and fail only waits that allow it and were in a cycle
  *   <li>InboxCapacity: an idle server has released the inbox capacity of all submissions and syncs
- *   <li>MutualExclusion: when a client is granted a lock, nobody whose hold excludes it would call that valid by its
- *       own clock, but one whose entry was taken away and who is about to hear of it; nor would the owner of a
- *       session that ends
- *   <li>LockOrder: a lock is granted to nobody who has another before it
- *   <li>LockTokens: of holds that exclude each other the later one has the greater token, also when the queue has
- *       been deleted in between
- *   <li>LockEntries: an attempt has one entry at most
- *   <li>LockDelay: an expired holder's place is kept for its time, and nobody is granted the lock meanwhile
- *   <li>LockLoss: whose entry is taken away is told before it can see that
- *   <li>LockWakeUp: in the end, nobody waits who is first, or who is first and could have its permits, and all who
- *       take locks get their answers
- *   <li>GuardedWrites: what is written with a guard is written by the present holder, however late it comes
- *   <li>KeyVersions: a key changes over no other version than was asked for, deleted and made again or not; who
- *       changed it is told the right new one
+ *   <li>MutualExclusion: when a lock is granted, no conflicting lease is valid by its owner's clock, unless its entry
+ *       was force-released and the notification is in flight; no lease is valid when its session ends
+ *   <li>LockOrder: a lock is never granted while a conflicting entry precedes the waiter
+ *   <li>LockTokens: of two conflicting holds, the later has the greater fencing token, even if the queue was deleted in
+ *       between
+ *   <li>LockEntries: an attempt has at most one entry
+ *   <li>LockDelay: an expired holder's position is kept for the whole delay, during which the lock is not granted
+ *   <li>LockLoss: a holder is notified of a forced release before it can observe it
+ *   <li>LockWakeUp: at the end, no client waits at the head of a queue for a lock or for available permits, and every
+ *       lock request has a response
+ *   <li>GuardedWrites: a guarded write takes effect only for the current holder, however late it arrives
+ *   <li>KeyVersions: a conditional publish applies only to the expected version, even if the key was deleted and
+ *       re-created; the publisher receives the correct new version
  *   <li>LoggedErrors: neither the client nor the server logs an error
- *   <li>Permits: never more are taken than there are, or were at some time since the taker looked; who believes in
- *       one has it
- *   <li>LockOrphans: in the end no queue has an entry, and all permits are free
- *   <li>Liveness: without faults, a leader within 200 ticks, all members serve, all is answered, all are equal, no
- *       change is left half done, fresh disks have votes again
+ *   <li>Permits: the acquired permits never exceed the maximum, or a maximum in effect since the client read it; a
+ *       valid lease owns its permits
+ *   <li>LockOrphans: at the end, all queues are empty and all permits are free
+ *   <li>Liveness: without faults, a leader is elected within 200 ticks, all members serve, all requests are answered,
+ *       all trees are equal, no membership change is incomplete, and servers with replaced disks vote again
  * </ul>
  */
 final class Checkers {
     private final Simulation sim;
     private final Verdict verdict;
     private final Deliveries deliveries;
-    private final EpochHistory terms;
-    private final long[] acked; // by the present disk of each node, and not truncated
-    private final Map<String, Long> lost = new HashMap<>(); // of server and disk, what it had acknowledged
-    private final int[] disks; // that each node has had
-    private final long[][] durableEpochs; // of each node: accepted and current as seen last
-    private final List<Map<Long, Long>> offered = new ArrayList<>(); // to each node: bond -> epoch in LEADERINFO
-    private QuorumConfig config; // the last that was delivered
-    private final RareStateDetector sightings;
-    private final boolean[] prefixDue; // of each node: it serves anew since the last look at all that it holds
+    private final EpochHistory epochHistory;
+    private final long[] acked; // per server: acked from its current disk and not truncated
+    private final Map<String, Long> lost = new HashMap<>(); // by server and disk: its last ack
+    private final int[] disks; // per server: how often its disk was replaced
+    private final long[][] durableEpochs; // per server: the last seen accepted and current epoch
+    private final List<Map<Long, Long>> offeredEpochs = new ArrayList<>(); // per server: session -> LEADERINFO epoch
+    private QuorumConfig config; // the last delivered configuration
+    private final RareStateDetector detector;
+    private final boolean[] prefixDue; // per server: it has rejoined since its whole history was last checked
 
     Checkers(Simulation sim, int nodes, long epochStart) {
         this.sim = sim;
@@ -99,10 +97,10 @@ final class Checkers {
         disks = new int[nodes];
         verdict = new Verdict(sim.clock());
         deliveries = new Deliveries(verdict, nodes, epochStart);
-        terms = new EpochHistory(verdict, deliveries);
-        sightings = new RareStateDetector(sim);
+        epochHistory = new EpochHistory(verdict, deliveries);
+        detector = new RareStateDetector(sim);
         for (int i = 0; i < nodes; i++) {
-            offered.add(new HashMap<>());
+            offeredEpochs.add(new HashMap<>());
         }
         prefixDue = new boolean[nodes];
         durableEpochs = new long[nodes][2];
@@ -112,21 +110,24 @@ final class Checkers {
         return deliveries;
     }
 
-    RareStateDetector sightings() {
-        return sightings;
+    RareStateDetector detector() {
+        return detector;
     }
 
     void onProposed(SimNode node, Proposal p) {
         deliveries.onProposed(p);
-        terms.onProposed(node.id(), p.zxid());
+        epochHistory.onProposed(node.id(), p.zxid());
     }
 
-    /** Before {@code p} is applied: order, agreement, integrity, and that a quorum holds what nobody had before. */
+    /**
+     * Runs before {@code p} is applied. Checks order, agreement, integrity, and that a new commit is durable on a
+     * quorum.
+     */
     void onDeliver(SimNode node, Proposal p) {
         if (deliveries.onDeliver(node.index(), p)) {
-            terms.onFirstDelivery(p.zxid());
-            sightings.onFirstDelivery(node, p);
-            checkHeld(node, p);
+            epochHistory.onFirstDelivery(p.zxid());
+            detector.onFirstDelivery(node, p);
+            checkDurableOnQuorum(node, p);
             sim.clients().onCommitted(p, node.tree());
         }
     }
@@ -136,30 +137,31 @@ final class Checkers {
         deliveries.onApplied(node.index(), digest);
     }
 
-    /** By a quorum of the configuration that held for it, or of the one that came after while it was under way. */
-    private void checkHeld(SimNode node, Proposal p) {
-        QuorumConfig brought = p.config();
-        config = brought == null ? config : brought;
-        sightings.onConfigDelivered(brought);
+    /** Accepts a quorum of the proposal's own configuration, or of one that followed while it was in flight. */
+    private void checkDurableOnQuorum(SimNode node, Proposal p) {
+        QuorumConfig proposed = p.config();
+        config = proposed == null ? config : proposed;
+        detector.onConfigDelivered(proposed);
         verdict.that(
-                isHeld(config, p.zxid()) || isHeld(node.zab().quorum(), p.zxid()),
+                isDurableOnQuorum(config, p.zxid())
+                        || isDurableOnQuorum(node.zab().quorum(), p.zxid()),
                 "CommittedIsNeverLost",
                 () -> text(p.zxid()) + " committed, and no quorum of disks has it: " + sim.nodes());
     }
 
-    private boolean isHeld(QuorumConfig quorum, long zxid) {
+    private boolean isDurableOnQuorum(QuorumConfig quorum, long zxid) {
         return Quorums.isQuorum(quorum, m -> {
             SimDisk disk = sim.node(m.id()).disk();
             return disk.label() == m.disk() ? disk.holds(zxid) : ackedByLost(m) >= zxid;
         });
     }
 
-    /** What a disk had acknowledged when it was lost: it counts, since others can be trusted to have it too. */
+    /** Returns what a lost disk had acknowledged. That still counts, because other servers must have it too. */
     private long ackedByLost(Member m) {
         return lost.getOrDefault(m.id() + "/" + m.disk(), Zxid.NONE);
     }
 
-    /** An empty disk takes the place of another: it may say anything anew. */
+    /** An empty disk replaces the server's disk, so its earlier acks and promises no longer bind it. */
     void onDiskReplaced(SimNode node) {
         lost.put(node.id() + "/" + node.disk().label(), acked[node.index()]);
         durableEpochs[node.index()] = new long[2];
@@ -172,13 +174,13 @@ final class Checkers {
     }
 
     void onStart(SimNode node, DataTree tree) {
-        offered.get(node.index()).clear();
+        offeredEpochs.get(node.index()).clear();
         verdict.that(
                 node.disk().last() >= acked[node.index()],
                 "AckedIsDurable",
                 () -> node.id() + " starts with " + text(node.disk().last()) + ", and had acknowledged "
                         + text(acked[node.index()]));
-        sightings.onStart(node);
+        detector.onStart(node);
         deliveries.onRecover(node.index(), tree.zxid(), tree.digest());
     }
 
@@ -186,7 +188,7 @@ final class Checkers {
         checkDisk(node);
     }
 
-    /** An epoch is entered on disk after the history that it starts from, never before. */
+    /** An epoch must become durable after its initial history, never before. */
     void onEpochsDurable(SimNode node, long historyEnd) {
         verdict.that(
                 node.disk().last() >= historyEnd,
@@ -195,7 +197,7 @@ final class Checkers {
                         + text(node.disk().last()));
     }
 
-    /** Something leaves a disk for good: nothing that was committed may. */
+    /** Checks that a durable truncation removes no committed proposal. */
     void onTruncate(SimNode node, long keepTo) {
         acked[node.index()] = Math.min(acked[node.index()], keepTo);
         List<Proposal> log = node.disk().log();
@@ -210,11 +212,11 @@ final class Checkers {
     }
 
     void onSend(SimNode node, int to, Message m) {
-        sightings.onSend(m);
+        detector.onSend(m);
         SimDisk disk = node.disk();
         if (m instanceof Message.Ack ack) {
             boolean epochOnly = Zxid.counter(ack.zxid()) == 0;
-            // the first ack says that all of the history is there; a snapshot may be ahead of what later ones speak of
+            // the first ack covers the whole history; a snapshot may be ahead of the zxids in later acks
             acked[node.index()] = Math.max(acked[node.index()], epochOnly ? disk.last() : ack.zxid());
             verdict.that(
                     disk.currentEpoch() >= Zxid.epoch(ack.zxid()), "AckedIsDurable", "ack before the epoch is on disk");
@@ -222,22 +224,22 @@ final class Checkers {
                     epochOnly || disk.last() >= ack.zxid(),
                     "AckedIsDurable",
                     () -> node.id() + " acks " + text(ack.zxid()) + ", and has " + text(disk.last()) + " on disk");
-        } else if (m instanceof Message.CommitIfDurable told) { // the leader's ack, and the follower counts it
-            acked[node.index()] = Math.max(acked[node.index()], told.zxid());
+        } else if (m instanceof Message.CommitIfDurable commit) { // the follower counts this as the leader's ack
+            acked[node.index()] = Math.max(acked[node.index()], commit.zxid());
             verdict.that(
-                    disk.last() >= told.zxid(),
+                    disk.last() >= commit.zxid(),
                     "AckedIsDurable",
-                    () -> node.id() + " tells that it has " + text(told.zxid()) + ", and has " + text(disk.last()));
+                    () -> node.id() + " tells that it has " + text(commit.zxid()) + ", and has " + text(disk.last()));
         } else if (m instanceof Message.AckEpoch ack) {
             checkPromise(node, to, ack);
         }
     }
 
     private void checkPromise(SimNode node, int to, Message.AckEpoch ack) {
-        Long epoch = offered.get(node.index()).get(ack.followerSession());
+        Long epoch = offeredEpochs.get(node.index()).get(ack.followerSession());
         verdict.that(epoch != null, "PromisedOnce", () -> node.id() + " promises what nobody asked for: " + ack);
         if (ack.promised()) {
-            terms.onPromise(node.id(), disks[node.index()], epoch, to);
+            epochHistory.onPromise(node.id(), disks[node.index()], epoch, to);
         }
         long durable = node.disk().acceptedEpoch();
         verdict.that(
@@ -247,15 +249,16 @@ final class Checkers {
     }
 
     void onReceive(SimNode node, int from, Message m) {
-        sightings.onReceive(node, m);
+        detector.onReceive(node, m);
         if (m instanceof Message.LeaderInfo info) {
-            offered.get(node.index())
-                    .putIfAbsent(info.followerSession(), info.newEpoch()); // later ones come to a bond that is left
+            offeredEpochs
+                    .get(node.index())
+                    .putIfAbsent(info.followerSession(), info.newEpoch()); // later ones are for an abandoned session
         }
     }
 
     void onRoleChanged(SimNode node, Role role, Phase phase, long epoch) {
-        sightings.onRoleChanged(node, role, phase, epoch);
+        detector.onRoleChanged(node, role, phase, epoch);
         if (role == Role.LEADING && phase == Phase.SYNCHRONIZATION) {
             checkPromised(node, epoch);
         }
@@ -266,13 +269,13 @@ final class Checkers {
         int position = deliveries.position(node.index());
         if (role == Role.LEADING) {
             sim.stats().epochs++;
-            terms.onEstablished(node.id(), epoch, position);
+            epochHistory.onEstablished(node.id(), epoch, position);
         } else {
-            terms.onFollows(node.id(), epoch, position);
+            epochHistory.onFollows(node.id(), epoch, position);
         }
     }
 
-    /** Who goes on to phase 2 has the promises of a quorum, on disk: that no older leader commits rests on it. */
+    /** A leader that enters phase 2 needs durable promises from a quorum, which stop older leaders from committing. */
     private void checkPromised(SimNode leader, long epoch) {
         boolean promised = Quorums.isQuorum(leader.zab().quorum(), m -> {
             SimDisk disk = sim.node(m.id()).disk();
@@ -288,7 +291,7 @@ final class Checkers {
         return history.between(history.floor(), history.committed()).toList();
     }
 
-    /** After each drain: what can be seen of one node from outside. */
+    /** Checks the externally visible state of one server after each drain. */
     void onDrained(SimNode node) {
         Zab zab = node.zab();
         History history = zab.history();
@@ -320,17 +323,17 @@ final class Checkers {
         before[1] = disk.currentEpoch();
     }
 
-    /** Whether every node has delivered everything. */
-    boolean isLevel() {
+    /** Returns whether every member has delivered every transaction. */
+    boolean allCaughtUp() {
         return members().allMatch(node -> node.isServing() && deliveries.position(node.index()) == deliveries.size());
     }
 
-    /** Those that must come good: who belongs to nobody may look on. */
+    /** Returns the servers that must converge. Servers outside the configuration need not. */
     private Stream<SimNode> members() {
         return config.ids().stream().map(sim::node);
     }
 
-    /** At the end, without faults: everybody has everything. */
+    /** Checks at the end, without faults, that every member has every transaction. */
     void onEnd() {
         verdict.that(!config.isJoint(), "Liveness", () -> "a change of membership does not end: " + config);
         for (Member m : config.members()) {

@@ -18,26 +18,26 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Checks what clients were told against what was committed: every answer is the reference model's, takes effect between
- * question and answer, and each session's requests keep their order.
+ * Checks client responses against the committed transactions: each response matches the reference model and takes
+ * effect between request and response, and each session's requests keep their order.
  */
 final class ClientHistory {
     /** Gives each run of each server its own range of submission numbers. */
     private static final long NUMBERS_PER_RUN = 1 << 24;
 
     /** @param seq the order in which the engines received the submissions */
-    private record Asked(Submission submission, long seq) {}
+    private record Submitted(Submission submission, long seq) {}
 
     private final Simulation sim;
     private final Verdict verdict;
     private final ReferenceModel model = new ReferenceModel();
-    private final Map<Long, Asked> asked = new HashMap<>(); // by number of origin
-    private final ZxidMap<String> answers = new ZxidMap<>(); // as the model has them
-    private final Map<Long, Long> lastSeq = new HashMap<>(); // of each session, committed last
+    private final Map<Long, Submitted> pending = new HashMap<>(); // by origin number
+    private final ZxidMap<String> expectedResults = new ZxidMap<>(); // according to the model
+    private final Map<Long, Long> lastSeq = new HashMap<>(); // the last committed one, by session
     private final DataLimitChecks dataLimit;
     private long lastStartId;
     private long submitted;
-    private long completed; // the highest zxid of which any client had an answer
+    private long completed; // the highest zxid acknowledged to any client
 
     ClientHistory(Simulation sim) {
         this.sim = sim;
@@ -59,7 +59,7 @@ final class ClientHistory {
     }
 
     void onSubmitted(long originNumber, Submission submission) {
-        asked.put(originNumber, new Asked(submission, ++submitted));
+        pending.put(originNumber, new Submitted(submission, ++submitted));
     }
 
     /** Called once for each transaction, in order, before the first server applies it to {@code tree}. */
@@ -69,7 +69,7 @@ final class ClientHistory {
         if (txn.originNumber() == 0) {
             submission = p.config() == null ? housekeeping(txn.txn()) : Submission.ofServer(new Request.Sync());
         } else {
-            Asked request = asked.remove(txn.originNumber());
+            Submitted request = pending.remove(txn.originNumber());
             verdict.that(
                     request != null,
                     "Integrity",
@@ -87,16 +87,16 @@ final class ClientHistory {
         checkClose(txn.txn());
         if (txn.txn() instanceof Txn.Failed failed && failed.why() == ErrorCode.QUOTA_EXCEEDED) {
             dataLimit.onRejected(submission.request(), tree);
-            answers.put(p.zxid(), Results.failed(failed.why()));
+            expectedResults.put(p.zxid(), Results.failed(failed.why()));
         } else {
             dataLimit.onAccepted(txn.txn(), tree);
             List<ErrorCode> opErrors = txn.txn() instanceof Txn.Failed failed ? failed.ops() : List.of();
-            answers.put(p.zxid(), model.apply(p.zxid(), submission, opErrors));
+            expectedResults.put(p.zxid(), model.apply(p.zxid(), submission, opErrors));
         }
         sim.locks().onCommitted(p.zxid(), txn);
     }
 
-    /** A late request of a connection that its session has left, or that outlived its session: refused, so harmless. */
+    /** A late request from a connection whose session has moved or ended. It is rejected, and therefore harmless. */
     private static boolean isOutOfSession(Txn txn) {
         return txn instanceof Txn.Failed f
                 && (f.why() == ErrorCode.SESSION_MOVED || f.why() == ErrorCode.SESSION_EXPIRED);
@@ -109,7 +109,7 @@ final class ClientHistory {
         }
     }
 
-    /** The leader's own. */
+    /** Returns the request that corresponds to a transaction that the leader initiated. */
     private Submission housekeeping(Txn txn) {
         if (txn instanceof Txn.Extended extended) {
             return housekeeping(extended.main());
@@ -138,8 +138,8 @@ final class ClientHistory {
         }
     }
 
-    /** A client has its answer. */
-    void onAnswer(Op op, long lastSeen) {
+    /** Checks a response that a client has received. */
+    void onResponse(Op op, long lastSeen) {
         verdict.that(op.zxid >= lastSeen, "SessionOrder", () -> "a session saw " + text(lastSeen) + " and then " + op);
         if (op.request == null) {
             sim.stats().reads++;
@@ -153,7 +153,7 @@ final class ClientHistory {
             return;
         }
         sim.stats().requests++;
-        String expected = answers.get(op.zxid);
+        String expected = expectedResults.get(op.zxid);
         verdict.that(expected != null, "AckedIsDurable", () -> "answered before it was committed: " + op);
         boolean matches = op.entries.isEmpty() ? op.result.equals(expected) : !expected.startsWith("failed");
         verdict.that(matches, "Linearizability", () -> op + ", but the model has " + expected);

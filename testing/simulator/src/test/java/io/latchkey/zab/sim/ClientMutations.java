@@ -95,13 +95,15 @@ enum ClientMutations implements SourceMutation {
             edit("config/KeyHistoryNode", "return counted ? of(path) : null;", "return null;"));
 
     private final int foundAt;
-    private final String what;
+    private final String description;
     private final List<Edit> edits;
 
-    /** @param foundAt the first seed that finds it */
-    ClientMutations(int foundAt, String what, Edit... edits) {
+    /**
+     * @param foundAt the first seed that detects the bug
+     */
+    ClientMutations(int foundAt, String description, Edit... edits) {
         this.foundAt = foundAt;
-        this.what = what;
+        this.description = description;
         this.edits = List.of(edits);
     }
 
@@ -120,8 +122,8 @@ enum ClientMutations implements SourceMutation {
     }
 
     @Override
-    public String what() {
-        return what;
+    public String description() {
+        return description;
     }
 
     @Override

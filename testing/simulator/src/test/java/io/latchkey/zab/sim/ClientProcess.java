@@ -22,20 +22,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process in which the client runs that applications have: one thread, sockets and names, in virtual time. It may
- * stand still, lose servers without being told, and its clock goes as it likes.
+ * A process that runs the production Java client on one thread, with simulated sockets, DNS and time. It may pause or
+ * silently lose servers, and its clock drifts.
  */
 final class ClientProcess implements Network {
     private static final int HOP_MAX_MS = 8;
 
     private final Simulation sim;
-    private final SimRandom dice;
-    private final ReadSpeed reading;
+    private final SimRandom simRandom;
+    private final ReadSpeed readSpeed;
     private final SimProcess process;
     private final DriftingClock clock;
     private final Random random;
-    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>(); // of this turn
-    private final LockCoverage sightings;
+    private final ArrayDeque<Runnable> tasks = new ArrayDeque<>(); // for the current turn
+    private final LockCoverage lockCoverage;
     private final boolean reachesLeader;
     private List<SimNode> servers;
     private List<SimNode> cutFrom = List.of();
@@ -44,21 +44,23 @@ final class ClientProcess implements Network {
     private boolean running;
     private boolean ended;
     private int unanswered;
-    private int eventsPerLoss; // 0: it loses none
+    private int eventsPerLoss; // 0 to never drop the connection
     private long session;
     private long turns;
 
-    /** @param reader its number among the slow and quick readers */
-    ClientProcess(Simulation sim, SimRandom dice, int reader) {
+    /**
+     * @param reader the number that determines its {@link ReadSpeed}
+     */
+    ClientProcess(Simulation sim, SimRandom simRandom, int reader) {
         this.sim = sim;
-        this.dice = dice;
-        reading = ReadSpeed.of(sim, reader);
+        this.simRandom = simRandom;
+        readSpeed = ReadSpeed.of(sim, reader);
         process = new SimProcess(sim.clock());
-        clock = new DriftingClock(sim.clock(), dice);
-        random = new Random(dice.next());
-        sightings = new LockCoverage(sim);
-        reachesLeader = dice.oneIn(2);
-        eventsPerLoss = dice.oneIn(4) ? 25 : 0;
+        clock = new DriftingClock(sim.clock(), simRandom);
+        random = new Random(simRandom.next());
+        lockCoverage = new LockCoverage(sim);
+        reachesLeader = simRandom.oneIn(2);
+        eventsPerLoss = simRandom.oneIn(4) ? 25 : 0;
         servers = sim.nodes();
     }
 
@@ -66,12 +68,12 @@ final class ClientProcess implements Network {
         return sim;
     }
 
-    SimRandom dice() {
-        return dice;
+    SimRandom simRandom() {
+        return simRandom;
     }
 
-    ReadSpeed reading() {
-        return reading;
+    ReadSpeed readSpeed() {
+        return readSpeed;
     }
 
     SimProcess process() {
@@ -82,21 +84,21 @@ final class ClientProcess implements Network {
         return clock;
     }
 
-    /** Whether it may be sent to the leader; others are served where they come, as if there were no way to it. */
+    /** Returns whether it may be redirected to the leader. Otherwise it stays on the server that it reaches first. */
     boolean reachesLeader() {
         return reachesLeader;
     }
 
-    LockCoverage sightings() {
-        return sightings;
+    LockCoverage lockCoverage() {
+        return lockCoverage;
     }
 
-    /** Number of the present turn: all that is asked within one has the same cause. */
+    /** Returns the number of the current turn. All requests within one turn have the same cause. */
     long turn() {
         return turns;
     }
 
-    /** The connect string of all servers, members or not. */
+    /** Returns a connect string with all servers, whether or not they are members. */
     String connectString() {
         return sim.nodes().stream().map(node -> "s" + node.index()).collect(Collectors.joining(","));
     }
@@ -118,9 +120,9 @@ final class ClientProcess implements Network {
     }
 
     void connect(ClientOptions.Builder options, Consumer<LockClient> then) {
-        arrive(() -> await(LockClient.connectAsync(options.build()), (opened, why) -> {
+        arrive(() -> await(LockClient.connectAsync(options.build()), (opened, error) -> {
             if (opened == null) {
-                throw new SimFailure("Liveness", "no session within an hour: " + why);
+                throw new SimFailure("Liveness", "no session within an hour: " + error);
             }
             then.accept(opened);
         }));
@@ -128,14 +130,12 @@ final class ClientProcess implements Network {
 
     // Turns.
 
-    /**
-     * Something happens to the process, now or when it runs again; what the client wants done for it follows at once.
-     */
+    /** Runs an action now, or when the process resumes, followed immediately by the tasks that it schedules. */
     void arrive(Runnable action) {
         process.arrive(() -> run(action));
     }
 
-    /** Does something in a while, or when the process runs again. */
+    /** Runs an action after a delay, or later if the process is paused by then. */
     void later(int ms, Runnable action) {
         sim.clock().after(ms, () -> arrive(action));
     }
@@ -160,21 +160,21 @@ final class ClientProcess implements Network {
         }
     }
 
-    /** Has something asked for that must be answered; then one of both is null, if there is an answer at all. */
-    <T> void await(CompletionStage<T> asked, BiConsumer<@Nullable T, @Nullable Throwable> then) {
+    /** Tracks a request that must complete. The callback receives its result or its failure. */
+    <T> void await(CompletionStage<T> request, BiConsumer<@Nullable T, @Nullable Throwable> then) {
         unanswered++;
-        var unused = asked.whenComplete((value, why) -> {
+        var unused = request.whenComplete((value, error) -> {
             unanswered--;
-            checked(() -> then.accept(value, why));
+            checked(() -> then.accept(value, error));
         });
     }
 
-    /** Hears of something that may never happen. */
-    <T> void whenever(CompletionStage<T> happens, Consumer<T> then) {
-        var unused = happens.thenAccept(value -> checked(() -> then.accept(value)));
+    /** Registers a callback for an event that may never happen. */
+    <T> void whenever(CompletionStage<T> event, Consumer<T> then) {
+        var unused = event.thenAccept(value -> checked(() -> then.accept(value)));
     }
 
-    /** If the simulation's own code fails here, a future would keep it to itself. */
+    /** Captures failures of the simulator's own code, which a future would otherwise swallow. */
     void checked(Runnable action) {
         try {
             action.run();
@@ -183,18 +183,18 @@ final class ClientProcess implements Network {
         }
     }
 
-    /** Behind what futures wrap it in. */
+    /** Unwraps a {@link CompletionException}. */
     @Nullable
     Throwable causeOf(@Nullable Throwable thrown) {
         return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
     }
 
-    /** Whether it runs, and all that must be answered is. */
+    /** Returns whether the process is running and has no outstanding requests. */
     boolean isIdle() {
         return unanswered == 0 && !process.isPaused();
     }
 
-    /** The session that it had last. */
+    /** Returns the ID of its most recent session. */
     long session() {
         return session;
     }
@@ -203,7 +203,7 @@ final class ClientProcess implements Network {
         session = id;
     }
 
-    // What the client has of the world.
+    // The client's network interface.
 
     @Override
     public boolean offer(Runnable task) {
@@ -261,7 +261,7 @@ final class ClientProcess implements Network {
             later((int) timeoutMillis, () -> failed.accept("no connection in time"));
             return;
         }
-        later(dice.between(1, HOP_MAX_MS), () -> {
+        later(simRandom.between(1, HOP_MAX_MS), () -> {
             if (!server.isUp() || !servers.contains(server)) {
                 failed.accept("refused");
                 return;
@@ -290,19 +290,19 @@ final class ClientProcess implements Network {
 
     // Faults.
 
-    /** The server of its connection, or null. */
+    /** Returns the server that it is connected to, or null. */
     @Nullable
     SimNode server() {
         return socket == null ? null : socket.server();
     }
 
-    void closed(ClientSocket gone) {
-        if (socket == gone) {
+    void closed(ClientSocket closedSocket) {
+        if (socket == closedSocket) {
             socket = null;
         }
     }
 
-    /** The connection breaks, as far as this end knows. */
+    /** Breaks the connection at the client's end. */
     void disconnect() {
         if (socket != null) {
             socket.reset();
@@ -310,26 +310,26 @@ final class ClientProcess implements Network {
     }
 
     /**
-     * An event has been told: in some processes the connection often breaks before the next one, of the same
-     * transaction maybe.
+     * Called after an event is delivered. Some processes often lose the connection before the next event, which may
+     * belong to the same transaction.
      */
     void onEvent() {
-        if (eventsPerLoss > 0 && !ended && dice.oneIn(eventsPerLoss)) {
+        if (eventsPerLoss > 0 && !ended && simRandom.oneIn(eventsPerLoss)) {
             disconnect();
         }
     }
 
-    /** After one event of so many its connection breaks. */
+    /** Breaks the connection after one in {@code events} events, on average. */
     void loseConnectionAfterEvents(int events) {
         eventsPerLoss = events;
     }
 
-    /** It loses no connection for no reason any more. */
+    /** Stops the random disconnections. */
     void endFaults() {
         ended = true;
     }
 
-    /** Nothing gets to these servers any more, and nothing from them; nobody is told. */
+    /** Silently partitions the process from these servers. */
     void cutFrom(List<SimNode> unreachable) {
         cutFrom = unreachable;
         if (socket != null && unreachable.contains(socket.server())) {
@@ -337,11 +337,11 @@ final class ClientProcess implements Network {
         }
     }
 
-    /** All that was done to it ends; others than these refuse it. */
+    /** Ends all faults of the process. Only the given servers accept its connections. */
     void heal(List<SimNode> reachable) {
         cutFrom = List.of();
         servers = reachable;
-        reading.hurry();
+        readSpeed.hurry();
         process.resume();
     }
 }

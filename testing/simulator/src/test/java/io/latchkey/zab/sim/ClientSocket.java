@@ -18,7 +18,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
     private final SimConnection connection;
     private final ArrayDeque<Outstanding> outstanding = new ArrayDeque<>();
     private Consumer<byte[]> reader = bytes -> {};
-    private Consumer<String> broken = why -> {};
+    private Consumer<String> broken = reason -> {};
     private boolean open = true;
     private boolean connectSent;
     private boolean connectAnswered;
@@ -28,7 +28,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
 
     ClientSocket(ClientProcess process, SimNode server) {
         this.process = process;
-        connection = new SimConnection(process.sim(), this, server, process.dice(), process.reading());
+        connection = new SimConnection(process.sim(), this, server, process.simRandom(), process.readSpeed());
     }
 
     SimNode server() {
@@ -97,7 +97,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
         if (xid >= 0) {
             Op op = RequestFrames.decode(in, sessionId, process.sim().clients().completed());
             outstanding.add(new Outstanding(xid, op));
-            process.sightings().onAsked(op, process.turn(), process.turn() == attachedTurn);
+            process.lockCoverage().onRequest(op, process.turn(), process.turn() == attachedTurn);
         }
     }
 
@@ -150,8 +150,8 @@ final class ClientSocket implements Connection, SimConnection.Client {
         }
         Op op = first.op();
         ResponseFrames.decode(op, in);
-        process.sim().clients().onAnswer(op, seenZxid);
-        process.sightings().onAnswer(op, process.turn(), sessionId);
+        process.sim().clients().onResponse(op, seenZxid);
+        process.lockCoverage().onResponse(op, process.turn(), sessionId);
         seenZxid = Math.max(seenZxid, op.zxid);
     }
 

@@ -7,16 +7,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The watches of a client's session, and what it must hear: no event is lost, told twice, out of order, or later than
- * data that shows what it tells of. A one-shot watch ends with its event, a persistent one goes on. While there is no
- * connection, watches sleep; the next server compares them with what it has.
+ * Checks the watches of a client's session: no event may be lost, duplicated, reordered, or delivered after data that
+ * reflects its change. A one-shot watch ends with its event, and a persistent one continues. While the client is
+ * disconnected, its watches are suspended, and the next server compares them with its own state.
  */
 public final class ClientWatches {
     /**
-     * A watch as the client tells the next server of it.
+     * A watch as the client sends it to the next server.
      *
      * @param since the client knows the state at this zxid
-     * @param existed whether there was a node then
+     * @param existed whether the znode existed then
      */
     record Watch(String path, long since, boolean existed, boolean persistent) {}
 
@@ -24,7 +24,7 @@ public final class ClientWatches {
     private final ReferenceModel model;
     private final Map<String, Watch> watches = new TreeMap<>();
     private final RecursiveWatches recursive;
-    private boolean asleep;
+    private boolean disconnected;
 
     public ClientWatches(Verdict verdict, ReferenceModel model) {
         this.verdict = verdict;
@@ -62,14 +62,14 @@ public final class ClientWatches {
     void onMissedEvent(String path) {
         Watch watch = watches.remove(path);
         verdict.that(
-                asleep && watch != null && model.touches(path, watch.since, Long.MAX_VALUE),
+                disconnected && watch != null && model.touches(path, watch.since, Long.MAX_VALUE),
                 "Watches",
                 () -> "a restored watch fired for " + path + " without a change: " + watch);
     }
 
-    /** The client is shown something as of {@code zxid}: of every change up to there it must have heard. */
+    /** The client sees state as of {@code zxid}, so it must have received every event up to that point. */
     public void onShown(long zxid) {
-        if (asleep) {
+        if (disconnected) {
             return;
         }
         recursive.onShown(zxid);
@@ -91,15 +91,15 @@ public final class ClientWatches {
             }
         }
         verdict.that(watch != null, "Watches", () -> "an event of " + path + " that was told before");
-        boolean isNews = zxid > watch.since || (watch.persistent && zxid == watch.since); // a multi has several
+        boolean isNew = zxid > watch.since || (watch.persistent && zxid == watch.since); // several per multi
         verdict.that(
-                isNews && model.touches(path, zxid - 1, zxid),
+                isNew && model.touches(path, zxid - 1, zxid),
                 "Watches",
                 () -> watch + ": nothing happened at " + Long.toHexString(zxid));
-        goOn(watch, zxid);
+        afterEvent(watch, zxid);
     }
 
-    private void goOn(Watch watch, long zxid) {
+    private void afterEvent(Watch watch, long zxid) {
         if (watch.persistent) {
             boolean exists = !model.read(watch.path, zxid).equals(Results.ABSENT);
             watches.put(watch.path, new Watch(watch.path, zxid, exists, true));
@@ -109,28 +109,28 @@ public final class ClientWatches {
     }
 
     void onConnectionLost() {
-        asleep = true;
+        disconnected = true;
     }
 
     void onNewSession() {
         watches.clear();
         recursive.clear();
-        asleep = false;
+        disconnected = false;
     }
 
-    /** Paths of those that are of everything below too, for the next server. */
+    /** Returns the roots of the recursive watches, to restore them on the next server. */
     List<String> recursive() {
         return recursive.roots();
     }
 
-    /** What to tell the next server of the others. */
+    /** Returns the non-recursive watches, to restore them on the next server. */
     List<Watch> all() {
         return new ArrayList<>(watches.values());
     }
 
     /** Handles the response to restoring the watches. As in ZooKeeper, persistent watches report no missed changes. */
     void onSet(long zxid) {
-        asleep = false;
+        disconnected = false;
         recursive.onSet(zxid);
         for (Watch watch : all()) {
             verdict.that(

@@ -7,56 +7,56 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Which message met which phase of which role, in which relation of epochs, and how often. */
+/** Counts received messages by type, by the receiver's role and phase, and by how the epochs compare. */
 final class Coverage {
-    private static final long NO_BOND = -1;
+    private static final long NONE = -1;
 
-    /** A follower's bond with a leader. */
-    private record Bond(int leader, int follower, long number) {}
+    /** One session of a follower with a leader. */
+    private record FollowerSession(int leader, int follower, long number) {}
 
     private final TreeMap<CoverageCell, Long> cells = new TreeMap<>();
-    private final Map<Bond, Long> epochs = new HashMap<>(); // that the leader offered
-    private final boolean on;
+    private final Map<FollowerSession, Long> epochs = new HashMap<>(); // as offered by the leader
+    private final boolean enabled;
 
-    Coverage(boolean on) {
-        this.on = on;
+    Coverage(boolean enabled) {
+        this.enabled = enabled;
     }
 
     /** The state of a server when it sent a frame. */
     record Sender(Role role, long acceptedEpoch) {
-        static final Sender UNKNOWN = new Sender(Role.LOOKING, NO_BOND);
+        static final Sender UNKNOWN = new Sender(Role.LOOKING, NONE);
     }
 
     Sender sender(Zab zab) {
-        return on ? new Sender(zab.role(), zab.acceptedEpoch()) : Sender.UNKNOWN;
+        return enabled ? new Sender(zab.role(), zab.acceptedEpoch()) : Sender.UNKNOWN;
     }
 
     void onSend(int from, int to, Message m) {
-        if (on && m instanceof Message.LeaderInfo info) {
-            epochs.put(new Bond(from, to, info.followerSession()), info.newEpoch());
+        if (enabled && m instanceof Message.LeaderInfo info) {
+            epochs.put(new FollowerSession(from, to, info.followerSession()), info.newEpoch());
         }
     }
 
-    /** The epoch that a message speaks of: its bond's; without one, that which the sender has promised. */
+    /** Returns the epoch of a message's follower session, or the sender's accepted epoch if it has none. */
     long epochOf(int from, int to, Message m, Sender sender) {
-        if (!on) {
-            return NO_BOND;
+        if (!enabled) {
+            return NONE;
         }
         if (m instanceof Message.LeaderInfo info) {
             return info.newEpoch();
         }
-        long bond = bond(m);
-        boolean ofFollower = m instanceof Message.Ack
+        long session = followerSession(m);
+        boolean fromFollower = m instanceof Message.Ack
                 || m instanceof Message.AckEpoch
                 || (m instanceof Message.Ping && sender.role() == Role.FOLLOWING);
-        Long epoch = ofFollower ? null : epochs.get(new Bond(from, to, bond));
+        Long epoch = fromFollower ? null : epochs.get(new FollowerSession(from, to, session));
         if (epoch == null) {
-            epoch = epochs.get(new Bond(to, from, bond));
+            epoch = epochs.get(new FollowerSession(to, from, session));
         }
         return epoch == null ? sender.acceptedEpoch() : epoch;
     }
 
-    private static long bond(Message m) {
+    private static long followerSession(Message m) {
         if (m instanceof Message.Propose p) {
             return p.followerSession();
         } else if (m instanceof Message.Commit c) {
@@ -78,12 +78,14 @@ final class Coverage {
         } else if (m instanceof Message.UpToDate u) {
             return u.followerSession();
         }
-        return NO_BOND;
+        return NONE;
     }
 
-    /** @param epoch as {@link #epochOf} had it when the message was sent */
+    /**
+     * @param epoch the result of {@link #epochOf} when the message was sent
+     */
     void add(Message m, long epoch, Zab receiver) {
-        if (on) {
+        if (enabled) {
             cells.merge(CoverageCell.of(m, epoch, receiver), 1L, Long::sum);
         }
     }

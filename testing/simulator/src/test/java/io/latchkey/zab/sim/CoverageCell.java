@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A message of some kind that meets some phase of some role.
+ * A message type that is received in a particular role and phase.
  *
  * @param message the simple name of its class
  */
 record CoverageCell(String message, Role role, Phase phase, Relation relation) implements Comparable<CoverageCell> {
-    /** How the epoch that the message speaks of compares to that which the receiver has promised. */
+    /** How the message's epoch compares with the receiver's accepted epoch. */
     enum Relation {
         LOWER,
         EQUAL,
@@ -34,7 +34,7 @@ record CoverageCell(String message, Role role, Phase phase, Relation relation) i
         return new CoverageCell(m.getClass().getSimpleName(), receiver.role(), receiver.phase(), relation);
     }
 
-    /** Every message in every phase of every role. */
+    /** Returns the cells for every message type in every phase of every role. */
     static List<CoverageCell> all() {
         List<CoverageCell> all = new ArrayList<>();
         for (Class<?> message : Message.class.getPermittedSubclasses()) {

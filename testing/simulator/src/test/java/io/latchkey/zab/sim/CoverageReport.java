@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import java.io.PrintStream;
 import java.util.List;
 
-/** Tells what a long run has seen, and what it has missed. */
+/** Reports which rare states and coverage cells a long run has reached and missed. */
 final class CoverageReport {
     private final Coverage coverage;
     private final RareStates states;
@@ -17,7 +17,7 @@ final class CoverageReport {
         out.println("| times | rare state | |");
         out.println("| --- | --- | --- |");
         for (RareState state : RareState.values()) {
-            out.printf("| %d | `%s` | %s |%n", states.times(state), state, state.what());
+            out.printf("| %d | `%s` | %s |%n", states.times(state), state, state.description());
         }
         List<CoverageCell> legal = legal();
         List<CoverageCell> seen =
@@ -32,12 +32,12 @@ final class CoverageReport {
 
     private static List<CoverageCell> legal() {
         return CoverageCell.all().stream()
-                .filter(cell -> CoverageRules.whyNot(cell) == null)
+                .filter(cell -> CoverageRules.unreachableReason(cell) == null)
                 .toList();
     }
 
     private static String remark(CoverageCell cell) {
-        String whyNot = CoverageRules.whyNot(cell);
-        return whyNot == null ? "" : ": can't be, for " + whyNot;
+        String reason = CoverageRules.unreachableReason(cell);
+        return reason == null ? "" : ": can't be, for " + reason;
     }
 }

@@ -8,15 +8,15 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Which cells of the coverage matrix can't be reached at all, and why. Everything else has to be seen. */
+/** The cells of the coverage matrix that are unreachable, with the reasons. All others must be reached. */
 final class CoverageRules {
     private record Rule(Predicate<CoverageCell> covers, String why) {}
 
-    /** What a leader says in a bond once the follower has acknowledged its epoch. */
+    /** The messages that a leader sends only after the follower has acknowledged its epoch. */
     private static final Set<String> AFTER_THE_PROMISE =
             Set.of("Trunc", "Snap", "NewLeader", "UpToDate", "Propose", "Commit");
 
-    private static final Set<String> ONCE_IN_A_BOND = Set.of("Trunc", "Snap", "NewLeader", "UpToDate");
+    private static final Set<String> ONCE_PER_FOLLOWER_SESSION = Set.of("Trunc", "Snap", "NewLeader", "UpToDate");
 
     private static final List<Rule> RULES = List.of(
             new Rule(
@@ -35,7 +35,8 @@ final class CoverageRules {
                             && cell.phase() != Phase.DISCOVERY,
                     "who leads has promised its own epoch, which is later than any it followed in"),
             new Rule(
-                    cell -> ONCE_IN_A_BOND.contains(cell.message()) && is(cell, Relation.EQUAL, Phase.BROADCAST),
+                    cell -> ONCE_PER_FOLLOWER_SESSION.contains(cell.message())
+                            && is(cell, Relation.EQUAL, Phase.BROADCAST),
                     "an epoch has one leader, whose earlier bond's messages came before those of this one"),
             new Rule(
                     cell -> cell.message().equals("Ack") && is(cell, Relation.EQUAL, Phase.BROADCAST),
@@ -47,8 +48,8 @@ final class CoverageRules {
         return cell.role() == Role.FOLLOWING && cell.relation() == relation && cell.phase() == phase;
     }
 
-    /** Why this can't be, or null if it can. */
-    static @Nullable String whyNot(CoverageCell cell) {
+    /** Returns why the cell is unreachable, or null if it is reachable. */
+    static @Nullable String unreachableReason(CoverageCell cell) {
         for (Rule rule : RULES) {
             if (rule.covers.test(cell)) {
                 return rule.why;

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A run gets around: into rare states, and into every cell of the matrix that there is; into no other. */
+/** Simulation runs must reach rare states and the legal cells of the coverage matrix, and no other cells. */
 class CoverageTest {
     private static final int SEEDS = 100;
 
     @Test
-    void what_cannot_be_is_not_seen_and_most_of_what_can_be_is() {
+    void runs_reach_most_legal_coverage_cells_and_no_unreachable_one() {
         Coverage coverage = new Coverage(true);
         RareStates states = new RareStates();
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -24,7 +24,7 @@ class CoverageTest {
         int legal = 0;
         int seen = 0;
         for (CoverageCell cell : CoverageCell.all()) {
-            if (CoverageRules.whyNot(cell) == null) {
+            if (CoverageRules.unreachableReason(cell) == null) {
                 legal++;
                 seen += coverage.times(cell) > 0 ? 1 : 0;
             } else if (coverage.times(cell) > 0) {
@@ -38,7 +38,7 @@ class CoverageTest {
     }
 
     @Test
-    void forty_states_are_looked_out_for() {
+    void at_least_forty_rare_states_are_tracked() {
         assertThat(RareState.values().length).isGreaterThanOrEqualTo(40);
         assertThat(new RareStates().missing()).containsExactly(RareState.values());
     }

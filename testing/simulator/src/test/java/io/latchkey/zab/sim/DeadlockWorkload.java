@@ -84,7 +84,7 @@ final class DeadlockWorkload implements Workload {
 
         void beginLater() {
             process.later(random.between(1, 200), () -> {
-                if (working && sim.mayAsk()) {
+                if (working && sim.mayRequest()) {
                     sim.countOperation();
                     inProgress++;
                     acquire(own, AcquireOptions.waitForever(), this::acquireNext);

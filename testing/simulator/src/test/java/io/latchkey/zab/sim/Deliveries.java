@@ -7,19 +7,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The one sequence of transactions that was ever delivered, how far into it each node is, and the tree after each:
- * what no node can know. Nodes are known by their index.
+ * The global view that no server has: the single sequence of delivered transactions, each server's position in it, and
+ * the tree digest after each transaction. Servers are identified by index.
  */
 final class Deliveries {
     private final Verdict verdict;
     private final long epochStart;
     private final ZxidMap<Proposal> proposed = new ZxidMap<>();
     private final List<Long> sequence = new ArrayList<>(); // zxids
-    private final List<Long> digests = new ArrayList<>(); // of the tree after each, as who delivered it first has it
-    private final ZxidMap<Integer> positions = new ZxidMap<>(); // zxid -> how many of the sequence end with it
-    private final int[] position; // of each node: how many of the sequence it has delivered
+    private final List<Long> digests = new ArrayList<>(); // after each transaction, from its first delivery
+    private final ZxidMap<Integer> positions = new ZxidMap<>(); // zxid -> length of the prefix that it ends
+    private final int[] position; // per server: the number of delivered transactions
 
-    /** @param epochStart the counter of an epoch's first transaction is one more */
+    /**
+     * @param epochStart one less than the counter of an epoch's first transaction
+     */
     Deliveries(Verdict verdict, int nodes, long epochStart) {
         this.verdict = verdict;
         this.epochStart = epochStart;
@@ -35,7 +37,7 @@ final class Deliveries {
         return position[node];
     }
 
-    /** Zxid of the transaction at {@code index} of the sequence. */
+    /** Returns the zxid at {@code index} in the sequence. */
     long at(int index) {
         return sequence.get(index);
     }
@@ -49,7 +51,7 @@ final class Deliveries {
                 proposed.put(p.zxid(), p) == null, "Leadership", () -> "two proposals with the zxid " + text(p.zxid()));
     }
 
-    /** A node is about to apply {@code p}; true if it is the first of all. */
+    /** Called before a server applies {@code p}. Returns true if no server has delivered it before. */
     boolean onDeliver(int node, Proposal p) {
         long zxid = p.zxid();
         Proposal original = proposed.get(zxid);
@@ -60,11 +62,11 @@ final class Deliveries {
                 () -> "delivered other bytes as " + text(zxid) + " than were proposed");
         int at = position[node]++;
         if (at < sequence.size()) {
-            long there = sequence.get(at);
+            long expected = sequence.get(at);
             verdict.that(
-                    there == zxid,
-                    disorder(zxid, at),
-                    () -> text(zxid) + " delivered where another had " + text(there));
+                    expected == zxid,
+                    violatedProperty(zxid, at),
+                    () -> text(zxid) + " delivered where another had " + text(expected));
             return false;
         }
         checkFirst(zxid, at == 0 ? Zxid.NONE : sequence.get(at - 1));
@@ -73,13 +75,13 @@ final class Deliveries {
         return true;
     }
 
-    /** What it is called that a node delivers this where others had something else. */
-    private String disorder(long zxid, int at) {
-        Integer elsewhere = positions.get(zxid);
-        if (elsewhere == null) {
-            return "Agreement"; // each has delivered what the other never will
+    /** Returns the property that is violated if a server delivers this zxid where others delivered another. */
+    private String violatedProperty(long zxid, int at) {
+        Integer otherPosition = positions.get(zxid);
+        if (otherPosition == null) {
+            return "Agreement"; // each has delivered a transaction that the other never will
         }
-        return elsewhere <= at ? "Integrity" : "TotalOrder"; // again, or too early
+        return otherPosition <= at ? "Integrity" : "TotalOrder"; // duplicate, or too early
     }
 
     private void checkFirst(long zxid, long before) {
@@ -95,7 +97,7 @@ final class Deliveries {
                 () -> text(zxid) + " delivered after " + text(before) + " of a later leader");
     }
 
-    /** A node has applied the transaction that it delivered last. */
+    /** Called after a server has applied the transaction that it delivered last. */
     void onApplied(int node, long digest) {
         int at = position[node] - 1;
         if (at == digests.size()) {
@@ -112,7 +114,7 @@ final class Deliveries {
                 () -> "another tree " + how + " at " + text(sequence.get(at - 1)));
     }
 
-    /** A node takes a whole tree from its leader. */
+    /** Called when a server installs a snapshot from its leader. */
     void onRestore(int node, long zxid, long digest) {
         Integer at = positions.get(zxid);
         verdict.that(at != null, "Integrity", () -> "restored a tree at " + text(zxid) + ", which nobody delivered");
@@ -121,7 +123,7 @@ final class Deliveries {
         checkTree(at, digest, "restored");
     }
 
-    /** A node starts with what its disk holds. */
+    /** Called when a server has recovered from its disk. */
     void onRecover(int node, long zxid, long digest) {
         Integer at = positions.get(zxid);
         verdict.that(at != null, "Integrity", () -> "recovered a tree at " + text(zxid) + ", which nobody delivered");
@@ -129,7 +131,7 @@ final class Deliveries {
         checkTree(at, digest, "recovered");
     }
 
-    /** The whole of what a node holds as committed is what was delivered, not only the last of it. */
+    /** Checks a server's whole committed history against the delivered sequence, not only its last entry. */
     void checkPrefix(int node, List<Proposal> committed) {
         int at = position[node] - committed.size();
         for (Proposal p : committed) {

@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Phase;
 
-/** Mistakes about what is on disk. */
+/** Planted bugs in what is written to or recovered from disk. */
 final class DiskMutations {
     private DiskMutations() {}
 
@@ -54,7 +54,7 @@ final class DiskMutations {
 
     static final class DamageTakenForTorn extends Mutation {
         @Override
-        boolean takesDamageForTorn() {
+        boolean treatsCorruptionAsTorn() {
             return true;
         }
     }

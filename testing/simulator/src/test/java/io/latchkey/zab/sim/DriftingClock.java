@@ -1,6 +1,6 @@
 package io.latchkey.zab.sim;
 
-/** A process's monotonic clock: up to one in a hundred too fast or too slow, and of its own beginning. */
+/** A process's monotonic clock, with an arbitrary origin and up to 1% drift. */
 final class DriftingClock {
     private static final int PPM_MAX = 10_000;
 
@@ -8,10 +8,10 @@ final class DriftingClock {
     private final long startUs;
     private final int ppm;
 
-    DriftingClock(SimClock clock, SimRandom dice) {
+    DriftingClock(SimClock clock, SimRandom random) {
         this.clock = clock;
-        startUs = dice.below(1 << 30);
-        ppm = dice.between(-PPM_MAX, PPM_MAX);
+        startUs = random.below(1 << 30);
+        ppm = random.between(-PPM_MAX, PPM_MAX);
     }
 
     long nowUs() {

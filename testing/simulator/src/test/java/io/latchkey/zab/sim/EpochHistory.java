@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who promised which epoch to whom, who led it, and what it started with. Servers are known by their ids. */
+/** Tracks each epoch's promises, leader and initial history. Servers are identified by ID. */
 final class EpochHistory {
-    /** A server, with which of its disks, and an epoch. */
+    /** A server, the generation of its disk, and an epoch. */
     private record Promise(int server, int disk, long epoch) {}
 
     private final Verdict verdict;
     private final Deliveries deliveries;
-    private final Map<Promise, Integer> promises = new HashMap<>(); // to whom; kept over restarts
-    private final Map<Long, Integer> leaders = new HashMap<>(); // epoch -> who led it
-    private final Map<Long, Integer> startOf = new HashMap<>(); // epoch -> transactions that it started with
+    private final Map<Promise, Integer> promises = new HashMap<>(); // -> leader; kept across restarts
+    private final Map<Long, Integer> leaders = new HashMap<>(); // epoch -> leader
+    private final Map<Long, Integer> startOf = new HashMap<>(); // epoch -> length of its initial history
     private long highest;
 
     EpochHistory(Verdict verdict, Deliveries deliveries) {
@@ -22,7 +22,7 @@ final class EpochHistory {
         this.deliveries = deliveries;
     }
 
-    /** A server supports one leader in an epoch: that two quorums meet in it is what keeps leaders apart. */
+    /** A server supports one leader per epoch. Quorum intersection then rules out two leaders. */
     void onPromise(int server, int disk, long epoch, int leader) {
         Integer other = promises.putIfAbsent(new Promise(server, disk, epoch), leader);
         verdict.that(
@@ -35,7 +35,7 @@ final class EpochHistory {
     void onEstablished(int leader, long epoch, int position) {
         Integer other = leaders.putIfAbsent(epoch, leader);
         verdict.that(other == null, "Leadership", () -> "epoch " + epoch + " is led by " + other + " and " + leader);
-        // an epoch may be established late, when a later one has been: it can't commit anything of its own any more
+        // an epoch may be established after a later one, in which case it can no longer commit anything
         boolean complete = position == deliveries.size() || deliveries.at(position) > Zxid.of(epoch, 0);
         verdict.that(
                 complete,
@@ -65,7 +65,7 @@ final class EpochHistory {
                 () -> follower + " serves before it has what epoch " + epoch + " started from");
     }
 
-    /** A transaction is delivered for the first time: its leader must not have been followed by another. */
+    /** A transaction's first delivery must not happen after a later epoch has been established. */
     void onFirstDelivery(long zxid) {
         verdict.that(
                 Zxid.epoch(zxid) >= highest,

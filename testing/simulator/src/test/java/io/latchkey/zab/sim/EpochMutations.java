@@ -6,7 +6,7 @@ import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Vote;
 import io.latchkey.zab.core.Zxid;
 
-/** Mistakes about votes, promises and epochs. */
+/** Planted bugs in votes, promises and epochs. */
 final class EpochMutations {
     private EpochMutations() {}
 

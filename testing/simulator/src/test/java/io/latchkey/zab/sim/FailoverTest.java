@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How long an ensemble with the limits it is shipped with, ticks of 20 ms, is without a leader. */
+/** Measures, in virtual time, how long a cluster with the default limits and 20 ms ticks has no leader. */
 class FailoverTest {
     private static final int SEEDS = 25;
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void it_serves_again_soon_after_its_leaders_death(int nodes) {
+    void failover_after_a_leader_crash_takes_less_than_600_ms(int nodes) {
         long[] outagesMs = outages(nodes, (sim, leader) -> leader.crash());
         assertThat(outagesMs[SEEDS / 2])
                 .as("median of %s", Arrays.toString(outagesMs))
@@ -27,39 +27,39 @@ class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
-    void it_serves_again_within_two_seconds_of_its_leaders_last_word(int nodes) {
-        long[] outagesMs = outages(nodes, FailoverTest::silence);
+    void failover_after_a_silent_leader_partition_takes_less_than_two_seconds(int nodes) {
+        long[] outagesMs = outages(nodes, FailoverTest::isolateSilently);
         assertThat(outagesMs[SEEDS - 1])
                 .as("worst of %s", Arrays.toString(outagesMs))
                 .isLessThan(2_000);
     }
 
     @Test
-    void a_leader_that_nobody_hears_stops_leading_by_itself() {
+    void partitioned_leader_steps_down() {
         Simulation sim = settled(1, 3);
         SimNode leader = leader(sim);
-        silence(sim, leader);
+        isolateSilently(sim, leader);
         sim.clock().runUntil(sim.clock().nowMs() + 1_800);
         assertThat(leader.isLeading()).isFalse();
     }
 
     @Test
-    void a_follower_that_comes_back_joins_without_an_election() {
+    void restarted_follower_rejoins_without_an_election() {
         Simulation sim = settled(1, 3);
         SimNode leader = leader(sim);
-        SimNode away =
+        SimNode absent =
                 sim.nodes().stream().filter(node -> node != leader).findAny().orElseThrow();
         long epochs = sim.stats().epochs;
-        away.crash();
+        absent.crash();
         sim.clock().runUntil(sim.clock().nowMs() + 1_000);
-        away.start();
+        absent.start();
         sim.clock().runUntil(sim.clock().nowMs() + 200);
-        assertThat(away.isServing()).isTrue();
-        assertThat(away.zab().leader()).isEqualTo(leader.id());
+        assertThat(absent.isServing()).isTrue();
+        assertThat(absent.zab().leader()).isEqualTo(leader.id());
         assertThat(sim.stats().epochs).isEqualTo(epochs);
     }
 
-    /** Sorted: from the loss of the leader until the next one serves with a quorum. */
+    /** Returns the sorted times from the loss of the leader until the next one serves with a quorum. */
     private static long[] outages(int nodes, BiConsumer<Simulation, SimNode> loss) {
         return LongStream.rangeClosed(1, SEEDS)
                 .map(seed -> outage(settled(seed, nodes), loss))
@@ -85,7 +85,7 @@ class FailoverTest {
         return sim.clock().nowMs() - startMs;
     }
 
-    /** A leader has a quorum that serves with it; when the next request comes is the clients' affair. */
+    /** Returns whether a new leader serves with a quorum. When the next request arrives depends on the clients. */
     private static boolean isServedWithout(Simulation sim, SimNode lost) {
         SimNode leader = sim.nodes().stream()
                 .filter(node -> node != lost && node.isLeading())
@@ -98,7 +98,7 @@ class FailoverTest {
                         > sim.nodes().size() / 2;
     }
 
-    private static void silence(Simulation sim, SimNode node) {
+    private static void isolateSilently(Simulation sim, SimNode node) {
         for (SimNode other : sim.nodes()) {
             if (other != node) {
                 sim.network().stall(node.index(), other.index());

@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What can go wrong. */
+/** The faults that the simulator injects. */
 enum Fault {
     CRASH(ProcessFaults::crash),
     /** In the middle of a batch of effects. */
@@ -11,70 +11,68 @@ enum Fault {
     CRASH_LEADER(ProcessFaults::crashLeader),
     CRASH_ALL(ProcessFaults::crashAll),
     BOUNCE_ALL(ProcessFaults::bounceAll),
-    /** Again, among the first effects after a start, up to five times. */
+    /** Crashes again during the first effects after a start, up to five times. */
     CRASH_IN_RECOVERY(ProcessFaults::crashInRecovery),
     /** While its disk writes a promise, a truncation, a snapshot or an epoch. */
     CRASH_IN_WRITE(ProcessFaults::crashInWrite),
-    /** Nobody is told: links to it look alive. */
+    /** Peers are not notified, so their links appear to be alive. */
     POWER_CUT(ProcessFaults::powerCut),
     PAUSE(ProcessFaults::pause),
-    /** For a little less or more than the others' patience. */
+    /** For slightly less or more than the peers' heartbeat timeout. */
     PAUSE_LEADER(ProcessFaults::pauseLeader),
     STEP_CLOCK(ProcessFaults::stepClock),
     RESET(NetworkFaults::reset),
     CUT_PAIR(NetworkFaults::cutPair),
-    /** One end of a link never learns that it is gone. */
+    /** One end of a link never learns that it is closed. */
     HALF_OPEN(NetworkFaults::halfOpen),
-    /** What is connected stays so; what is not can't connect. */
+    /** Existing links stay up, but new connections fail. */
     REFUSE(NetworkFaults::refuse),
-    /** A minority is cut from all others. */
+    /** Partitions a minority from all other servers. */
     ISOLATE(NetworkFaults::isolate),
     ISOLATE_LEADER(NetworkFaults::isolateLeader),
-    /** Two halves that don't see each other, and one node that both see. */
+    /** Two partitioned halves, and one server that reaches both. */
     BRIDGE(NetworkFaults::bridge),
-    /** Everybody sees its two neighbours only. */
+    /** Each server reaches only its two neighbors. */
     RING(NetworkFaults::ring),
     STALL_ONE_WAY(NetworkFaults::stallOneWay),
     STALL_NODE(NetworkFaults::stallNode),
-    /** Nothing arrives at one node. */
+    /** One server receives nothing. */
     DEAFEN(NetworkFaults::deafen),
-    /** Nothing arrives from one node. */
+    /** Nothing that one server sends arrives. */
     MUTE(NetworkFaults::mute),
-    /**
-     * Nothing arrives for long from a node that is in phase 1 or 2, so that what it says there is stale when it does.
-     */
+    /** Delays the messages of a server in phase 1 or 2 for so long that they are stale when they arrive. */
     MUTE_IN_SYNC(NetworkFaults::muteInSync),
-    /** Links are stalled one by one, and flow again in another order. */
+    /** Links stall one at a time, and resume in a different order. */
     SWIZZLE(NetworkFaults::swizzle),
-    /** Some clients can't reach some servers, and don't learn why. */
+    /** Silently partitions some clients from some servers. */
     CUT_CLIENTS(NetworkFaults::cutClients),
     SLOW_DISK(DiskFaults::slow),
     /** Up to a thousand times slower. */
     CRAWLING_DISK(DiskFaults::crawl),
     FAIL_SYNC(DiskFaults::failSync),
     REPLACE_DISK(MembershipFaults::replaceDisk),
-    /** A durable record or snapshot changes: at its next start the server sets its disk aside. */
+    /** Corrupts a durable record or snapshot, so that the server quarantines its disk at the next start. */
     DAMAGE_DISK(MembershipFaults::damageDisk),
     RECONFIGURE(MembershipFaults::reconfigure),
     TRANSFER(MembershipFaults::transfer),
-    /** Nothing can be written until there is room again. */
+    /** All writes fail until space is freed. */
     FILL_DISK(DiskFaults::fill),
-    /** A server goes on with a later version of the program. */
+    /** Restarts a server with a newer version. */
     UPGRADE(UpgradeFaults::upgrade),
-    /** A server is started with an earlier version, which may refuse its disk. */
+    /** Restarts a server with an older version, which may reject its disk. */
     ROLL_BACK(UpgradeFaults::rollBack),
-    /** Power is lost everywhere, and each journal may have lost records that others still have. */
+    /** All servers lose power, and each journal may lose records that others still have. */
     LOSE_RECORDS(LossFaults::loseRecords),
-    /** A server is cut off together with its clients that hold locks. */
-    PART_WITH_LOCKERS(LockFaults::partWithLockers),
-    /** Clients that hold locks reach no server. */
+    /** Partitions a server together with its lock clients. */
+    PART_WITH_LOCKERS(LockFaults::partitionWithLockers),
+    /** Partitions lock holders from all servers. */
     CUT_LOCKERS(LockFaults::cutLockers),
-    /** An operator takes away the entry of somebody who holds a lock, or waits for one. */
-    TAKE_LOCK_AWAY(LockFaults::takeAway);
+    /** An operator force-releases the entry of a holder or a waiter. */
+    TAKE_LOCK_AWAY(LockFaults::forceRelease);
 
     private final Consumer<FaultInjection> action;
 
-    /** Those that a plan draws from; upgrades, losses, and what is for locks, are drawn by themselves. */
+    /** Returns the faults that a plan draws from. Upgrades, record losses and lock faults are drawn separately. */
     static List<Fault> drawn() {
         return List.of(values()).subList(0, UPGRADE.ordinal());
     }
@@ -83,12 +81,12 @@ enum Fault {
         this.action = action;
     }
 
-    /** Whether it needs two nodes at least. */
+    /** Returns whether the fault requires at least two servers. */
     boolean isBetweenNodes() {
         return compareTo(RESET) >= 0 && compareTo(CUT_CLIENTS) <= 0;
     }
 
-    /** Whether it is drawn for clients that take locks. */
+    /** Returns whether the fault targets lock clients. */
     boolean isForLocks() {
         return compareTo(PART_WITH_LOCKERS) >= 0;
     }

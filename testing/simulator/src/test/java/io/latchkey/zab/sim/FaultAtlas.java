@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which disks may be lost: not so many that what a quorum agreed on is nowhere any more. For each configuration that
- * any server knows, or may come to know because it is under way, the voters whose disks are sound and known to it must
- * still be a quorum without that disk.
+ * Decides which disks may be lost without losing committed data. In every configuration that any server knows, or may
+ * still learn from a message in flight, the voters with intact and recognized disks must form a quorum without that
+ * disk.
  */
 final class FaultAtlas {
     private record Undecided(long zxid, QuorumConfig config) {}
@@ -23,17 +23,17 @@ final class FaultAtlas {
     }
 
     boolean mayLose(SimNode node) {
-        return !startsAnew(node)
+        return !wouldBootstrap(node)
                 && configs().stream()
-                        .allMatch(config -> Quorums.isQuorum(config, m -> m.id() != node.id() && isSound(m)));
+                        .allMatch(config -> Quorums.isQuorum(config, m -> m.id() != node.id() && isIntact(m)));
     }
 
     /**
-     * Whether of this configuration a quorum has sound disks: an operator who takes servers out, or in, at the very
-     * moment when one has lost its disk, of which the leader has not heard, is left with too few.
+     * Returns whether a quorum of this configuration has intact disks. Otherwise an operator who changes the membership
+     * just after a disk loss, before the leader has noticed it, would be left without a quorum.
      */
     boolean mayBecome(QuorumConfig next) {
-        return Quorums.isQuorum(next, this::isSound);
+        return Quorums.isQuorum(next, this::isIntact);
     }
 
     void onProposed(Proposal p) {
@@ -44,8 +44,8 @@ final class FaultAtlas {
     }
 
     /**
-     * Whether a configuration is neither committed nor known to be lost: it may be in no history at present, and in a
-     * frame that arrives late.
+     * Returns whether a configuration is neither committed nor known to be lost. It may currently be in no history, but
+     * in a delayed frame.
      */
     boolean awaitsDecision() {
         Deliveries deliveries = sim.checkers().deliveries();
@@ -55,31 +55,33 @@ final class FaultAtlas {
     }
 
     /**
-     * Whether with an empty disk it would take itself for a server of a new ensemble: nobody else in the configuration
-     * that it is started with can tell it otherwise.
+     * Returns whether the server, with an empty disk, would bootstrap a new cluster because no other voter in its
+     * initial configuration can report an existing one.
      */
-    boolean startsAnew(SimNode node) {
+    boolean wouldBootstrap(SimNode node) {
         return sim.initialConfig().members().stream()
                 .filter(m -> m.isVoter() && m.id() != node.id())
                 .noneMatch(m -> sim.node(m.id()).disk().acceptedEpoch() > 0
-                        && !sim.node(m.id()).disk().isDamaged());
+                        && !sim.node(m.id()).disk().isCorrupt());
     }
 
-    /** Whether nothing is the matter with any disk, and all voters have those that the configurations mean. */
-    boolean allSound() {
-        return configs().stream().flatMap(config -> config.members().stream()).allMatch(m -> !m.isVoter() || isSound(m))
-                && sim.nodes().stream().noneMatch(node -> node.disk().hasLatentDamage());
+    /** Returns whether all disks are intact, and all voters have the disks that the configurations specify. */
+    boolean allIntact() {
+        return configs().stream()
+                        .flatMap(config -> config.members().stream())
+                        .allMatch(m -> !m.isVoter() || isIntact(m))
+                && sim.nodes().stream().noneMatch(node -> node.disk().hasLatentCorruption());
     }
 
-    /** Whether of each configuration a quorum could do without the others' disks. */
-    boolean hasSoundQuorum() {
+    /** Returns whether every configuration has a quorum of intact disks. */
+    boolean hasIntactQuorum() {
         return configs().stream().allMatch(this::mayBecome);
     }
 
-    /** Whether the server has the disk that the configuration means, and nothing is the matter with it. */
-    private boolean isSound(Member m) {
+    /** Returns whether the server has the disk that the configuration specifies, and that disk is intact. */
+    private boolean isIntact(Member m) {
         SimDisk disk = sim.node(m.id()).disk();
-        return disk.label() == m.disk() && !disk.hasLatentDamage();
+        return disk.label() == m.disk() && !disk.hasLatentCorruption();
     }
 
     private List<QuorumConfig> configs() {

@@ -6,18 +6,18 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** One fault as it happens: whom it hits, and what is mended when. */
+/** The context of one injected fault: it selects the victims and schedules their recovery. */
 final class FaultInjection {
     private static final int TRIES = 1_000;
 
     private final Simulation sim;
     private final FaultInjector injector;
-    private final SimRandom dice;
+    private final SimRandom random;
 
-    FaultInjection(Simulation sim, FaultInjector injector, SimRandom dice) {
+    FaultInjection(Simulation sim, FaultInjector injector, SimRandom random) {
         this.sim = sim;
         this.injector = injector;
-        this.dice = dice;
+        this.random = random;
     }
 
     Simulation sim() {
@@ -28,8 +28,8 @@ final class FaultInjection {
         return sim.network();
     }
 
-    SimRandom dice() {
-        return dice;
+    SimRandom random() {
+        return random;
     }
 
     List<SimNode> nodes() {
@@ -37,15 +37,15 @@ final class FaultInjection {
     }
 
     SimNode any() {
-        return dice.of(sim.nodes());
+        return random.of(sim.nodes());
     }
 
-    /** All nodes, in any order. */
+    /** Returns all servers in random order. */
     List<SimNode> shuffled() {
         List<SimNode> rest = new ArrayList<>(sim.nodes());
         List<SimNode> shuffled = new ArrayList<>();
         while (!rest.isEmpty()) {
-            shuffled.add(rest.remove(dice.below(rest.size())));
+            shuffled.add(rest.remove(random.below(rest.size())));
         }
         return shuffled;
     }
@@ -60,42 +60,42 @@ final class FaultInjection {
         return null;
     }
 
-    /** How long it lasts: mostly short, at times long. */
-    int whileMs() {
+    /** Returns a random fault duration: usually short, occasionally long. */
+    int durationMs() {
         if (sim.setup().profile() == FaultProfile.FLAPPING) {
-            return dice.between(1, 120);
+            return random.between(1, 120);
         }
-        return dice.oneIn(4) ? dice.between(300, 4000) : dice.between(5, 400);
+        return random.oneIn(4) ? random.between(300, 4000) : random.between(5, 400);
     }
 
-    /** Whether the faults have ended meanwhile. */
+    /** Returns whether the fault phase has ended. */
     boolean hasEnded() {
         return injector.hasEnded();
     }
 
-    /** Mends, unless the faults have ended before, which mends everything. */
-    void later(int ms, Runnable mend) {
+    /** Schedules an action, unless the fault phase ends first, which heals everything. */
+    void later(int ms, Runnable action) {
         sim.clock().after(ms, () -> {
             if (!injector.hasEnded()) {
-                mend.run();
+                action.run();
             }
         });
     }
 
-    /** Hits the first node of which something is so, if that comes to be within some seconds. */
-    void whenSoon(Predicate<SimNode> isSo, Consumer<SimNode> hit) {
-        whenSoon(isSo, hit, TRIES);
+    /** Applies a fault to the first server that meets the condition within the next few seconds. */
+    void whenSoon(Predicate<SimNode> condition, Consumer<SimNode> inject) {
+        whenSoon(condition, inject, TRIES);
     }
 
-    private void whenSoon(Predicate<SimNode> isSo, Consumer<SimNode> hit, int tries) {
+    private void whenSoon(Predicate<SimNode> condition, Consumer<SimNode> inject, int tries) {
         for (SimNode node : shuffled()) {
-            if (node.isUp() && isSo.test(node)) {
-                hit.accept(node);
+            if (node.isUp() && condition.test(node)) {
+                inject.accept(node);
                 return;
             }
         }
         if (tries > 0) {
-            later(dice.between(1, 3), () -> whenSoon(isSo, hit, tries - 1));
+            later(random.between(1, 3), () -> whenSoon(condition, inject, tries - 1));
         }
     }
 
@@ -103,7 +103,7 @@ final class FaultInjection {
         if (node.isUp()) {
             sim.stats().crashes++;
             node.crash();
-            restart(node, whileMs());
+            restart(node, durationMs());
         }
     }
 

@@ -2,7 +2,7 @@ package io.latchkey.zab.sim;
 
 import java.util.List;
 
-/** Injects the faults that a plan has, until they end. */
+/** Injects a plan's faults until the fault phase ends. */
 final class FaultInjector {
     private final Simulation sim;
     private boolean ended;
@@ -25,11 +25,11 @@ final class FaultInjector {
         if (planned.fault().isBetweenNodes() && sim.nodes().size() == 1) {
             return;
         }
-        SimRandom dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.FAULT, planned.dice());
-        planned.fault().inject(new FaultInjection(sim, this, dice));
+        SimRandom random = SimRandom.of(sim.setup().seed(), SimRandom.Of.FAULT, planned.seed());
+        planned.fault().inject(new FaultInjection(sim, this, random));
     }
 
-    /** From now on nothing breaks any more, and nothing is mended by itself. */
+    /** Ends the fault phase: no further faults are injected, and no scheduled recovery runs. */
     void endFaults() {
         ended = true;
         sim.nodes().forEach(node -> node.crashAfterEffects(-1));

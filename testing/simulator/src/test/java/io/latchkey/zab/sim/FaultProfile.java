@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Which faults happen in a run, and how often. */
 enum FaultProfile {
-    /** A choice of all faults, about half of them, at any rate. */
+    /** A random half of all faults, at a widely varying rate. */
     MIXED(40, 1_500, 40, 3_000, Fault.drawn()),
-    /** Processes die again and again. */
+    /** Processes crash repeatedly. */
     CRASHES(
             20,
             200,
@@ -24,7 +24,7 @@ enum FaultProfile {
                     Fault.BOUNCE_ALL,
                     Fault.FAIL_SYNC,
                     Fault.SLOW_DISK)),
-    /** Links come and go faster than elections take. */
+    /** Links fail and recover faster than elections complete. */
     FLAPPING(
             4,
             60,
@@ -38,7 +38,7 @@ enum FaultProfile {
                     Fault.REFUSE,
                     Fault.SLOW_DISK,
                     Fault.CRASH)),
-    /** Nothing breaks, but messages, processes and disks stand still: what is stale arrives all the same. */
+    /** Nothing fails, but messages, processes and disks stall, so stale messages still arrive. */
     STALLS(
             100,
             900,
@@ -52,7 +52,7 @@ enum FaultProfile {
                     Fault.PAUSE_LEADER,
                     Fault.SLOW_DISK,
                     Fault.CRAWLING_DISK)),
-    /** Nodes are away for long and histories are short, so that followers need whole snapshots. */
+    /** Long outages and short histories, so that followers need snapshots. */
     SNAPSHOTS(
             100,
             800,
@@ -66,7 +66,7 @@ enum FaultProfile {
                     Fault.CRASH_IN_DRAIN,
                     Fault.CRASH_IN_WRITE,
                     Fault.POWER_CUT)),
-    /** Servers come and go, disks are lost, leadership is handed over. */
+    /** Membership changes, disk losses and leadership transfers. */
     CHANGES(
             60,
             600,
@@ -85,7 +85,7 @@ enum FaultProfile {
                     Fault.ISOLATE,
                     Fault.BOUNCE_ALL,
                     Fault.PAUSE)),
-    /** What is said in phases 1 and 2 arrives when it has long been otherwise. */
+    /** Messages of phases 1 and 2 arrive long after they have become obsolete. */
     STALE(
             150,
             900,
@@ -99,7 +99,7 @@ enum FaultProfile {
                     Fault.STALL_NODE,
                     Fault.PAUSE_LEADER,
                     Fault.CRASH)),
-    /** Parts of the ensemble don't see each other, in every shape. */
+    /** Network partitions of every shape. */
     PARTITIONS(
             80,
             900,
@@ -158,7 +158,7 @@ enum FaultProfile {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The profile of that name, or null. */
+    /** Returns the profile with this name, or null. */
     static @Nullable FaultProfile byOption(String option) {
         for (FaultProfile profile : values()) {
             if (profile.option().equals(option)) {

@@ -5,11 +5,11 @@ import io.latchkey.zab.core.Role;
 import io.latchkey.zab.sim.Mutation.WriteKind;
 import java.util.List;
 
-/** A short time in the life of a node when a fault shows more than at others. */
+/** A short period in a server's run during which a fault is especially likely to expose a bug. */
 enum FaultWindow {
     LEADER_IN_DISCOVERY,
     LEADER_IN_SYNCHRONIZATION,
-    /** It broadcasts, and has just told somebody to, or has not yet. */
+    /** The leader broadcasts while a follower is still synchronizing. */
     LEADER_OF_LATE_LEARNER,
     FOLLOWER_IN_DISCOVERY,
     FOLLOWER_IN_SYNCHRONIZATION,
@@ -18,16 +18,16 @@ enum FaultWindow {
     SNAPSHOT_UNDER_WAY,
     EPOCH_UNDER_WAY;
 
-    /** When what is said may come too late. */
-    static final List<FaultWindow> OF_SPEECH = List.of(
+    /** The windows in which a message may be delayed. */
+    static final List<FaultWindow> MESSAGE_WINDOWS = List.of(
             LEADER_IN_DISCOVERY,
             LEADER_IN_SYNCHRONIZATION,
             LEADER_OF_LATE_LEARNER,
             FOLLOWER_IN_DISCOVERY,
             FOLLOWER_IN_SYNCHRONIZATION);
 
-    /** When what is written may get lost. */
-    static final List<FaultWindow> OF_WRITING =
+    /** The windows in which a write may be lost. */
+    static final List<FaultWindow> WRITE_WINDOWS =
             List.of(PROMISE_UNDER_WAY, TRUNCATION_UNDER_WAY, SNAPSHOT_UNDER_WAY, EPOCH_UNDER_WAY);
 
     boolean isNow(SimNode node) {

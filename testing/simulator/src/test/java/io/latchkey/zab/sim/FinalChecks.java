@@ -8,33 +8,32 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The end of a run: faults end, and everything must come good. In a part of the seeds it comes good for a quorum first,
- * which has to do without the others; then for all.
+ * The end of a run: the faults stop, and the cluster must recover. For some seeds, only a quorum is healed first and
+ * must recover without the other servers.
  */
 final class FinalChecks {
-    /** Within this, a quorum that is healed has a leader. */
+    /** A healed quorum must have a leader within this many ticks. */
     private static final int LEADER_TICKS = 200;
 
     private static final int SETTLED_MS = 1_000;
     private static final int CLIENTS_SETTLED_MS = 4_000;
-    private static final int LOCKS_SETTLED_MS =
-            30_000; // longer than any session and any delay, also if an epoch or two end meanwhile
+    private static final int LOCKS_SETTLED_MS = 30_000; // exceeds any session and delay, even across two epoch changes
 
     private final Simulation sim;
     private final SimClock clock;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final Verdict verdict;
 
     FinalChecks(Simulation sim) {
         this.sim = sim;
         clock = sim.clock();
-        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.CALM, 0);
+        random = SimRandom.of(sim.setup().seed(), SimRandom.Of.CALM, 0);
         verdict = new Verdict(clock);
     }
 
     void run() {
         sim.network().setDelays(3, 3);
-        boolean quorumFirst = dice.oneIn(3) && sim.nodes().size() > 1;
+        boolean quorumFirst = random.oneIn(3) && sim.nodes().size() > 1;
         sim.nodes().stream().filter(n -> quorumFirst && !n.isUp()).forEach(SimNode::start);
         if (quorumFirst && allVote()) {
             Set<SimNode> healed = quorum();
@@ -48,15 +47,15 @@ final class FinalChecks {
         heal(all);
         mustLead(all);
         mustServe(all);
-        mustGiveBack();
-        mustBeLevel();
+        mustReleaseLocks();
+        mustConverge();
         mustReleaseCapacity();
     }
 
     /**
-     * Whether each server is up, all go by one settled configuration, no other is under way, and each voter has the
-     * disk that the others know. While one has a fresh disk that is not yet readmitted, which needs a quorum without
-     * it, not every majority is a quorum.
+     * Returns whether all servers are up and use one settled configuration, no change is in flight, and each voter has
+     * the disk that the others know. While a server with a replaced disk awaits readmission, which needs a quorum
+     * without it, not every majority is a quorum.
      */
     private boolean allVote() {
         if (!sim.nodes().stream().allMatch(SimNode::isUp)) {
@@ -71,7 +70,7 @@ final class FinalChecks {
 
     private boolean isKnown(Member m) {
         SimDisk disk = sim.node(m.id()).disk();
-        return !m.isVoter() || (disk.label() == m.disk() && !disk.isDamaged());
+        return !m.isVoter() || (disk.label() == m.disk() && !disk.isCorrupt());
     }
 
     private Set<SimNode> quorum() {
@@ -79,26 +78,26 @@ final class FinalChecks {
         List<SimNode> rest = new ArrayList<>(sim.nodes());
         Set<SimNode> quorum = new HashSet<>();
         while (!Quorums.isQuorum(config, m -> quorum.contains(sim.node(m.id())))) {
-            quorum.add(rest.remove(dice.below(rest.size())));
+            quorum.add(rest.remove(random.below(rest.size())));
         }
         return quorum;
     }
 
-    /** The others are dead, cut off, or stand still; what they said before may still arrive. */
+    /** Crashes, partitions or pauses the other servers. Their earlier messages may still arrive. */
     private void leaveOut(Set<SimNode> healed) {
         for (SimNode node : sim.nodes()) {
             if (healed.contains(node)) {
                 continue;
             }
-            switch (dice.below(3)) {
+            switch (random.below(3)) {
                 case 0 -> node.crashIfUp();
                 case 1 -> node.pause();
-                default -> cutOff(node);
+                default -> partition(node);
             }
         }
     }
 
-    private void cutOff(SimNode node) {
+    private void partition(SimNode node) {
         for (SimNode other : sim.nodes()) {
             if (other != node) {
                 sim.network().cut(node.index(), other.index());
@@ -118,7 +117,7 @@ final class FinalChecks {
             if (!healed.contains(a)) {
                 continue;
             }
-            a.disk().queue().mend();
+            a.disk().queue().heal();
             if (!a.isUp()) {
                 a.start();
             }
@@ -132,17 +131,17 @@ final class FinalChecks {
     }
 
     private void mustLead(Set<SimNode> healed) {
-        long patienceMs = clock.nowMs() + LEADER_TICKS * SimNode.TICK_MS;
+        long deadlineMs = clock.nowMs() + LEADER_TICKS * SimNode.TICK_MS;
         while (!isLed(healed)) {
             verdict.that(
-                    clock.nowMs() < patienceMs,
+                    clock.nowMs() < deadlineMs,
                     "Liveness",
                     () -> "no leader after " + LEADER_TICKS + " ticks without faults: " + sim.nodes());
             clock.runUntil(clock.nowMs() + SimNode.TICK_MS);
         }
     }
 
-    /** Whether one of them leads, and all others of them that are members serve with it. */
+    /** Returns whether one healed server leads and all other healed members follow it. */
     private boolean isLed(Set<SimNode> healed) {
         List<SimNode> leaders = healed.stream().filter(SimNode::isLeading).toList();
         if (leaders.size() != 1) {
@@ -155,7 +154,7 @@ final class FinalChecks {
                 .allMatch(node -> node.isServing() && node.zab().leader() == leader.id());
     }
 
-    /** Clients find their way back; then transactions are committed, and all who are connected get their answers. */
+    /** Clients must reconnect, transactions must commit, and all connected clients must receive their responses. */
     private void mustServe(Set<SimNode> healed) {
         long settledMs = clock.nowMs() + CLIENTS_SETTLED_MS;
         clock.runUntil(clock.nowMs() + SETTLED_MS);
@@ -163,15 +162,16 @@ final class FinalChecks {
             clock.runUntil(clock.nowMs() + SimNode.TICK_MS);
         }
         int before = sim.checkers().deliveries().size();
-        boolean asks = sim.mayAsk() && !sim.clientList().isEmpty();
-        long patienceMs = clock.nowMs() + (asks ? CLIENTS_SETTLED_MS : 0); // clients may be few, and silent for a while
-        while (asks && sim.checkers().deliveries().size() == before) {
+        boolean sendsRequests = sim.mayRequest() && !sim.clientList().isEmpty();
+        long deadlineMs =
+                clock.nowMs() + (sendsRequests ? CLIENTS_SETTLED_MS : 0); // the few clients may be idle for a while
+        while (sendsRequests && sim.checkers().deliveries().size() == before) {
             verdict.that(
-                    clock.nowMs() < patienceMs, "Liveness", () -> "an ensemble without faults commits: " + sim.nodes());
+                    clock.nowMs() < deadlineMs, "Liveness", () -> "an ensemble without faults commits: " + sim.nodes());
             clock.runUntil(clock.nowMs() + SimNode.TICK_MS);
         }
         sim.clientList().forEach(client -> client.setWorking(false));
-        clock.runUntil(clock.nowMs() + 2 * SETTLED_MS); // sessions may expire meanwhile
+        clock.runUntil(clock.nowMs() + 2 * SETTLED_MS); // sessions may expire during this time
         for (SimClient client : sim.clientList()) {
             verdict.that(
                     !client.isWaiting() || !healed.contains(client.server()),
@@ -181,23 +181,23 @@ final class FinalChecks {
         }
     }
 
-    /** Nobody asks for locks any more: all who wait get them, all is given back, and nothing is left of the dead. */
-    private void mustGiveBack() {
+    /** After the last lock request, all waiters must be granted, all locks released, and all orphans removed. */
+    private void mustReleaseLocks() {
         if (sim.lockers().isEmpty()) {
             return;
         }
-        sim.clientList().forEach(client -> client.setWorking(false)); // where epochs are short, no session would expire
+        sim.clientList().forEach(client -> client.setWorking(false)); // with short epochs, no session would expire
         sim.lockers().forEach(locker -> locker.setWorking(false));
         sim.workloads().forEach(Workload::finish);
-        long patienceMs = clock.nowMs() + LOCKS_SETTLED_MS;
-        while (!isGivenBack() && clock.nowMs() < patienceMs) {
+        long deadlineMs = clock.nowMs() + LOCKS_SETTLED_MS;
+        while (!allLocksReleased() && clock.nowMs() < deadlineMs) {
             clock.runUntil(clock.nowMs() + SimNode.TICK_MS);
         }
         sim.workloads().forEach(workload -> verdict.that(workload.isIdle(), workload.checker(), workload::toString));
         sim.locks().onEnd(sim.lockers());
     }
 
-    private boolean isGivenBack() {
+    private boolean allLocksReleased() {
         return sim.locks().isEmpty()
                 && sim.lockers().stream().allMatch(SimLocker::isIdle)
                 && sim.workloads().stream().allMatch(Workload::isIdle);
@@ -209,11 +209,11 @@ final class FinalChecks {
 
     /** Heartbeats and reconnections continue, so each server needs to be idle only at some point. */
     private void mustReleaseCapacity() {
-        long patienceMs = clock.nowMs() + CLIENTS_SETTLED_MS;
+        long deadlineMs = clock.nowMs() + CLIENTS_SETTLED_MS;
         for (SimNode node : sim.nodes()) {
             while (node.isUp() && node.engine().pending() != 0) {
                 verdict.that(
-                        clock.nowMs() < patienceMs,
+                        clock.nowMs() < deadlineMs,
                         "InboxCapacity",
                         () -> node + " still counts " + node.engine().pending() + " submissions");
                 clock.runUntil(clock.nowMs() + 1);
@@ -221,12 +221,12 @@ final class FinalChecks {
         }
     }
 
-    /** A last expiry, a new session or a full epoch may be under way: some moment soon must be without. */
-    private void mustBeLevel() {
+    /** An expiry, a new session or an epoch rollover may be in flight, so the servers must converge at some point. */
+    private void mustConverge() {
         sim.clientList().forEach(client -> client.setWorking(false));
         clock.runUntil(clock.nowMs() + 20);
-        long patienceMs = clock.nowMs() + SETTLED_MS;
-        while (clock.nowMs() < patienceMs && !sim.checkers().isLevel()) {
+        long deadlineMs = clock.nowMs() + SETTLED_MS;
+        while (clock.nowMs() < deadlineMs && !sim.checkers().allCaughtUp()) {
             clock.runUntil(clock.nowMs() + 10);
         }
         sim.checkers().onEnd();

@@ -7,23 +7,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was wrong with a run.
+ * The failure of a run.
  *
- * @param by a checker by its name, or what an invariant of the core or the tree says, or an error's class
- * @param what all that was said
- * @param atMs when, in virtual time
+ * @param by the checker's name, the message of a core or tree invariant, or the error's class
+ * @param what the full message
+ * @param atMs the virtual time
  */
 record Finding(Kind kind, String by, String what, long atMs) {
-    /** Who found it. */
+    /** What detected the failure. */
     enum Kind {
         CHECKER,
         INVARIANT,
         ERROR
     }
 
-    /** Runs a plan to its end, or to what is wrong with it; null if nothing is. */
-    static @Nullable Finding of(Plan plan, Supplier<Mutation> mistake) {
-        Simulation simulation = new Simulation(plan, mistake.get(), false);
+    /** Runs a plan to its end or to its first failure. Returns null if there is none. */
+    static @Nullable Finding of(Plan plan, Supplier<Mutation> mutation) {
+        Simulation simulation = new Simulation(plan, mutation.get(), false);
         try {
             simulation.run();
             return null;

@@ -9,27 +9,27 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Mistakes about bonds of leaders and followers, and how they end. */
+/** Planted bugs in follower sessions and how they end. */
 final class FollowerSessionMutations {
     private FollowerSessionMutations() {}
 
     /**
-     * A leader that begins anew takes up a bond of before: here by giving it another number, which the leader knows it
-     * by from then on, and the follower does not.
+     * A re-elected leader accepts a follower session from its earlier term. To simulate this, the session gets a new
+     * number that only the leader sees.
      */
     static final class TakenTwice extends Mutation {
         private static final long GIVEN_MIN = 1L << 40;
 
-        private record Bond(long asked, long given) {}
+        private record Renumbering(long asked, long given) {}
 
-        private final Map<Integer, Map<Integer, Bond>> bonds = new HashMap<>(); // of each leader, by follower
-        private final Map<Long, Long> asked = new HashMap<>(); // by the number that was given
+        private final Map<Integer, Map<Integer, Renumbering>> renumberings = new HashMap<>(); // by leader and follower
+        private final Map<Long, Long> asked = new HashMap<>(); // by the substituted number
         private long given = GIVEN_MIN;
 
         @Override
         void onRoleChanged(SimNode node) {
             if (node.zab().phase() == Phase.ELECTION) {
-                bonds.remove(node.id());
+                renumberings.remove(node.id());
             }
         }
 
@@ -38,22 +38,27 @@ final class FollowerSessionMutations {
             if (node.zab().role() != Role.LEADING) {
                 return m;
             }
-            Map<Integer, Bond> here = bonds.computeIfAbsent(node.id(), id -> new HashMap<>());
-            Bond bond = here.get(from);
+            Map<Integer, Renumbering> byFollower = renumberings.computeIfAbsent(node.id(), id -> new HashMap<>());
+            Renumbering renumbering = byFollower.get(from);
             if (m instanceof Message.FollowerInfo info) {
-                if (bond == null || bond.asked() != info.followerSession()) {
-                    bond = new Bond(info.followerSession(), ++given);
-                    here.put(from, bond);
-                    asked.put(bond.given(), bond.asked());
+                if (renumbering == null || renumbering.asked() != info.followerSession()) {
+                    renumbering = new Renumbering(info.followerSession(), ++given);
+                    byFollower.put(from, renumbering);
+                    asked.put(renumbering.given(), renumbering.asked());
                 }
-                return new Message.FollowerInfo(bond.given(), info.acceptedEpoch(), info.disk());
+                return new Message.FollowerInfo(renumbering.given(), info.acceptedEpoch(), info.disk());
             }
-            if (m instanceof Message.AckEpoch a && bond != null && bond.asked() == a.followerSession()) {
-                return new Message.AckEpoch(bond.given(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
-            } else if (m instanceof Message.Ack a && bond != null && bond.asked() == a.followerSession()) {
-                return new Message.Ack(bond.given(), a.zxid());
-            } else if (m instanceof Message.Ping p && bond != null && bond.asked() == p.followerSession()) {
-                return new Message.Ping(bond.given(), p.round());
+            if (m instanceof Message.AckEpoch a && renumbering != null && renumbering.asked() == a.followerSession()) {
+                return new Message.AckEpoch(
+                        renumbering.given(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
+            } else if (m instanceof Message.Ack a
+                    && renumbering != null
+                    && renumbering.asked() == a.followerSession()) {
+                return new Message.Ack(renumbering.given(), a.zxid());
+            } else if (m instanceof Message.Ping p
+                    && renumbering != null
+                    && renumbering.asked() == p.followerSession()) {
+                return new Message.Ping(renumbering.given(), p.round());
             }
             return m;
         }
@@ -89,7 +94,10 @@ final class FollowerSessionMutations {
         }
     }
 
-    /** Leadership is handed to whoever has least, and who is named looks at nobody's history: it should have all. */
+    /**
+     * Leadership is transferred to the server with the shortest history, which then skips the history comparison
+     * because a successor should have everything.
+     */
     static final class HandedToLaggard extends Mutation {
         private final Set<Integer> named = new HashSet<>();
 

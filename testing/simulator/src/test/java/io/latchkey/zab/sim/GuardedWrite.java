@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes what only the holder of a lock may, guarded by the lock: so it may arrive late, be asked for again, even by
- * a later session, and breaks nothing.
+ * Publishes a value that only the lock holder may write. The lock guards the write, so it is safe even if it arrives
+ * late or is retried, even in a later session.
  */
 final class GuardedWrite {
     static final String ROOT = "/config";
@@ -20,35 +20,37 @@ final class GuardedWrite {
     private static final int PAUSE_MAX_MS = 300;
 
     private final ClientProcess process;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final Supplier<@Nullable ConfigClient> config;
     private final LockLease lease;
     private int times;
 
-    /** @param config the client's at that time; null while it has none */
-    GuardedWrite(ClientProcess process, SimRandom dice, Supplier<@Nullable ConfigClient> config, LockLease lease) {
+    /**
+     * @param config supplies the application's current client, or null while it has none
+     */
+    GuardedWrite(ClientProcess process, SimRandom random, Supplier<@Nullable ConfigClient> config, LockLease lease) {
         this.process = process;
-        this.dice = dice;
+        this.random = random;
         this.config = config;
         this.lease = lease;
     }
 
-    /** Whether only the holder of a lock may write there. */
+    /** Returns whether only a lock holder may write to this path. */
     static boolean isValue(String path) {
         return path.startsWith(ROOT) && path.endsWith(NAME);
     }
 
-    /** The queue of the lock that guards what is written there. */
+    /** Returns the queue of the lock that guards this path. */
     static String queue(String path) {
         return SimLocker.ROOT + path.substring(ROOT.length(), path.length() - NAME.length());
     }
 
-    /** Makes what holders write to: to make it under a lock takes longer than most locks are held. */
+    /** Creates the key in advance, because creating it takes longer than most locks are held. */
     static void prepare(ClientProcess process, ConfigClient client, String lock) {
         process.await(client.publish(lock + NAME, "0", PublishOptions.ifAbsent()), (version, failure) -> {});
     }
 
-    /** The token under which that was written; 0 for none. */
+    /** Returns the fencing token under which the value was written, or 0 for none. */
     static long token(byte @Nullable [] data) {
         return data == null ? 0 : Long.parseLong(new String(data, StandardCharsets.UTF_8));
     }
@@ -64,15 +66,15 @@ final class GuardedWrite {
         String key = lease.token().lock() + NAME;
         String value = Long.toString(lease.token().zxid());
         process.await(client.publish(key, value, lease.guard()), (version, failure) -> {
-            boolean refused = process.causeOf(failure) instanceof LeaseLostException;
-            process.sim().rareStates().sawIf(refused, RareState.GUARD_REFUSED);
-            if (failure != null && !refused) {
+            boolean rejected = process.causeOf(failure) instanceof LeaseLostException;
+            process.sim().rareStates().sawIf(rejected, RareState.GUARD_REFUSED);
+            if (failure != null && !rejected) {
                 writeLater();
             }
         });
     }
 
     private void writeLater() {
-        process.later(dice.between(1, PAUSE_MAX_MS), this::write);
+        process.later(random.between(1, PAUSE_MAX_MS), this::write);
     }
 }

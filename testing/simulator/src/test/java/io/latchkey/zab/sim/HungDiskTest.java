@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A write to disk that neither ends nor fails, as on a network's volume that stands still, with the limits as shipped. */
+/** A disk write that neither completes nor fails, as on a stalled network volume, with the default limits. */
 class HungDiskTest {
-    private static final int FOR_EVER = 1_000_000;
-    /** What {@code ZabConfig.of} takes for a hang, and a hand-over. */
-    private static final int NOTICED_MS = 75 * SimNode.TICK_MS + 500;
+    private static final int HANG_SLOWDOWN = 1_000_000;
+    /** The hang threshold of {@code ZabConfig.of}, plus time for a leadership transfer. */
+    private static final int DETECTION_MS = 75 * SimNode.TICK_MS + 500;
 
     private static Simulation settled(long seed, int nodes) {
         Simulation sim = Simulation.asShipped(new Setup(seed, nodes, FaultProfile.MIXED));
@@ -26,7 +26,7 @@ class HungDiskTest {
     }
 
     private static void hang(SimNode node) {
-        node.disk().queue().setSpeed(FOR_EVER, 1);
+        node.disk().queue().setSpeed(HANG_SLOWDOWN, 1);
     }
 
     private static SimNode leader(Simulation sim) {
@@ -41,19 +41,19 @@ class HungDiskTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void its_leader_gives_way_once_and_all_goes_on(long seed) {
+    void leader_with_a_hung_disk_transfers_leadership_once_and_commits_continue(long seed) {
         Simulation sim = settled(seed, 3);
         SimNode hung = leader(sim);
         long epochs = sim.stats().epochs;
         hang(hung);
-        run(sim, 2 * NOTICED_MS);
+        run(sim, 2 * DETECTION_MS);
         SimNode next = leader(sim);
         assertThat(next).isNotSameAs(hung);
         assertThat(hung.zab().isDiskStalled()).isTrue();
         int committed = sim.checkers().deliveries().size();
         run(sim, 10_000);
         assertThat(sim.checkers().deliveries().size()).isGreaterThan(committed);
-        hung.disk().queue().mend();
+        hung.disk().queue().heal();
         run(sim, 2_000);
         assertThat(leader(sim)).isSameAs(next);
         assertThat(hung.isServing()).isTrue();
@@ -63,16 +63,16 @@ class HungDiskTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void a_leader_that_nobody_can_replace_stays(long seed) {
+    void leader_with_a_hung_disk_stays_if_no_quorum_can_replace_it(long seed) {
         Simulation sim = settled(seed, 3);
         SimNode hung = leader(sim);
         long epochs = sim.stats().epochs;
         followers(sim).get(0).crash();
         hang(hung);
-        run(sim, 5 * NOTICED_MS);
+        run(sim, 5 * DETECTION_MS);
         assertThat(leader(sim)).isSameAs(hung);
         assertThat(hung.zab().isDiskStalled()).isTrue();
-        hung.disk().queue().mend();
+        hung.disk().queue().heal();
         run(sim, 100);
         assertThat(hung.zab().isDiskStalled()).isFalse();
         assertThat(sim.stats().epochs).isEqualTo(epochs);
@@ -81,32 +81,32 @@ class HungDiskTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
-    void when_all_of_them_hang_leadership_stays_where_it_is(long seed) {
+    void leadership_does_not_move_when_all_disks_hang(long seed) {
         Simulation sim = settled(seed, 3);
         SimNode leader = leader(sim);
         long epochs = sim.stats().epochs;
         sim.nodes().forEach(HungDiskTest::hang);
-        run(sim, 5 * NOTICED_MS);
-        sim.nodes().forEach(node -> node.disk().queue().mend());
+        run(sim, 5 * DETECTION_MS);
+        sim.nodes().forEach(node -> node.disk().queue().heal());
         run(sim, 2_000);
         assertThat(leader(sim)).isSameAs(leader);
         assertThat(sim.stats().epochs).isEqualTo(epochs);
         new FinalChecks(sim).run();
     }
 
-    /** Of servers with the same history the one with the greatest id is elected. */
+    /** Among servers with equal histories, the one with the highest ID is elected. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void a_follower_with_such_a_disk_does_not_become_leader(long seed) {
+    void follower_with_a_hung_disk_is_not_elected(long seed) {
         Simulation sim = settled(seed, 5);
         SimNode hung = followers(sim).stream()
                 .max(Comparator.comparingInt(SimNode::id))
                 .orElseThrow();
         hang(hung);
-        run(sim, NOTICED_MS);
+        run(sim, DETECTION_MS);
         assertThat(hung.zab().isDiskStalled()).isTrue();
         leader(sim).crash();
-        run(sim, 600); // as long as any failover, see FailoverTest
+        run(sim, 600); // the failover bound; see FailoverTest
         assertThat(leader(sim)).isNotSameAs(hung);
         new FinalChecks(sim).run();
     }

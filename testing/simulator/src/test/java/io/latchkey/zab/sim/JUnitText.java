@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A failing plan as a test, ready to paste into SimulationTest. */
+/** Formats a failing plan as a test that can be pasted into SimulationTest. */
 final class JUnitText {
     private JUnitText() {}
 
@@ -38,7 +38,7 @@ final class JUnitText {
 
     private static String text(PlannedFault planned) {
         return "\n                    new PlannedFault(" + planned.atMs() + ", Fault." + planned.fault() + ", "
-                + planned.dice() + ")";
+                + planned.seed() + ")";
     }
 
     private static String name(String by) {

@@ -4,45 +4,47 @@ import io.latchkey.client.ConfigClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one client does with a configuration key that others change too: on condition of the version that it saw last,
- * mostly.
+ * One client's writes to a configuration key that others also change, mostly conditional on the version that it saw
+ * last.
  */
 final class KeyPublishing {
     private static final String KEY = "shared/key";
 
     private final ClientProcess process;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final int number;
-    private @Nullable Integer seen;
+    private @Nullable Integer lastSeenVersion;
     private int published;
 
-    /** @param number of the client */
-    KeyPublishing(ClientProcess process, SimRandom dice, int number) {
+    /**
+     * @param number the client's number
+     */
+    KeyPublishing(ClientProcess process, SimRandom random, int number) {
         this.process = process;
-        this.dice = dice;
+        this.random = random;
         this.number = number;
     }
 
     void act(ConfigClient client) {
-        Integer version = seen;
-        if (dice.oneIn(4)) {
+        Integer version = lastSeenVersion;
+        if (random.oneIn(4)) {
             process.await(client.remove(KEY), (removed, failure) -> {});
             return;
         }
         String value = "value " + ++published + " of " + number;
         if (version == null) {
-            process.await(client.publish(KEY, value), (made, failure) -> published(value, made));
+            process.await(client.publish(KEY, value), (newVersion, failure) -> published(value, newVersion));
         } else {
-            seen = null;
-            process.sim().keyVersions().onAsked(value, version);
-            process.await(client.publish(KEY, value, version), (made, failure) -> published(value, made));
+            lastSeenVersion = null;
+            process.sim().keyVersions().onPublishRequested(value, version);
+            process.await(client.publish(KEY, value, version), (newVersion, failure) -> published(value, newVersion));
         }
     }
 
     private void published(String value, @Nullable Integer version) {
         if (version != null) {
-            seen = version;
-            process.sim().keyVersions().onTold(value, version);
+            lastSeenVersion = version;
+            process.sim().keyVersions().onPublished(value, version);
         }
     }
 }

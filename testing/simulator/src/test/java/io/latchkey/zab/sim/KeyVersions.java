@@ -8,14 +8,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a key changes on no other version than the one that was asked for, and that its new version is told. */
+/** Checks that a conditional publish applies only to the expected version, and returns the correct new version. */
 final class KeyVersions {
     private static final String VERSIONS = "KeyVersions";
 
     private final Verdict verdict;
-    private final Map<String, Integer> changes = new HashMap<>(); // by path, deletions too
-    private final Map<String, Integer> expected = new HashMap<>(); // by value, which nobody publishes twice
-    private final Map<String, Integer> made = new HashMap<>(); // by value
+    private final Map<String, Integer> changes = new HashMap<>(); // by path, including deletions
+    private final Map<String, Integer> expected = new HashMap<>(); // by value, which is unique
+    private final Map<String, Integer> committedVersions = new HashMap<>(); // by value
 
     private final Map<String, TreeMap<Long, @Nullable String>> values = new HashMap<>(); // by path and zxid
 
@@ -23,18 +23,18 @@ final class KeyVersions {
         this.verdict = verdict;
     }
 
-    /** A client is about to publish that if the key has that version. */
-    void onAsked(String value, int version) {
+    /** Called before a client publishes a value conditionally on this version. */
+    void onPublishRequested(String value, int version) {
         expected.put(value, version);
     }
 
-    /** A client was told which version that has become. */
-    void onTold(String value, int version) {
-        Integer right = made.get(value);
+    /** Called when a client receives the version of a value that it published. */
+    void onPublished(String value, int version) {
+        Integer actual = committedVersions.get(value);
         verdict.that(
-                right != null && right == version,
+                actual != null && actual == version,
                 VERSIONS,
-                () -> value + " is said to be version " + version + ", and is " + right);
+                () -> value + " is said to be version " + version + ", and is " + actual);
     }
 
     /** Returns the value of a key after the given transaction, or null if it had none. */
@@ -65,13 +65,13 @@ final class KeyVersions {
         }
         values.computeIfAbsent(path, key -> new TreeMap<>()).put(zxid, value);
         int before = changes.getOrDefault(path, 0);
-        Integer wanted = expected.get(value);
+        Integer expectedVersion = expected.get(value);
         verdict.that(
-                wanted == null || wanted == before,
+                expectedVersion == null || expectedVersion == before,
                 VERSIONS,
-                () -> value + " was to be published over version " + wanted + " of " + path + ", and is over "
+                () -> value + " was to be published over version " + expectedVersion + " of " + path + ", and is over "
                         + before);
         changes.put(path, before + 1);
-        made.put(value, before + 1);
+        committedVersions.put(value, before + 1);
     }
 }

@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What one client's frames show of its locks: rare states, and what it is shown without having been told. */
+/** Inspects one client's lock frames for rare states, and for losses that it observes without a notification. */
 final class LockCoverage {
     private final Simulation sim;
-    private final Set<String> deleted = new HashSet<>(); // that it has asked for
-    private @Nullable Op answer; // that came last
-    private long answeredIn; // turn
+    private final Set<String> deleted = new HashSet<>(); // paths that it has asked to delete
+    private @Nullable Op lastResponse; // the most recent one
+    private long lastResponseTurn; // the turn in which it arrived
 
     LockCoverage(Simulation sim) {
         this.sim = sim;
     }
 
     /**
-     * Called when the client asks something.
+     * Called when the client sends a request.
      *
-     * @param early whether it overtakes those requests that make the next server tell of entries and watches
+     * @param early whether it overtakes the requests that restore entries and watches on the next server
      */
-    void onAsked(Op op, long turn, boolean early) {
-        Op cause = turn == answeredIn ? answer : null;
+    void onRequest(Op op, long turn, boolean early) {
+        Op cause = turn == lastResponseTurn ? lastResponse : null;
         op.early = early;
         if (cause != null) {
             op.maximumAt = cause.path.equals(PermitMax.PATH) ? cause.zxid : cause.maximumAt;
@@ -35,7 +35,7 @@ final class LockCoverage {
         } else if (op.request instanceof Request.Delete r) {
             onDelete(r, cause);
         } else if (op.request instanceof Request.Multi r && r.ops().get(0) instanceof Request.Delete entry) {
-            sim.locks().permits().onLooked(entry.path(), op.maximumAt);
+            sim.locks().permits().onMaximumRead(entry.path(), op.maximumAt);
         }
     }
 
@@ -46,9 +46,9 @@ final class LockCoverage {
         sim.rareStates().sawIf(justPlaced, RareState.GRANT_AFTER_CANCEL);
     }
 
-    void onAnswer(Op op, long turn, long session) {
-        answer = op;
-        answeredIn = turn;
+    void onResponse(Op op, long turn, long session) {
+        lastResponse = op;
+        lastResponseTurn = turn;
         if (op.request instanceof Request.Acquire || op.request instanceof Request.TakePermits) {
             sim.rareStates()
                     .sawIf(op.entries.stream().anyMatch(entry -> entry.czxid() < op.zxid), RareState.ACQUIRE_FOUND);

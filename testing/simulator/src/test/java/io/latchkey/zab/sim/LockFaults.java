@@ -3,32 +3,32 @@ package io.latchkey.zab.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is hardest on those who hold locks. */
+/** Faults that target lock holders. */
 final class LockFaults {
     private LockFaults() {}
 
-    /** When it is done, in a run in which clients take locks. */
-    static List<PlannedFault> plannedFaults(SimRandom dice, int faultMs) {
+    /** Schedules these faults for a run with lock clients. */
+    static List<PlannedFault> plannedFaults(SimRandom random, int faultMs) {
         List<PlannedFault> plannedFaults = new ArrayList<>();
-        if (dice.oneIn(2)) {
-            int everyMs = dice.between(1_000, 4_000);
-            for (int at = dice.between(1, 2 * everyMs); at < faultMs; at += dice.between(1, 2 * everyMs)) {
-                Fault fault = dice.oneIn(2) ? Fault.PART_WITH_LOCKERS : Fault.CUT_LOCKERS;
-                plannedFaults.add(new PlannedFault(at, fault, dice.below(Integer.MAX_VALUE)));
+        if (random.oneIn(2)) {
+            int everyMs = random.between(1_000, 4_000);
+            for (int at = random.between(1, 2 * everyMs); at < faultMs; at += random.between(1, 2 * everyMs)) {
+                Fault fault = random.oneIn(2) ? Fault.PART_WITH_LOCKERS : Fault.CUT_LOCKERS;
+                plannedFaults.add(new PlannedFault(at, fault, random.below(Integer.MAX_VALUE)));
             }
         }
-        if (dice.oneIn(2)) {
-            int everyMs = dice.between(100, 2_000);
-            for (int at = dice.between(1, 2 * everyMs); at < faultMs; at += dice.between(1, 2 * everyMs)) {
-                plannedFaults.add(new PlannedFault(at, Fault.TAKE_LOCK_AWAY, dice.below(Integer.MAX_VALUE)));
+        if (random.oneIn(2)) {
+            int everyMs = random.between(100, 2_000);
+            for (int at = random.between(1, 2 * everyMs); at < faultMs; at += random.between(1, 2 * everyMs)) {
+                plannedFaults.add(new PlannedFault(at, Fault.TAKE_LOCK_AWAY, random.below(Integer.MAX_VALUE)));
             }
         }
         return plannedFaults;
     }
 
-    /** An operator does it, by any server. */
-    static void takeAway(FaultInjection s) {
-        LockQueues.Entry entry = s.sim().locks().queues().any(s.dice());
+    /** An operator force-releases an entry through any server. */
+    static void forceRelease(FaultInjection s) {
+        LockQueues.Entry entry = s.sim().locks().queues().any(s.random());
         SimNode server = s.any();
         if (entry != null) {
             server.step(() -> server.engine().forceRelease(entry.path()));
@@ -36,10 +36,9 @@ final class LockFaults {
     }
 
     /**
-     * A server, and the clients that it serves, are on one side, and all others on the other; nothing tells of it. What
-     * these clients hold they hold on to.
+     * Silently partitions a server and its clients from all other servers. The clients keep the locks that they hold.
      */
-    static void partWithLockers(FaultInjection s) {
+    static void partitionWithLockers(FaultInjection s) {
         SimNode server = serverOfHolders(s);
         List<SimNode> others = s.nodes().stream().filter(node -> node != server).toList();
         List<SimLocker> lockers = lockersOf(s, server);
@@ -57,13 +56,15 @@ final class LockFaults {
                 }));
     }
 
-    /** Clients lose all servers at once, and hold on to what they hold; some of them when they have stood still. */
+    /**
+     * Partitions clients from all servers at once, sometimes after a pause. The clients keep the locks that they hold.
+     */
     static void cutLockers(FaultInjection s) {
         List<SimLocker> lockers = lockersOf(s, serverOfHolders(s));
-        if (s.dice().oneIn(2)) {
+        if (s.random().oneIn(2)) {
             lockers.forEach(locker -> locker.holdOn(true));
             lockers.forEach(locker -> locker.process().process().pause());
-            s.later(s.dice().between(200, 1_500), () -> {
+            s.later(s.random().between(200, 1_500), () -> {
                 lockers.forEach(locker -> locker.process().process().resume());
                 cut(s, lockers, s.nodes(), () -> {});
             });
@@ -72,13 +73,13 @@ final class LockFaults {
         }
     }
 
-    private static void cut(FaultInjection s, List<SimLocker> lockers, List<SimNode> from, Runnable mend) {
+    private static void cut(FaultInjection s, List<SimLocker> lockers, List<SimNode> from, Runnable heal) {
         lockers.forEach(locker -> {
             locker.process().cutFrom(from);
             locker.holdOn(true);
         });
-        int ms = s.dice().between(500, 6_000);
-        s.later(ms, mend);
+        int ms = s.random().between(500, 6_000);
+        s.later(ms, heal);
         s.sim()
                 .clock()
                 .after(

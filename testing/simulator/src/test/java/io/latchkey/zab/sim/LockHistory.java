@@ -14,14 +14,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks what locks promise: at no instant two holders believe in what excludes them, nobody is overtaken, tokens rise,
- * an attempt has one entry, a delay is kept, who loses a lock hears of it, only a holder's guarded writes take effect,
- * and in the end nothing is left.
+ * Checks the lock guarantees: conflicting leases are never valid at the same time, no waiter is overtaken, fencing
+ * tokens increase, an attempt has one entry, lock-delays are honored, a holder is notified of a loss, only a holder's
+ * guarded writes take effect, and no entry remains at the end.
  */
 final class LockHistory {
     private static final String MUTUAL_EXCLUSION = "MutualExclusion";
 
-    /** The greatest of those who hold alone, and of those who share. */
+    /** The highest tokens granted to exclusive and to shared holders. */
     private record Tokens(long exclusive, long shared) {}
 
     private final Simulation sim;
@@ -30,7 +30,7 @@ final class LockHistory {
     private final PermitHistory permits;
     private final Set<SimHold> holds = new LinkedHashSet<>();
     private final Map<String, Tokens> tokens = new HashMap<>(); // granted last, by queue
-    private final Set<String> takenAway = new HashSet<>(); // entries, by others than their owners
+    private final Set<String> forceReleased = new HashSet<>(); // entries that their owners did not delete
 
     private final Set<String> inCycle = new HashSet<>(); // entries that may be failed to break a deadlock
 
@@ -48,7 +48,7 @@ final class LockHistory {
         return permits;
     }
 
-    // What is committed.
+    // Committed transactions.
 
     void onCommitted(long zxid, TxnRecord txn) {
         permits.onCommitted(zxid, txn.txn());
@@ -96,7 +96,7 @@ final class LockHistory {
                 queues.remove(entry);
                 if (txn.sessionId() != entry.session() && !entry.isTombstone()) {
                     sim.rareStates().saw(RareState.PLACE_TAKEN_AWAY);
-                    takenAway.add(entry.path());
+                    forceReleased.add(entry.path());
                 }
             }
         } else if (op instanceof Txn.SetData write && GuardedWrite.isValue(write.path())) {
@@ -118,7 +118,7 @@ final class LockHistory {
         }
     }
 
-    /** What expires is not held by anybody who would say so. */
+    /** No lease may still be valid for its owner when its session ends. */
     private void checkNotHeld(long session) {
         for (SimHold hold : holds) {
             verdict.that(
@@ -138,7 +138,7 @@ final class LockHistory {
         }
     }
 
-    /** What is written under a lock is by who holds it now, however late it comes. */
+    /** A guarded write must come from the current holder, however late it arrives. */
     private void checkWriter(String path, long token) {
         Entry holder = queues.first(GuardedWrite.queue(path));
         verdict.that(
@@ -147,24 +147,24 @@ final class LockHistory {
                 () -> "a write under the token " + Zxid.toString(token) + " takes effect, and the holder is " + holder);
     }
 
-    // What clients are told.
+    // Grants to clients.
 
     void onGranted(SimHold hold) {
         holds.add(hold);
-        if (hold.isOfPermits()) {
+        if (hold.isSemaphore()) {
             permits.onGranted(hold);
             return;
         }
         for (String path : hold.entries()) {
-            if (!takenAway.contains(path)) { // else somebody else may have it, and its owner is about to hear of that
-                checkAlone(hold, path);
+            if (!forceReleased.contains(path)) { // otherwise the lock may have moved on, with a notification in flight
+                checkExclusive(hold, path);
                 checkOrder(path);
                 checkToken(hold, path);
             }
         }
     }
 
-    private void checkAlone(SimHold hold, String path) {
+    private void checkExclusive(SimHold hold, String path) {
         for (SimHold other : holds) {
             sim.rareStates().sawIf(other.isHeld() && !other.isValid(), RareState.HOLDER_PAST_DEADLINE);
             verdict.that(
@@ -176,9 +176,9 @@ final class LockHistory {
 
     private boolean excludes(SimHold other, String path) {
         boolean shared = LockQueues.isShared(path);
-        return !other.isOfPermits()
+        return !other.isSemaphore()
                 && other.entries().stream()
-                        .filter(held -> !takenAway.contains(held))
+                        .filter(held -> !forceReleased.contains(held))
                         .anyMatch(held -> LockQueues.queue(held).equals(LockQueues.queue(path))
                                 && !(LockQueues.isShared(held) && shared));
     }
@@ -195,7 +195,7 @@ final class LockHistory {
         }
     }
 
-    /** Above all that were granted before and exclude it; who has stepped down keeps its own. */
+    /** The token must exceed those of all earlier conflicting grants. A downgraded lease keeps its token. */
     private void checkToken(SimHold hold, String path) {
         String queue = LockQueues.queue(path);
         Tokens last = tokens.getOrDefault(queue, new Tokens(0, 0));
@@ -215,9 +215,11 @@ final class LockHistory {
         holds.remove(hold);
     }
 
-    /** A client that has asked is shown that there is no such entry: if it held that, it must have been told. */
+    /**
+     * Called when a client reads that an entry is missing. If it held the entry, it must already have been notified.
+     */
     void onMissing(String path, long session) {
-        if (takenAway.contains(path)) {
+        if (forceReleased.contains(path)) {
             for (SimHold hold : holds) {
                 verdict.that(
                         hold.session() != session
@@ -229,15 +231,15 @@ final class LockHistory {
         }
     }
 
-    /** Whether somebody stood before one of its entries when they were made. */
+    /** Returns whether any of the hold's entries was blocked when it was created. */
     boolean hasWaited(SimHold hold) {
         return hold.entries().stream().map(queues::get).anyMatch(entry -> entry != null && entry.waits());
     }
 
-    // The end.
+    // Final checks.
 
     /**
-     * There have been no faults for longer than any session lives that nobody keeps: nobody waits, and nothing is left.
+     * Called once all abandoned sessions have had time to expire. No client may be waiting, and no entry may remain.
      */
     void onEnd(List<SimLocker> lockers) {
         for (Entry first : queues.first()) {
@@ -256,7 +258,7 @@ final class LockHistory {
         }
     }
 
-    /** Whether all queues are, and all permits are free. */
+    /** Returns whether all queues are empty and all permits are free. */
     boolean isEmpty() {
         return queues.isEmpty() && permits.isEmpty();
     }

@@ -13,10 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The queues of locks as the transactions made them: entries in the order in which they were made, not by their
- * numbers.
- */
+/** Lock queues as the committed transactions built them, in creation order rather than by sequence number. */
 final class LockQueues {
     static final int DIGITS = 10;
 
@@ -24,9 +21,9 @@ final class LockQueues {
     private static final String READER = "__READ__";
 
     /**
-     * An entry in a queue, or the tombstone in its stead.
+     * A queue entry, or the tombstone that replaces it.
      *
-     * @param waits whether somebody stood before it when it came
+     * @param waits whether it was blocked when it was created
      */
     record Entry(String path, long session, long order, long czxid, long sinceMs, boolean waits) {
         boolean isTombstone() {
@@ -73,7 +70,7 @@ final class LockQueues {
         return entries.isEmpty();
     }
 
-    /** At the end; but a reader that replaces a writer stands right behind it until that goes. */
+    /** Appends an entry. A reader that replaces a writer is placed directly after that writer instead. */
     void add(String path, long session, long czxid, long nowMs) {
         Entry writer = isShared(path) ? entries.get(path.replace(READER, WRITER)) : null;
         if (path.contains(EntryName.VICTIM)) {
@@ -108,24 +105,24 @@ final class LockQueues {
     }
 
     /**
-     * The session ends, and its entries go with it.
+     * Removes the entries of a session that has ended.
      *
-     * @return how many tombstones are left, if it has expired
+     * @return the number of tombstones that an expiry leaves
      */
     int close(long session, boolean expired, long nowMs) {
         List<Entry> ended = new ArrayList<>(of(session));
-        List<Entry> buried = ended.stream()
+        List<Entry> delayed = ended.stream()
                 .filter(entry -> expired && LockDelay.ms(entry.path) > 0 && isFirst(entry))
                 .toList();
         ended.forEach(this::remove);
         bySession.remove(session);
-        for (Entry entry : buried) {
+        for (Entry entry : delayed) {
             put(new Entry(entry.path.replace("/_c_", "/_d_"), 0, entry.order, entry.czxid, nowMs, false));
         }
-        return buried.size();
+        return delayed.size();
     }
 
-    /** Whether nobody stands before it whom it has to wait for. */
+    /** Returns whether no earlier entry blocks this one. */
     boolean isFirst(Entry entry) {
         return blocker(entry) == null;
     }
@@ -157,7 +154,7 @@ final class LockQueues {
                 || of(blocker.session).stream().anyMatch(next -> waitsFor(next, session, visited));
     }
 
-    /** Who stands first in each queue. */
+    /** Returns the head of each queue. */
     List<Entry> first() {
         return queues.values().stream()
                 .filter(queue -> !queue.isEmpty())
@@ -165,7 +162,7 @@ final class LockQueues {
                 .toList();
     }
 
-    /** Who stands first in that queue, or null. */
+    /** Returns the head of this queue, or null. */
     @Nullable
     Entry first(String queue) {
         TreeMap<Long, Entry> entries = queues.get(queue);
@@ -174,19 +171,21 @@ final class LockQueues {
                 : entries.firstEntry().getValue();
     }
 
-    /** Any entry of a session; of each queue the first is as likely as all others. Null if there is none. */
+    /**
+     * Returns a random entry that a session owns, or null. The head of a queue is as likely as all its other entries.
+     */
     @Nullable
-    Entry any(SimRandom dice) {
+    Entry any(SimRandom random) {
         List<Entry> candidates = new ArrayList<>();
         for (TreeMap<Long, Entry> queue : queues.values()) {
             List<Entry> entries = queue.values().stream()
                     .filter(entry -> !entry.isTombstone())
                     .toList();
             if (!entries.isEmpty()) {
-                candidates.add(dice.oneIn(2) ? entries.get(0) : dice.of(entries));
+                candidates.add(random.oneIn(2) ? entries.get(0) : random.of(entries));
             }
         }
-        return candidates.isEmpty() ? null : dice.of(candidates);
+        return candidates.isEmpty() ? null : random.of(candidates);
     }
 
     @Override

@@ -2,24 +2,24 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.client.LockLease;
 
-/** What a client does with what it holds, and how that ends. */
+/** Decides what a client does with a hold, and how the hold ends. */
 final class LockUse {
     private static final int HOLD_ON_MS = 100;
     private static final int LONG_EVERY = 15; // holds
 
     private final SimLocker owner;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final int holdMaxMs;
     private boolean ended;
     private boolean holdsOn;
 
-    LockUse(SimLocker owner, SimRandom dice, int holdMaxMs) {
+    LockUse(SimLocker owner, SimRandom random, int holdMaxMs) {
         this.owner = owner;
-        this.dice = dice;
+        this.random = random;
         this.holdMaxMs = holdMaxMs;
     }
 
-    /** Whether it gives nothing back. */
+    /** Sets whether the client keeps all its locks instead of releasing them. */
     void holdOn(boolean on) {
         holdsOn = on;
     }
@@ -28,24 +28,24 @@ final class LockUse {
         return holdsOn;
     }
 
-    /** From now on it holds nothing for long. */
+    /** Ends the long holds. */
     void endFaults() {
         ended = true;
     }
 
-    /** After how long a hold is to end by itself, at most. */
+    /** Returns a random maximum hold time. */
     int limitMs() {
-        return dice.between(1, 2 * holdMaxMs);
+        return random.between(1, 2 * holdMaxMs);
     }
 
     void begin(SimHold hold) {
-        boolean isLong = !ended && dice.oneIn(LONG_EVERY);
-        int ms = isLong ? dice.between(1_000, 6_000) : dice.between(1, holdMaxMs);
+        boolean isLong = !ended && random.oneIn(LONG_EVERY);
+        int ms = isLong ? random.between(1_000, 6_000) : random.between(1, holdMaxMs);
         LockLease lease = hold.lease();
-        if (lease != null && !hold.isShared() && dice.oneIn(4)) {
-            owner.process().later(dice.between(1, ms), () -> {
+        if (lease != null && !hold.isShared() && random.oneIn(4)) {
+            owner.process().later(random.between(1, ms), () -> {
                 if (hold.isValid()) {
-                    new GuardedWrite(owner.process(), dice, owner::config, lease).write();
+                    new GuardedWrite(owner.process(), random, owner::config, lease).write();
                 }
             });
         }
@@ -56,7 +56,7 @@ final class LockUse {
         owner.process().later(ms, () -> {
             if (holdsOn && !ended) {
                 endLater(hold, HOLD_ON_MS);
-            } else if (hold.isOfWriter() && hold.isValid() && dice.oneIn(2)) {
+            } else if (hold.isWriteLock() && hold.isValid() && random.oneIn(2)) {
                 owner.downgrade(hold);
             } else {
                 owner.release(hold);

@@ -6,56 +6,56 @@ import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.storage.JournalBytes;
 import org.jspecify.annotations.Nullable;
 
-/** A mistake that somebody might make, put between the core and the world. This one makes none. */
+/** A planted bug between the core and its environment. This base class changes nothing. */
 class Mutation {
     static final Mutation NONE = new Mutation();
 
-    /** What the core sends, on its way out; null if it never leaves. */
+    /** Intercepts an outgoing message. Returns null to drop it. */
     @Nullable
     Message onSend(SimNode node, int to, Message m) {
         return m;
     }
 
-    /** What comes in, on its way to the core; null if it never gets there. */
+    /** Intercepts an incoming message. Returns null to drop it. */
     @Nullable
     Message onReceive(SimNode node, int from, Message m) {
         return m;
     }
 
-    /** Called after the core has taken the message. */
+    /** Called after the core has processed the message. */
     void afterReceive(SimNode node, int from, Message m) {}
 
-    /** Whether the core hears at once that this write is durable, though it is not. */
+    /** Returns whether this write is reported as durable immediately, before it is. */
     boolean claimsDurable(SimNode node, WriteKind kind) {
         return false;
     }
 
-    /** Whether the journal gets this write at all. */
+    /** Returns whether this write reaches the journal at all. */
     boolean writes(SimNode node, WriteKind kind) {
         return true;
     }
 
-    /** Whether the write overtakes all that is pending. */
+    /** Returns whether this write overtakes all pending writes. */
     boolean overtakes(SimNode node, WriteKind kind) {
         return false;
     }
 
-    /** What the node finds on its disk. */
+    /** Returns the state that the server recovers from its disk. */
     DurableState onRecover(SimNode node, DurableState disk) {
         return disk;
     }
 
-    /** Whether a node goes on after a failed sync. */
+    /** Returns whether a server continues after a failed fsync. */
     boolean survivesFailedSync() {
         return false;
     }
 
-    /** Whether two proposals that are delivered together change places. */
+    /** Returns whether two proposals that are delivered together are swapped. */
     boolean swapsDeliveries(SimNode node) {
         return false;
     }
 
-    /** The zxid that a snapshot taken at {@code zxid} is said to be of. */
+    /** Returns the zxid with which a snapshot taken at {@code zxid} is labeled. */
     long labelsSnapshot(SimNode node, long zxid) {
         return zxid;
     }
@@ -63,27 +63,27 @@ class Mutation {
     /** Called when a node's role or phase has changed. */
     void onRoleChanged(SimNode node) {}
 
-    /** Whether recovery takes a damaged record for the torn end of the journal. */
-    boolean takesDamageForTorn() {
+    /** Returns whether recovery treats a corrupt record as the journal's torn tail. */
+    boolean treatsCorruptionAsTorn() {
         return false;
     }
 
-    /** Whether a server applies a proposal as soon as it is in its log. */
+    /** Returns whether a server applies a proposal as soon as it is in its log. */
     boolean appliesUncommitted(SimNode node) {
         return false;
     }
 
-    /** Whether a server speaks its own newest version of the protocol with everybody. */
-    boolean speaksNewestVersion() {
+    /** Returns whether a server uses its own newest protocol version with every peer. */
+    boolean alwaysUsesNewestVersion() {
         return false;
     }
 
-    /** What is done wrong with the bytes of a journal. */
+    /** Returns the bug to plant in the journal's byte-level behavior. */
     JournalBytes.Mistake journalMistake() {
         return JournalBytes.Mistake.NONE;
     }
 
-    /** Whether recovery takes a torn record for whole. */
+    /** Returns whether recovery treats a torn record as intact. */
     boolean ignoresChecksums() {
         return false;
     }
@@ -93,7 +93,7 @@ class Mutation {
         return committed;
     }
 
-    /** What a write to the journal is for. */
+    /** The purpose of a journal write. */
     enum WriteKind {
         APPEND,
         TRUNCATE,

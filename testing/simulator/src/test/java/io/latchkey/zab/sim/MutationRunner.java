@@ -6,18 +6,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Runs seeds with a mistake planted until a checker or an invariant tells of it. */
+/** Runs seeds with a planted bug until a checker or an invariant detects it. */
 final class MutationRunner {
-    /**
-     * Which seed found the mistake, and what told of it: a checker by its name, or an invariant of the core or tree.
-     */
+    /** The seed that exposed the bug, and what detected it: a named checker, or an invariant of the core or tree. */
     record Kill(long seed, String by, boolean isInvariant) {
         /** Parses the result of {@link #huntHere}. */
-        static @Nullable Kill of(String words) {
-            int space = words.indexOf(' ');
+        static @Nullable Kill of(String result) {
+            int space = result.indexOf(' ');
             return space < 0
                     ? null
-                    : new Kill(Long.parseLong(words.substring(0, space)), words.substring(space + 1), false);
+                    : new Kill(Long.parseLong(result.substring(0, space)), result.substring(space + 1), false);
         }
 
         @Override
@@ -30,10 +28,10 @@ final class MutationRunner {
 
     private MutationRunner() {}
 
-    /** The first seed that finds the mistake, or null. */
-    static @Nullable Kill hunt(Mutations mistake, long firstSeed, int seeds) {
+    /** Returns the first seed that detects the bug, or null. */
+    static @Nullable Kill hunt(Mutations mutation, long firstSeed, int seeds) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
-            Kill kill = run(mistake.plan(seed), mistake.plant());
+            Kill kill = run(mutation.plan(seed), mutation.plant());
             if (kill != null) {
                 return kill;
             }
@@ -52,9 +50,9 @@ final class MutationRunner {
         return "";
     }
 
-    /** Null if nothing tells of the mistake; a run that merely breaks off or does not come good does not count. */
-    static @Nullable Kill run(Plan plan, Mutation mistake) {
-        Finding finding = Finding.of(plan, () -> mistake);
+    /** Returns null if nothing detects the bug. An unexpected error or a liveness failure does not count. */
+    static @Nullable Kill run(Plan plan, Mutation mutation) {
+        Finding finding = Finding.of(plan, () -> mutation);
         if (finding == null
                 || finding.kind() == Finding.Kind.ERROR
                 || finding.by().equals("Liveness")) {
@@ -63,33 +61,31 @@ final class MutationRunner {
         return new Kill(plan.setup().seed(), finding.by(), finding.kind() == Finding.Kind.INVARIANT);
     }
 
-    /**
-     * Where a hunt begins, and what it gives: the seeds that it took, and what told of the mistake; null if nothing
-     * did.
-     */
+    /** A search for one bug from a given seed. Returns the detecting seed and checker, or null. */
     private interface Hunt {
         @Nullable
         Kill from(long firstSeed);
     }
 
     /**
-     * Five hunts for each mistake, of at most so many seeds each; a line of a table for each.
+     * Searches five times for each bug, with at most {@code seeds} seeds each, and prints one table row per bug.
      *
-     * @return whether all hunts were successful
+     * @return whether every search detected its bug
      */
     static boolean huntAll(int seeds, PrintStream out) {
         boolean all = true;
-        for (Mutations mistake : Mutations.values()) {
-            all &= hunt(mistake.name(), mistake.what(), first -> hunt(mistake, first, seeds), out);
+        for (Mutations mutation : Mutations.values()) {
+            all &= hunt(mutation.name(), mutation.description(), first -> hunt(mutation, first, seeds), out);
         }
-        for (SourceMutation mistake : SourceMutation.all()) {
-            MutatedClassLoader loader = MutatedClassLoader.with(mistake);
-            all &= hunt(mistake.name(), mistake.what(), first -> loader.hunt(mistake.runs(), first, seeds), out);
+        for (SourceMutation mutation : SourceMutation.all()) {
+            MutatedClassLoader loader = MutatedClassLoader.with(mutation);
+            all &= hunt(
+                    mutation.name(), mutation.description(), first -> loader.hunt(mutation.runs(), first, seeds), out);
         }
         return all;
     }
 
-    private static boolean hunt(String name, String what, Hunt hunt, PrintStream out) {
+    private static boolean hunt(String name, String description, Hunt hunt, PrintStream out) {
         boolean all = true;
         long[] needed = new long[HUNTS];
         Set<String> by = new TreeSet<>();
@@ -103,7 +99,7 @@ final class MutationRunner {
         Arrays.sort(needed);
         out.printf(
                 "| `%s` | %s | %d | %d | %s |%n",
-                name, what, needed[HUNTS / 2], needed[HUNTS - 1], String.join(", ", by));
+                name, description, needed[HUNTS / 2], needed[HUNTS - 1], String.join(", ", by));
         return all;
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Mistakes that are known to happen, each made on purpose, to see that the checkers find it. */
+/** Known kinds of bugs, planted deliberately to verify that the checkers detect them. */
 enum Mutations {
     ACK_BEFORE_SYNC(1, "a follower acknowledges proposals before they are on disk", QuorumMutations.AckBeforeSync::new),
     NEWLEADER_ACK_BEFORE_SYNC(
@@ -118,27 +118,32 @@ enum Mutations {
     BOND_NUMBERS_IGNORED(
             8, "messages of an old bond between leader and follower are taken", SyncMutations.BondsIgnored::new);
 
-    private static final int NODES = 3; // where the profile is given
+    private static final int NODES = 3; // if a profile is specified
 
     private final int foundAt;
     private final @Nullable FaultProfile profile;
-    private final String what;
-    private final Supplier<Mutation> maker;
+    private final String description;
+    private final Supplier<Mutation> factory;
 
-    /** @param foundAt the first seed that finds it */
-    Mutations(int foundAt, String what, Supplier<Mutation> maker) {
-        this(foundAt, null, what, maker);
+    /**
+     * @param foundAt the first seed that detects the bug
+     */
+    Mutations(int foundAt, String description, Supplier<Mutation> factory) {
+        this(foundAt, null, description, factory);
     }
 
-    /** @param profile with three nodes, for one that hardly shows in any other; null for what each seed says */
-    Mutations(int foundAt, @Nullable FaultProfile profile, String what, Supplier<Mutation> maker) {
+    /**
+     * @param profile the profile, with three servers, for a bug that rarely shows otherwise; null to derive it from the
+     *     seed
+     */
+    Mutations(int foundAt, @Nullable FaultProfile profile, String description, Supplier<Mutation> factory) {
         this.foundAt = foundAt;
         this.profile = profile;
-        this.what = what;
-        this.maker = maker;
+        this.description = description;
+        this.factory = factory;
     }
 
-    /** The first seed that was seen to find it. */
+    /** Returns the first seed that is known to detect the bug. */
     int foundAt() {
         return foundAt;
     }
@@ -149,12 +154,12 @@ enum Mutations {
         return plan.withLockers(List.of());
     }
 
-    String what() {
-        return what;
+    String description() {
+        return description;
     }
 
-    /** A fresh one for each run. */
+    /** Returns a new instance for each run. */
     Mutation plant() {
-        return maker.get();
+        return factory.get();
     }
 }

@@ -11,29 +11,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulator finds what it is there to find: each known mistake, made on purpose, and soon. */
+/** The simulator must detect each planted bug within a few seeds. */
 @Tag("e2e")
 class MutationsTest {
-    /** Runs before the seed that is known to find the mistake: it is found, not merely replayed. */
+    /** The search starts before the known seed, so that the bug is found and not merely replayed. */
     private static final int SEEDS_BEFORE = 2;
 
     private static final int SEEDS_MAX = 300;
 
     @ParameterizedTest
     @EnumSource(Mutations.class)
-    void a_checker_or_an_invariant_tells_of_it(Mutations mistake) {
-        long first = Math.max(1, mistake.foundAt() - SEEDS_BEFORE);
-        Kill kill = MutationRunner.hunt(mistake, first, SEEDS_MAX);
+    void planted_bug_is_detected_by_a_checker_or_an_invariant(Mutations mutation) {
+        long first = Math.max(1, mutation.foundAt() - SEEDS_BEFORE);
+        Kill kill = MutationRunner.hunt(mutation, first, SEEDS_MAX);
         assertThat(kill)
-                .as("%s (%s) was not found by seeds %d to %d", mistake, mistake.what(), first, first + SEEDS_MAX - 1)
+                .as(
+                        "%s (%s) was not found by seeds %d to %d",
+                        mutation, mutation.description(), first, first + SEEDS_MAX - 1)
                 .isNotNull();
-        assertThat(MutationRunner.run(mistake.plan(kill.seed()), Mutation.NONE))
-                .as("without %s, nothing is wrong with seed %d", mistake, kill.seed())
+        assertThat(MutationRunner.run(mutation.plan(kill.seed()), Mutation.NONE))
+                .as("without %s, nothing is wrong with seed %d", mutation, kill.seed())
                 .isNull();
     }
 
     @Test
-    void an_ensemble_that_does_not_come_good_is_told_of() {
+    void cluster_that_never_elects_a_leader_fails_the_liveness_check() {
         Mutation leaderless = new Mutation() {
             @Override
             @Nullable

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** What can happen between processes. */
+/** Network faults. */
 final class NetworkFaults {
     private NetworkFaults() {}
 
@@ -23,33 +23,33 @@ final class NetworkFaults {
 
     static void cutPair(FaultInjection s) {
         Pair pair = Pair.any(s);
-        cut(s, pair.a, pair.b, s.whileMs());
+        cut(s, pair.a, pair.b, s.durationMs());
     }
 
-    private static void cut(FaultInjection s, SimNode a, SimNode b, int whileMs) {
+    private static void cut(FaultInjection s, SimNode a, SimNode b, int durationMs) {
         s.network().cut(a.index(), b.index());
-        s.later(whileMs, () -> s.network().heal(a.index(), b.index()));
+        s.later(durationMs, () -> s.network().heal(a.index(), b.index()));
     }
 
     static void halfOpen(FaultInjection s) {
         Pair pair = Pair.any(s);
         s.network().halfOpen(pair.a.index(), pair.b.index());
-        s.later(s.whileMs(), () -> s.network().heal(pair.a.index(), pair.b.index()));
+        s.later(s.durationMs(), () -> s.network().heal(pair.a.index(), pair.b.index()));
     }
 
     static void refuse(FaultInjection s) {
         Pair pair = Pair.any(s);
         s.network().refuse(pair.a.index(), pair.b.index());
-        int whileMs = s.whileMs();
-        if (s.dice().oneIn(2)) {
-            s.later(s.dice().between(1, whileMs), () -> s.network().reset(pair.a.index(), pair.b.index()));
+        int durationMs = s.durationMs();
+        if (s.random().oneIn(2)) {
+            s.later(s.random().between(1, durationMs), () -> s.network().reset(pair.a.index(), pair.b.index()));
         }
-        s.later(whileMs, () -> s.network().heal(pair.a.index(), pair.b.index()));
+        s.later(durationMs, () -> s.network().heal(pair.a.index(), pair.b.index()));
     }
 
     static void isolate(FaultInjection s) {
         List<SimNode> shuffled = s.shuffled();
-        int minority = s.dice().between(1, (shuffled.size() - 1) / 2);
+        int minority = s.random().between(1, (shuffled.size() - 1) / 2);
         partition(s, shuffled, (a, b) -> (shuffled.indexOf(a) < minority) == (shuffled.indexOf(b) < minority));
     }
 
@@ -78,92 +78,92 @@ final class NetworkFaults {
         });
     }
 
-    /** Cuts whoever does not see each other, for a while. */
-    private static void partition(FaultInjection s, List<SimNode> nodes, BiPredicate<SimNode, SimNode> see) {
-        int whileMs = s.whileMs();
+    /** Temporarily cuts the links between all pairs that must not reach each other. */
+    private static void partition(FaultInjection s, List<SimNode> nodes, BiPredicate<SimNode, SimNode> canReach) {
+        int durationMs = s.durationMs();
         for (SimNode a : nodes) {
             for (SimNode b : nodes) {
-                if (a.index() < b.index() && !see.test(a, b)) {
-                    cut(s, a, b, whileMs);
+                if (a.index() < b.index() && !canReach.test(a, b)) {
+                    cut(s, a, b, durationMs);
                 }
             }
         }
     }
 
-    private static void stall(FaultInjection s, SimNode from, SimNode to, int whileMs) {
+    private static void stall(FaultInjection s, SimNode from, SimNode to, int durationMs) {
         s.network().stall(from.index(), to.index());
-        s.later(whileMs, () -> s.network().flow(from.index(), to.index()));
+        s.later(durationMs, () -> s.network().flow(from.index(), to.index()));
     }
 
     static void stallOneWay(FaultInjection s) {
         Pair pair = Pair.any(s);
-        stall(s, pair.a, pair.b, s.whileMs());
+        stall(s, pair.a, pair.b, s.durationMs());
     }
 
     static void stallNode(FaultInjection s) {
         SimNode node = s.any();
         for (SimNode other : s.nodes()) {
             if (other != node) {
-                stall(s, node, other, s.whileMs());
-                stall(s, other, node, s.whileMs());
+                stall(s, node, other, s.durationMs());
+                stall(s, other, node, s.durationMs());
             }
         }
     }
 
     static void deafen(FaultInjection s) {
         SimNode node = s.any();
-        int whileMs = s.whileMs();
-        s.nodes().stream().filter(other -> other != node).forEach(other -> stall(s, other, node, whileMs));
+        int durationMs = s.durationMs();
+        s.nodes().stream().filter(other -> other != node).forEach(other -> stall(s, other, node, durationMs));
     }
 
     static void mute(FaultInjection s) {
         SimNode node = s.any();
-        int whileMs = s.whileMs();
-        s.nodes().stream().filter(other -> other != node).forEach(other -> stall(s, node, other, whileMs));
+        int durationMs = s.durationMs();
+        s.nodes().stream().filter(other -> other != node).forEach(other -> stall(s, node, other, durationMs));
     }
 
     static void muteInSync(FaultInjection s) {
-        FaultWindow moment = s.dice().of(FaultWindow.OF_SPEECH);
-        int whileMs = s.dice().between(1_000, 6_000);
+        FaultWindow window = s.random().of(FaultWindow.MESSAGE_WINDOWS);
+        int durationMs = s.random().between(1_000, 6_000);
         s.whenSoon(
-                moment::isNow,
+                window::isNow,
                 node -> s.nodes().stream()
                         .filter(other -> other != node)
-                        .forEach(other -> stall(s, node, other, whileMs)));
+                        .forEach(other -> stall(s, node, other, durationMs)));
     }
 
     static void swizzle(FaultInjection s) {
         List<Pair> pairs = new ArrayList<>();
         for (SimNode from : s.shuffled()) {
             for (SimNode to : s.nodes()) {
-                if (from != to && s.dice().oneIn(2)) {
+                if (from != to && s.random().oneIn(2)) {
                     pairs.add(new Pair(from, to));
                 }
             }
         }
         int clogMs = 0;
         for (Pair pair : pairs) {
-            clogMs += s.dice().between(0, 40);
+            clogMs += s.random().between(0, 40);
             s.later(clogMs, () -> s.network().stall(pair.a.index(), pair.b.index()));
         }
-        int flowMs = clogMs + s.whileMs();
+        int flowMs = clogMs + s.durationMs();
         while (!pairs.isEmpty()) {
-            Pair pair = pairs.remove(s.dice().below(pairs.size()));
-            flowMs += s.dice().between(0, 40);
+            Pair pair = pairs.remove(s.random().below(pairs.size()));
+            flowMs += s.random().between(0, 40);
             s.later(flowMs, () -> s.network().flow(pair.a.index(), pair.b.index()));
         }
     }
 
     static void cutClients(FaultInjection s) {
         List<SimNode> servers =
-                s.shuffled().subList(0, s.dice().between(1, s.nodes().size() - 1));
+                s.shuffled().subList(0, s.random().between(1, s.nodes().size() - 1));
         List<SimClient> clients =
-                s.sim().clientList().stream().filter(c -> s.dice().oneIn(2)).toList();
+                s.sim().clientList().stream().filter(c -> s.random().oneIn(2)).toList();
         clients.forEach(client -> client.cutFrom(servers));
         List<SimLocker> lockers =
-                s.sim().lockers().stream().filter(l -> s.dice().oneIn(2)).toList();
+                s.sim().lockers().stream().filter(l -> s.random().oneIn(2)).toList();
         lockers.forEach(locker -> locker.process().cutFrom(servers));
-        s.later(s.whileMs(), () -> {
+        s.later(s.durationMs(), () -> {
             clients.forEach(client -> client.heal(s.nodes()));
             lockers.forEach(locker -> locker.process().heal(s.nodes()));
         });

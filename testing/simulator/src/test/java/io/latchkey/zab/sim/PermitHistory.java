@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that never more permits of the semaphore are taken than there are. Who has waited looks first and takes then:
- * for it counts what there were at any time since it looked.
+ * Checks that a semaphore never grants more permits than its maximum. A waiter reads the maximum before it acquires, so
+ * any maximum in effect since that read is allowed.
  */
 final class PermitHistory {
     private static final String PERMITS = "Permits";
@@ -16,7 +16,7 @@ final class PermitHistory {
     private final Verdict verdict;
     private final Map<String, Long> taken = new HashMap<>(); // session by path
     private final TreeMap<Long, Long> maxima = new TreeMap<>(Map.of(0L, (long) PermitMax.INITIAL)); // by zxid
-    private final Map<String, Long> looks = new HashMap<>(); // zxid of the maximum that was seen, by entry
+    private final Map<String, Long> maximumReadAt = new HashMap<>(); // by entry: zxid of the maximum it read
 
     PermitHistory(Verdict verdict) {
         this.verdict = verdict;
@@ -31,7 +31,7 @@ final class PermitHistory {
             long since = zxid;
             for (Txn op : multi.ops()) {
                 if (op instanceof Txn.Delete entry) {
-                    since = Math.min(since, looks.getOrDefault(entry.path(), zxid));
+                    since = Math.min(since, maximumReadAt.getOrDefault(entry.path(), zxid));
                 }
                 onOp(zxid, since, op);
             }
@@ -45,8 +45,8 @@ final class PermitHistory {
                 && isPermit(create.path())
                 && create.path().startsWith(SEMAPHORE)) {
             taken.put(create.path(), create.ephemeralOwner());
-            long most = mostSince(since);
-            verdict.that(taken.size() <= most, PERMITS, () -> "there are " + most + ", and taken are " + taken);
+            long limit = maximumSince(since);
+            verdict.that(taken.size() <= limit, PERMITS, () -> "there are " + limit + ", and taken are " + taken);
         } else if (op instanceof Txn.Create create && create.path().equals(PermitMax.PATH)) {
             maxima.put(zxid, Results.number(create.data()));
         } else if (op instanceof Txn.SetData set && set.path().equals(PermitMax.PATH)) {
@@ -58,17 +58,17 @@ final class PermitHistory {
         }
     }
 
-    private long mostSince(long zxid) {
-        long most = maxima.floorEntry(zxid).getValue();
+    private long maximumSince(long zxid) {
+        long limit = maxima.floorEntry(zxid).getValue();
         for (long later : maxima.tailMap(zxid).values()) {
-            most = Math.max(most, later);
+            limit = Math.max(limit, later);
         }
-        return most;
+        return limit;
     }
 
-    /** Who asks for permits from that entry has seen that there are enough, in the tree as of then. */
-    void onLooked(String entry, long zxid) {
-        looks.put(entry, zxid);
+    /** Records that this entry's owner saw enough free permits in the tree as of {@code zxid}. */
+    void onMaximumRead(String entry, long zxid) {
+        maximumReadAt.put(entry, zxid);
     }
 
     void onGranted(SimHold hold) {

@@ -2,41 +2,43 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.client.DSemaphore;
 
-/** How many permits the semaphore has, as one client says it: now fewer, now more, and in the end enough for all. */
+/** One client's changes to the semaphore's maximum: up and down at random, and finally enough for every waiter. */
 final class PermitMax {
     static final String PATH = SimLocker.ROOT + "/s/max";
 
-    /** How many there are as long as nobody says it in the tree; nobody wants more at once. */
+    /** The maximum while none is stored in the tree. No client requests more at once. */
     static final int INITIAL = 3;
 
     private static final int EVERY = 60; // actions
 
     private final ClientProcess process;
-    private final SimRandom dice;
+    private final SimRandom random;
     private boolean changed;
     private boolean writing;
 
-    PermitMax(ClientProcess process, SimRandom dice) {
+    PermitMax(ClientProcess process, SimRandom random) {
         this.process = process;
-        this.dice = dice;
+        this.random = random;
     }
 
-    /** Whether it has been left as all can do with. */
+    /** Returns whether the maximum is back at a value that satisfies every request. */
     boolean isSettled() {
         return !changed && !writing;
     }
 
-    /** @param ending whether nobody asks for more, and all who wait must get theirs */
+    /**
+     * @param ending whether new requests have stopped and all waiters must be granted
+     */
     void act(DSemaphore semaphore, boolean ending) {
         if (writing) {
             return;
         }
         if (ending && changed) {
             write(semaphore, INITIAL, true);
-        } else if (!ending && dice.oneIn(EVERY) && !process.sim().limits().hasDataLimit()) {
+        } else if (!ending && random.oneIn(EVERY) && !process.sim().limits().hasDataLimit()) {
             // At the data limit, it might be impossible to restore the initial value.
             changed = true;
-            write(semaphore, dice.between(0, INITIAL + 1), false);
+            write(semaphore, random.between(0, INITIAL + 1), false);
         }
     }
 

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What a run does: all that its setup draws, or as much of it as a {@link Shrinker} has left.
+ * The contents of a run: everything that its setup generates, or what a {@link Shrinker} has left of it.
  *
- * @param faultMs when the faults end, in virtual time
- * @param plannedFaults in order of time
- * @param clients numbers of those that take part; each number makes its own random choices
- * @param lockers numbers of the clients that take locks, likewise
- * @param operationsMax how many operations clients may ask for, all together
+ * @param faultMs the virtual time at which the faults end
+ * @param plannedFaults the faults, in time order
+ * @param clients the numbers of the participating clients; each number has its own random stream
+ * @param lockers the numbers of the lock clients, likewise
+ * @param operationsMax the total number of operations that the clients may request
  */
 record Plan(
         Setup setup,
@@ -31,28 +31,31 @@ record Plan(
     }
 
     static Plan of(Setup setup) {
-        SimRandom dice = SimRandom.of(setup.seed(), SimRandom.Of.FAULTS, 0);
+        SimRandom random = SimRandom.of(setup.seed(), SimRandom.Of.FAULTS, 0);
         FaultProfile profile = setup.profile();
-        int faultMs = dice.between(3_000, 15_000);
-        List<Integer> clients = IntStream.range(0, dice.between(3, 12)).boxed().toList();
-        List<Fault> faults = someOf(profile.faults(), dice);
-        int everyMs = dice.between(profile.faultEveryMinMs(), profile.faultEveryMaxMs());
+        int faultMs = random.between(3_000, 15_000);
+        List<Integer> clients =
+                IntStream.range(0, random.between(3, 12)).boxed().toList();
+        List<Fault> faults = someOf(profile.faults(), random);
+        int everyMs = random.between(profile.faultEveryMinMs(), profile.faultEveryMaxMs());
         List<PlannedFault> plannedFaults = new ArrayList<>();
-        for (int at = dice.between(1, 2 * everyMs); at < faultMs; at += dice.between(1, 2 * everyMs)) {
-            plannedFaults.add(new PlannedFault(at, dice.of(faults), dice.below(Integer.MAX_VALUE)));
+        for (int at = random.between(1, 2 * everyMs); at < faultMs; at += random.between(1, 2 * everyMs)) {
+            plannedFaults.add(new PlannedFault(at, random.of(faults), random.below(Integer.MAX_VALUE)));
         }
         plannedFaults.addAll(UpgradeFaults.plannedFaults(setup.seed(), faultMs));
         plannedFaults.addAll(LossFaults.plannedFaults(setup.seed(), faultMs));
         plannedFaults.sort(Comparator.comparingInt(PlannedFault::atMs));
         Plan plan = new Plan(setup, faultMs, plannedFaults, clients, List.of(), Integer.MAX_VALUE);
-        SimRandom ofLocks = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.OF_ALL);
-        boolean locked = ofLocks.oneIn(LOCKED_EVERY);
-        return locked ? plan.locked(ofLocks, ofLocks.oneIn(10) ? SimLocker.BUSY : 0, ofLocks.between(2, 4)) : plan;
+        SimRandom lockRandom = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.SHARED_STREAM);
+        boolean locked = lockRandom.oneIn(LOCKED_EVERY);
+        return locked
+                ? plan.locked(lockRandom, lockRandom.oneIn(10) ? SimLocker.BUSY : 0, lockRandom.between(2, 4))
+                : plan;
     }
 
-    private Plan locked(SimRandom dice, int first, int count) {
+    private Plan locked(SimRandom random, int first, int count) {
         List<PlannedFault> more = new ArrayList<>(plannedFaults);
-        more.addAll(LockFaults.plannedFaults(dice, faultMs));
+        more.addAll(LockFaults.plannedFaults(random, faultMs));
         more.sort(Comparator.comparingInt(PlannedFault::atMs));
         return withFaults(more).withLockers(lockers(first, count));
     }
@@ -61,28 +64,30 @@ record Plan(
         return IntStream.range(first, first + count).boxed().toList();
     }
 
-    /** The same, with more clients that take locks, as often as they can; in half of the runs faults hit only them. */
+    /**
+     * Returns this plan with more lock clients, at their maximum rate. In half of the runs, only they suffer faults.
+     */
     Plan locked() {
-        SimRandom dice = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.OF_ALL);
-        boolean onlyLockers = dice.oneIn(2);
+        SimRandom random = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.SHARED_STREAM);
+        boolean onlyLockers = random.oneIn(2);
         List<PlannedFault> others = plannedFaults.stream()
                 .filter(planned -> !onlyLockers && !planned.fault().isForLocks())
                 .toList();
-        return withFaults(others).locked(dice, SimLocker.BUSY, dice.between(2, 8));
+        return withFaults(others).locked(random, SimLocker.BUSY, random.between(2, 8));
     }
 
-    /** About half of them, at least one: what never happens in a run makes room for what does. */
-    private static List<Fault> someOf(List<Fault> all, SimRandom dice) {
+    /** Selects about half of the faults, and at least one. Omitting some lets the others happen more often. */
+    private static List<Fault> someOf(List<Fault> all, SimRandom random) {
         List<Fault> some = new ArrayList<>();
         for (Fault fault : all) {
-            if (dice.oneIn(2)) {
+            if (random.oneIn(2)) {
                 some.add(fault);
             }
         }
-        return some.isEmpty() ? List.of(dice.of(all)) : some;
+        return some.isEmpty() ? List.of(random.of(all)) : some;
     }
 
-    /** Servers that are there and belong to nobody, where servers may come and go. */
+    /** Returns the number of running servers outside the initial configuration, for runs with membership changes. */
     int spares() {
         return plannedFaults.stream().anyMatch(planned -> planned.fault() == Fault.RECONFIGURE) ? SPARES : 0;
     }
@@ -107,7 +112,7 @@ record Plan(
         return new Plan(setup.withNodes(nodes), faultMs, plannedFaults, clients, lockers, operationsMax);
     }
 
-    /** The faults end earlier, and those planned for later never happen. */
+    /** Returns this plan with an earlier end of the fault phase, and without the faults after it. */
     Plan endingAt(int ms) {
         List<PlannedFault> before =
                 plannedFaults.stream().filter(planned -> planned.atMs() < ms).toList();

@@ -1,9 +1,9 @@
 package io.latchkey.zab.sim;
 
 /**
- * One thing that goes wrong.
+ * One scheduled fault.
  *
- * @param atMs when, in virtual time
- * @param dice decides whom it hits and for how long
+ * @param atMs the virtual time
+ * @param seed determines its victims and duration
  */
-record PlannedFault(int atMs, Fault fault, int dice) {}
+record PlannedFault(int atMs, Fault fault, int seed) {}

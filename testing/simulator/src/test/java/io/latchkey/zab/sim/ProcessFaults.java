@@ -1,6 +1,6 @@
 package io.latchkey.zab.sim;
 
-/** What can happen to a process. */
+/** Process faults. */
 final class ProcessFaults {
     private static final int DAY_MS = 86_400_000;
 
@@ -14,8 +14,8 @@ final class ProcessFaults {
         SimNode node = s.any();
         if (node.isUp()) {
             s.sim().stats().crashes++;
-            node.crashAfterEffects(s.dice().between(1, 12));
-            s.later(s.dice().between(1, 300) + s.whileMs(), () -> {
+            node.crashAfterEffects(s.random().between(1, 12));
+            s.later(s.random().between(1, 300) + s.durationMs(), () -> {
                 node.crashAfterEffects(-1);
                 if (!node.isUp()) {
                     node.start();
@@ -40,7 +40,7 @@ final class ProcessFaults {
             if (node.isUp()) {
                 s.sim().stats().crashes++;
                 node.crash();
-                s.restart(node, s.dice().between(1, 20));
+                s.restart(node, s.random().between(1, 20));
             }
         }
     }
@@ -50,22 +50,22 @@ final class ProcessFaults {
         if (node.isUp()) {
             s.sim().stats().crashes++;
             node.crash();
-            startAndCrash(s, node, s.dice().between(1, 5));
+            startAndCrash(s, node, s.random().between(1, 5));
         }
     }
 
     private static void startAndCrash(FaultInjection s, SimNode node, int times) {
-        s.later(s.dice().between(1, 60), () -> {
+        s.later(s.random().between(1, 60), () -> {
             if (node.isUp()) {
                 return;
             }
             if (times > 0) {
                 s.sim().stats().crashes++;
-                node.crashAfterEffects(s.dice().between(1, 4));
+                node.crashAfterEffects(s.random().between(1, 4));
             }
             node.start();
             if (times > 0) {
-                s.later(s.dice().between(1, 60), () -> {
+                s.later(s.random().between(1, 60), () -> {
                     if (node.isUp()) {
                         node.crash();
                     }
@@ -77,8 +77,8 @@ final class ProcessFaults {
 
     static void crashInWrite(FaultInjection s) {
         s.whenSoon(
-                s.dice().of(FaultWindow.OF_WRITING)::isNow,
-                node -> s.later(s.dice().between(0, 8), () -> s.crash(node)));
+                s.random().of(FaultWindow.WRITE_WINDOWS)::isNow,
+                node -> s.later(s.random().between(0, 8), () -> s.crash(node)));
     }
 
     static void powerCut(FaultInjection s) {
@@ -87,28 +87,28 @@ final class ProcessFaults {
             s.sim().stats().crashes++;
             s.network().losePower(node.index());
             node.crash();
-            s.restart(node, s.whileMs());
+            s.restart(node, s.durationMs());
         }
     }
 
     static void pause(FaultInjection s) {
         SimNode node = s.any();
         node.pause();
-        s.later(s.whileMs(), node::resume);
+        s.later(s.durationMs(), node::resume);
     }
 
     static void pauseLeader(FaultInjection s) {
         SimNode leader = s.leader();
         if (leader != null) {
-            int patienceMs = leader.config().syncLimitTicks() * SimNode.TICK_MS;
+            int timeoutMs = leader.config().syncLimitTicks() * SimNode.TICK_MS;
             leader.pause();
-            s.later(patienceMs + s.dice().between(-80, 80), leader::resume);
+            s.later(timeoutMs + s.random().between(-80, 80), leader::resume);
         }
     }
 
     static void stepClock(FaultInjection s) {
         SimNode node = s.any();
-        int ms = s.dice().between(-DAY_MS, DAY_MS);
+        int ms = s.random().between(-DAY_MS, DAY_MS);
         s.sim().rareStates().sawIf(ms < 0 && node.isLeading(), RareState.CLOCK_STEPPED_BACK);
         node.wallClock().step(ms);
     }

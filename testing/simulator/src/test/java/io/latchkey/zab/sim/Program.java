@@ -1,13 +1,13 @@
 package io.latchkey.zab.sim;
 
-/** A version of the program that a node runs: what it speaks with others, and how it writes to its disk. */
+/** A server version: the peer protocol versions that it supports, and the disk formats that it writes and reads. */
 enum Program {
-    /** It writes the first formats wherever they say what is to be said, and reads the present ones. */
+    /** Writes the first formats wherever they can express the data, and reads the current ones. */
     BEFORE(1, 2, 2, 2),
     PRESENT(2, 2, 2, 2),
-    /** It speaks with the present one still. */
+    /** Still compatible with the current version. */
     NEXT(3, 3, 2, 3),
-    /** It does not any more. */
+    /** No longer compatible with the current version. */
     AFTER_NEXT(3, 3, 3, 3);
 
     private final int writes;
@@ -22,17 +22,17 @@ enum Program {
         this.peerMax = peerMax;
     }
 
-    /** Whether it understands COMMITIFDURABLE. */
+    /** Returns whether it supports COMMITIFDURABLE. */
     boolean commitsIfDurable() {
         return this != BEFORE;
     }
 
-    /** The format of journal and snapshots that it writes. */
+    /** Returns the journal and snapshot format that it writes. */
     int writes() {
         return writes;
     }
 
-    /** The last format that it reads. */
+    /** Returns the newest format that it reads. */
     int reads() {
         return reads;
     }
@@ -41,11 +41,11 @@ enum Program {
         return peerMax;
     }
 
-    boolean speaksWith(Program other) {
+    boolean isCompatibleWith(Program other) {
         return peerMin <= other.peerMax && other.peerMin <= peerMax;
     }
 
-    /** The version of what they say to each other, who speak with each other. */
+    /** Returns the protocol version that two compatible servers negotiate. */
     int versionWith(Program other) {
         return Math.min(peerMax, other.peerMax);
     }

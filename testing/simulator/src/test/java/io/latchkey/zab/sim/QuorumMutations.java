@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Mistakes about who has what, and what may be committed. */
+/** Planted bugs in counting acks and deciding what is committed. */
 final class QuorumMutations {
     private QuorumMutations() {}
 
@@ -45,7 +45,7 @@ final class QuorumMutations {
         }
     }
 
-    /** A leader tells its followers what it has, where two servers are no quorum. */
+    /** A leader sends COMMITIFDURABLE although two servers are not a quorum. */
     static final class QuorumOfTwo extends Mutation {
         @Override
         Message onSend(SimNode node, int to, Message m) {
@@ -60,9 +60,9 @@ final class QuorumMutations {
         }
     }
 
-    /** What one server acknowledges counts for others. */
+    /** One server's ack is counted for other servers. */
     private abstract static class AckCountedForOthers extends Mutation {
-        /** At each node, of each peer. */
+        /** Follower session numbers, by leader and peer. */
         final Map<Integer, Map<Integer, Long>> sessions = new HashMap<>();
 
         /** Whether this leader counts an ack of {@code from} for {@code other}. */
@@ -126,7 +126,7 @@ final class QuorumMutations {
         }
     }
 
-    /** A configuration holds from when it is committed: until then the outgoing members decide alone. */
+    /** A configuration takes effect only when it is committed. Until then, the outgoing members decide alone. */
     static final class ConfigWhenCommitted extends AckCountedForOthers {
         @Override
         boolean counts(SimNode leader, int from, int other) {

@@ -5,11 +5,11 @@ import io.latchkey.zab.core.QuorumConfig;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What a quorum is, told a second time: checkers don't believe the core. */
+/** An independent implementation of the quorum rule, because the checkers must not trust the core. */
 final class Quorums {
     private Quorums() {}
 
-    /** Whether the members that {@code in} accepts are a quorum, of both sides if there are two. */
+    /** Returns whether the members that {@code in} accepts are a quorum, on both sides of a joint configuration. */
     static boolean isQuorum(QuorumConfig config, Predicate<Member> in) {
         return isMajority(config.members(), in) && (!config.isJoint() || isMajority(config.outgoing(), in));
     }

@@ -1,6 +1,6 @@
 package io.latchkey.zab.sim;
 
-/** States that are hard to get into, and where mistakes hide: a long run must have been in each. */
+/** States that are hard to reach and tend to hide bugs. A long run must reach each of them. */
 enum RareState {
     TWO_LEADERS("two servers lead at once, in different epochs"),
     LED_LATE("an epoch is established after a later one has been"),
@@ -97,13 +97,13 @@ enum RareState {
     DEADLOCK_BROKEN("the leader fails a wait to break a deadlock"),
     CALM_FOR_A_QUORUM("a quorum comes good while the others stay away");
 
-    private final String what;
+    private final String description;
 
-    RareState(String what) {
-        this.what = what;
+    RareState(String description) {
+        this.description = description;
     }
 
-    String what() {
-        return what;
+    String description() {
+        return description;
     }
 }

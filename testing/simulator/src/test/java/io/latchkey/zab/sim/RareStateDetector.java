@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Looks out for rare states of nodes and their disks, where {@link Checkers} looks for what must not be. */
+/** Detects rare states of servers and their disks, whereas {@link Checkers} detects violations. */
 final class RareStateDetector {
-    /** How far a follower has come in synchronization. */
+    /** A follower's progress in synchronization. */
     private enum Sync {
         NONE,
         TRUNC,
@@ -30,7 +30,7 @@ final class RareStateDetector {
     private final RareStates states;
     private final Map<Integer, Sync> syncs = new HashMap<>();
     private final Set<Integer> ledBefore = new HashSet<>();
-    private boolean joint; // the last configuration that was delivered is
+    private boolean joint; // whether the last delivered configuration is joint
     private long highestEpoch;
     private boolean epochIsEmpty;
 
@@ -47,16 +47,16 @@ final class RareStateDetector {
         states.sawIf(fresh && highestEpoch > 0, RareState.DISK_FRESH);
     }
 
-    /** A process is about to die. */
-    void onDies(SimNode node, boolean amongEffects, boolean beforeItsFirstTick) {
+    /** Called just before a process crashes. */
+    void onCrashing(SimNode node, boolean amongEffects, boolean beforeItsFirstTick) {
         states.sawIf(amongEffects, RareState.CRASH_IN_DRAIN);
         states.sawIf(beforeItsFirstTick, RareState.CRASH_IN_RECOVERY);
         boolean hasTail = node.zab().history().last() > node.zab().history().committed();
         states.sawIf(node.isLeading() && hasTail, RareState.CRASH_OF_LEADER_WITH_TAIL);
-        breakOff(node.id());
+        onSyncAborted(node.id());
     }
 
-    /** What a crash kept and lost of what was written and not synced, each in order. */
+    /** Called with the unsynced writes that a crash kept and lost, each in order. */
     void onPowerLost(SimDisk.Loss loss) {
         List<WriteKind> kept = loss.kept();
         List<WriteKind> lost = loss.lost();
@@ -92,7 +92,7 @@ final class RareStateDetector {
 
     void onRoleChanged(SimNode node, Role role, Phase phase, long epoch) {
         if (phase == Phase.ELECTION) {
-            breakOff(node.id());
+            onSyncAborted(node.id());
         } else if (phase == Phase.BROADCAST) {
             syncs.put(node.id(), Sync.NONE);
         }
@@ -123,7 +123,7 @@ final class RareStateDetector {
         }
     }
 
-    private void breakOff(int node) {
+    private void onSyncAborted(int node) {
         Sync sync = syncs.put(node, Sync.NONE);
         states.sawIf(sync == Sync.TRUNC, RareState.TRUNC_BROKEN_OFF);
         states.sawIf(sync == Sync.SNAP, RareState.SNAP_BROKEN_OFF);
@@ -136,7 +136,7 @@ final class RareStateDetector {
         states.sawIf(node.isLeading() && !node.disk().holds(p.zxid()), RareState.COMMITTED_WITHOUT_LEADERS_DISK);
     }
 
-    /** A configuration is delivered for the first time, if it is not null. */
+    /** Called on a transaction's first delivery with its configuration, which may be null. */
     void onConfigDelivered(@Nullable QuorumConfig config) {
         if (config != null) {
             joint = config.isJoint();
@@ -159,7 +159,7 @@ final class RareStateDetector {
         }
     }
 
-    /** Before the core has it. */
+    /** Called before the core receives the message. */
     void onReceive(SimNode node, Message m) {
         Role role = node.zab().role();
         Phase phase = node.zab().phase();

@@ -11,8 +11,8 @@ final class RareStates {
         times[state.ordinal()]++;
     }
 
-    void sawIf(boolean so, RareState state) {
-        if (so) {
+    void sawIf(boolean condition, RareState state) {
+        if (condition) {
             saw(state);
         }
     }
@@ -27,7 +27,7 @@ final class RareStates {
         }
     }
 
-    /** Those that were never seen. */
+    /** Returns the states that were never reached. */
     List<RareState> missing() {
         List<RareState> missing = new ArrayList<>();
         for (RareState state : RareState.values()) {

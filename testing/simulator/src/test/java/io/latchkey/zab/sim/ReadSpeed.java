@@ -1,35 +1,37 @@
 package io.latchkey.zab.sim;
 
 /**
- * How fast a client takes what its server has for it. Most take it as it comes; of the others, which are in a part of
- * the runs, each lets every frame wait, some for long. When the faults are over all are quick.
+ * How fast a client reads from its connection. Most read immediately. Some runs have slow readers, which delay every
+ * frame, sometimes for long. After the fault phase, all clients are fast.
  */
 final class ReadSpeed {
-    private static final long OF_ALL = -1;
+    private static final long SHARED_STREAM = -1;
 
-    private final SimRandom dice;
+    private final SimRandom random;
     private boolean slow;
 
-    private ReadSpeed(SimRandom dice, boolean slow) {
-        this.dice = dice;
+    private ReadSpeed(SimRandom random, boolean slow) {
+        this.random = random;
         this.slow = slow;
     }
 
-    /** @param client its number */
+    /**
+     * @param client the client's number
+     */
     static ReadSpeed of(Simulation sim, int client) {
         long seed = sim.setup().seed();
-        SimRandom dice = SimRandom.of(seed, SimRandom.Of.READER, client);
+        SimRandom random = SimRandom.of(seed, SimRandom.Of.READER, client);
         return new ReadSpeed(
-                dice, SimRandom.of(seed, SimRandom.Of.READER, OF_ALL).oneIn(4) && dice.oneIn(2));
+                random, SimRandom.of(seed, SimRandom.Of.READER, SHARED_STREAM).oneIn(4) && random.oneIn(2));
     }
 
     boolean isSlow() {
         return slow;
     }
 
-    /** How long the next frame waits. */
+    /** Returns the delay before the next frame is read. */
     int waitMs() {
-        return dice.oneIn(12) ? dice.between(200, 2_000) : dice.between(1, 100);
+        return random.oneIn(12) ? random.between(200, 2_000) : random.between(1, 100);
     }
 
     void hurry() {

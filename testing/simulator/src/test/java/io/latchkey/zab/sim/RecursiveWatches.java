@@ -7,17 +7,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The recursive watches of a client's session, and what it must hear: of each change to a path or below it, before it
- * is shown anything as of then; of none more often than it happened. They go with the session to the next server. Of
- * what happened in between nobody tells.
+ * Checks the recursive watches of a client's session. The client must receive each change at or under a root before it
+ * sees later state, and no more often than the change happened. The watches move with the session to the next server,
+ * but changes during the disconnection are not reported.
  */
 final class RecursiveWatches {
     private final Verdict verdict;
     private final ReferenceModel model;
-    private final TreeMap<String, Long> since =
-            new TreeMap<>(); // by root: changes up to there have been told, or shown
-    private final Map<String, Integer> heard = new HashMap<>(); // of the transaction heard of last, by path
-    private long heardZxid;
+    private final TreeMap<String, Long> since = new TreeMap<>(); // by root: changes are checked up to this zxid
+    private final Map<String, Integer> eventCounts = new HashMap<>(); // by path, for the last event's transaction
+    private long lastEventZxid;
 
     RecursiveWatches(Verdict verdict, ReferenceModel model) {
         this.verdict = verdict;
@@ -28,7 +27,7 @@ final class RecursiveWatches {
         return List.copyOf(since.keySet());
     }
 
-    /** One that stands already goes on. */
+    /** Adds a watch. An existing watch on the same root continues unchanged. */
     void add(String root, long zxid) {
         since.putIfAbsent(root, zxid);
     }
@@ -38,18 +37,18 @@ final class RecursiveWatches {
     }
 
     void onEvent(String path, long zxid) {
-        if (zxid != heardZxid) {
-            heard.clear();
-            heardZxid = zxid;
+        if (zxid != lastEventZxid) {
+            eventCounts.clear();
+            lastEventZxid = zxid;
         }
-        int times = heard.merge(path, 1, Integer::sum);
+        int times = eventCounts.merge(path, 1, Integer::sum);
         verdict.that(
                 times <= model.timesTouched(path, zxid),
                 "Watches",
                 () -> "a recursive watch is told " + times + " times of " + path + " at " + Long.toHexString(zxid));
     }
 
-    /** Something is shown as of {@code zxid}: every change up to there must have been told. */
+    /** The client sees state as of {@code zxid}, so it must have received every event up to that point. */
     void onShown(long zxid) {
         for (Map.Entry<String, Long> watch : since.entrySet()) {
             if (watch.getValue() < zxid) {
@@ -62,15 +61,15 @@ final class RecursiveWatches {
     private void check(String root, long zxid, Map<String, Integer> paths) {
         for (String path : paths.keySet()) {
             boolean due = ZPath.isAtOrBelow(path, root) && model.changes(path, zxid - 1, zxid);
-            boolean told = zxid == heardZxid && heard.containsKey(path);
+            boolean notified = zxid == lastEventZxid && eventCounts.containsKey(path);
             verdict.that(
-                    !due || told,
+                    !due || notified,
                     "Watches",
                     () -> "a recursive watch of " + root + " is not told of " + path + " at " + Long.toHexString(zxid));
         }
     }
 
-    /** They stand at the next server as of {@code zxid}. */
+    /** Restarts the watches on the next server as of {@code zxid}. */
     void onSet(long zxid) {
         since.replaceAll((root, before) -> zxid);
     }

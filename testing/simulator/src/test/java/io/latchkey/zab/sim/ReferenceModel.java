@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the service should do, as plainly as can be: maps that change. It judges each request again, at the place that
- * the ensemble gave to it, and remembers what every path held when.
+ * The simplest possible model of the service, built on mutable maps. It re-evaluates each request at the position that
+ * the cluster assigned to it, and records the state of every path at every zxid.
  */
 public final class ReferenceModel {
-    /** A node. */
+    /** A znode. */
     private record Node(int version, long data, long owner, long creates, NodeKind kind) {
         Node withCreate() {
             return new Node(version, data, owner, creates + 1, kind);
@@ -30,7 +30,7 @@ public final class ReferenceModel {
     private final Map<Long, Long> attachments = new HashMap<>(); // of open sessions
     private final TreeMap<String, Node> nodes = new TreeMap<>();
     private final Map<String, TreeMap<Long, String>> past = new HashMap<>();
-    private final TreeMap<Long, Map<String, Integer>> touched = new TreeMap<>(); // by zxid: how often what
+    private final TreeMap<Long, Map<String, Integer>> touched = new TreeMap<>(); // by zxid and path
 
     public ReferenceModel() {
         nodes.put("", ROOT);
@@ -57,14 +57,14 @@ public final class ReferenceModel {
         return paths;
     }
 
-    /** What a read of {@code path} shows at {@code zxid}. */
+    /** Returns the result of reading {@code path} at {@code zxid}. */
     public String read(String path, long zxid) {
         TreeMap<Long, String> states = past.get(path);
         Map.Entry<Long, String> state = states == null ? null : states.floorEntry(zxid);
         return state == null ? Results.ABSENT : state.getValue();
     }
 
-    /** Whether what a read of {@code path} shows becomes another after {@code from}, up to {@code to}. */
+    /** Returns whether the result of reading {@code path} changes after {@code from}, up to {@code to}. */
     boolean changes(String path, long from, long to) {
         TreeMap<Long, String> states = past.get(path);
         if (states == null || to <= from || states.lastKey() <= from) {
@@ -74,13 +74,13 @@ public final class ReferenceModel {
         return states.subMap(from, false, to, true).values().stream().anyMatch(state -> !state.equals(before));
     }
 
-    /** Whether a transaction after {@code from}, up to {@code to}, had to do with {@code path}. */
+    /** Returns whether a transaction after {@code from}, up to {@code to}, touched {@code path}. */
     boolean touches(String path, long from, long to) {
         TreeMap<Long, String> states = past.get(path);
         return states != null && !states.subMap(from, false, to, true).isEmpty();
     }
 
-    /** What transactions after {@code from}, up to {@code to}, had to do with: by zxid, how often with which path. */
+    /** Returns how often each path was touched after {@code from}, up to {@code to}, by zxid. */
     public Map<Long, Map<String, Integer>> touchedBetween(long from, long to) {
         return touched.subMap(from, false, to, true);
     }
@@ -89,7 +89,7 @@ public final class ReferenceModel {
         return touched.getOrDefault(zxid, Map.of()).getOrDefault(path, 0);
     }
 
-    /** All paths and what they hold now. */
+    /** Returns the current state of all paths. */
     Map<String, String> contents() {
         Map<String, String> contents = new TreeMap<>();
         nodes.forEach((path, node) -> {
@@ -142,7 +142,7 @@ public final class ReferenceModel {
         }
         Changes changes = new Changes();
         String result = op(session, request, changes);
-        if (!result.startsWith("failed")) { // what takes places has several steps
+        if (!result.startsWith("failed")) { // a lock request has several steps
             changes.commit(zxid);
         }
         return result;
@@ -154,17 +154,17 @@ public final class ReferenceModel {
         }
         Changes changes = new Changes();
         List<String> paths = ephemerals(id);
-        List<String> buried = paths.stream()
+        List<String> delayed = paths.stream()
                 .filter(path -> expired && path.contains("-delay") && isGranted(path))
                 .toList();
         for (String path : paths) {
             changes.put(path, null);
         }
-        for (String path : buried) {
+        for (String path : delayed) {
             String parent = path.substring(0, path.lastIndexOf('/'));
-            Node above = changes.get(parent);
-            if (above != null) {
-                changes.put(parent, above.withCreate());
+            Node parentNode = changes.get(parent);
+            if (parentNode != null) {
+                changes.put(parent, parentNode.withCreate());
             }
             long data = nodes.get(path).data;
             changes.put(path.replace("/_c_", "/_d_"), new Node(0, data, 0, 0, NodeKind.TOMBSTONE));
@@ -205,8 +205,8 @@ public final class ReferenceModel {
             return create(session, r, tree);
         } else if (request instanceof Request.SetData r) {
             Node node = tree.get(r.path());
-            if (node == null || isWrong(r.version(), node)) {
-                return wrong(node);
+            if (node == null || isVersionMismatch(r.version(), node)) {
+                return versionError(node);
             }
             tree.put(
                     r.path(),
@@ -214,8 +214,8 @@ public final class ReferenceModel {
             return Results.updated(node.version + 1);
         } else if (request instanceof Request.Delete r) {
             Node node = tree.get(r.path());
-            if (node == null || isWrong(r.version(), node)) {
-                return wrong(node);
+            if (node == null || isVersionMismatch(r.version(), node)) {
+                return versionError(node);
             }
             if (tree.hasChildren(r.path())) {
                 return Results.failed(ErrorCode.NOT_EMPTY);
@@ -224,7 +224,7 @@ public final class ReferenceModel {
             return Results.DONE;
         } else if (request instanceof Request.Check r) {
             Node node = tree.get(r.path());
-            return node == null || isWrong(r.version(), node) ? wrong(node) : Results.DONE;
+            return node == null || isVersionMismatch(r.version(), node) ? versionError(node) : Results.DONE;
         }
         if (request instanceof Request.Acquire r) {
             return acquire(session, r, tree);
@@ -234,7 +234,7 @@ public final class ReferenceModel {
         return Results.DONE; // a sync
     }
 
-    // Locks. In a run numbers do not overflow, so the order of the last ten characters is that of the queue.
+    // Locks. Sequence numbers do not overflow in a run, so the last ten characters give the queue order.
 
     private List<String> children(String parent) {
         List<String> children = new ArrayList<>();
@@ -258,7 +258,7 @@ public final class ReferenceModel {
         return path.contains("__READ__");
     }
 
-    /** Whether nobody stands before it, but readers before a reader. */
+    /** Returns whether no earlier entry blocks this one. Readers do not block readers. */
     private boolean isGranted(String path) {
         return children(path.substring(0, path.lastIndexOf('/'))).stream()
                 .noneMatch(other -> number(other).compareTo(number(path)) < 0 && !(isShared(other) && isShared(path)));
@@ -283,12 +283,12 @@ public final class ReferenceModel {
             creates.add(new Request.Create(
                     c.queue() + "/" + c.prefix(), c.data(), r.acl(), CreateMode.EPHEMERAL_SEQUENTIAL));
         }
-        String made = all(session, creates, tree);
+        String result = all(session, creates, tree);
         boolean taken = r.entries().stream().anyMatch(c -> !isFree(c.queue(), isShared(c.prefix())));
-        return !made.startsWith("failed") && r.onlyIfFree() && taken ? Results.failed(ErrorCode.NOT_EMPTY) : made;
+        return !result.startsWith("failed") && r.onlyIfFree() && taken ? Results.failed(ErrorCode.NOT_EMPTY) : result;
     }
 
-    /** Those that are missing, from the top. */
+    /** Adds the missing containers, from the top down. */
     private void addContainer(List<Request> creates, Request.NewEntry entry, String below) {
         int at = creates.size();
         String path = below;
@@ -309,8 +309,8 @@ public final class ReferenceModel {
             return Results.DONE;
         }
         Node max = nodes.get(queue.substring(0, queue.length() - "locks".length()) + "max");
-        long most = max == null ? r.initialMax() : max.data;
-        boolean free = children(queue).isEmpty() && children(leases).size() + r.count() <= most;
+        long limit = max == null ? r.initialMax() : max.data;
+        boolean free = children(queue).isEmpty() && children(leases).size() + r.count() <= limit;
         if (!free && r.onlyIfFree()) {
             return Results.failed(ErrorCode.NOT_EMPTY);
         }
@@ -335,7 +335,7 @@ public final class ReferenceModel {
         return results.toString();
     }
 
-    /** Whether a leader may delete that by itself: a tombstone, or a container that had children and has none. */
+    /** Returns whether a leader may delete the znode on its own: a tombstone, or an emptied container. */
     boolean mayTidyUp(String path) {
         Node node = nodes.get(path);
         return node != null
@@ -345,11 +345,11 @@ public final class ReferenceModel {
                                 && children(path).isEmpty()));
     }
 
-    private static boolean isWrong(int version, Node node) {
+    private static boolean isVersionMismatch(int version, Node node) {
         return version != Request.ANY_VERSION && version != node.version;
     }
 
-    private static String wrong(@Nullable Node node) {
+    private static String versionError(@Nullable Node node) {
         return Results.failed(node == null ? ErrorCode.NO_NODE : ErrorCode.BAD_VERSION);
     }
 
@@ -372,7 +372,7 @@ public final class ReferenceModel {
         return Results.created(path);
     }
 
-    /** What one transaction changes, until it is known whether all of it can be done. */
+    /** The pending changes of one transaction, until it is known whether all of it succeeds. */
     private final class Changes {
         private final Map<String, @Nullable Node> changed = new TreeMap<>();
         private final Map<String, Integer> times = new HashMap<>();

@@ -60,7 +60,7 @@ final class ReleaseWorkload implements Workload {
     /** Only some releases change the last key, so that a later release does not hide a missed one. */
     private void publishLater(ClientProcess process, ConfigClient client) {
         process.later(random.between(1, 300), () -> {
-            if (!working || !sim.mayAsk()) {
+            if (!working || !sim.mayRequest()) {
                 return;
             }
             sim.countOperation();

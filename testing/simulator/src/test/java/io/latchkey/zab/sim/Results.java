@@ -5,7 +5,7 @@ import io.latchkey.zab.tree.ZNode;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What clients see, as text: the reference model speaks it too. */
+/** The text notation for client results, which the reference model also uses. */
 public final class Results {
     static final String DONE = "done";
     static final String ATTACHED = "attached";
@@ -22,8 +22,8 @@ public final class Results {
         return "version " + version;
     }
 
-    static String failed(ErrorCode why) {
-        return "failed " + why;
+    static String failed(ErrorCode reason) {
+        return "failed " + reason;
     }
 
     static String of(@Nullable ZNode node) {

@@ -10,59 +10,59 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An ensemble in which nothing goes wrong but what a story says, with clients that ask for this and that. At the end of
- * the story everything must come good, as at the end of any run.
+ * A cluster with random client traffic, whose only faults are those in a script. After the script, the cluster must
+ * pass the same final checks as any other run.
  */
 final class Scenario {
     private static final Setup THREE_SERVERS = new Setup(1, 3, FaultProfile.MIXED);
     private static final int SEEDS_MIN = 4;
-    private static final int SEEDS_MAX = 40; // for a mistake that shows with some seeds only
-    private static final int PATIENCE_MS = 10_000;
+    private static final int SEEDS_MAX = 40; // for a bug that only some seeds expose
+    private static final int TIMEOUT_MS = 10_000;
 
     private final Simulation sim;
 
-    private Scenario(Setup setup, Mutation mistake) {
+    private Scenario(Setup setup, Mutation mutation) {
         Plan plan = new Plan(setup, 0, List.of(), List.of(0, 1, 2, 3, 4, 5), List.of(), Integer.MAX_VALUE);
-        sim = new Simulation(plan, mistake, false);
+        sim = new Simulation(plan, mutation, false);
         sim.start();
         until(() -> sim.nodes().stream().allMatch(SimNode::isServing));
         run(500);
     }
 
-    /** The story ends well, and with the mistake it does not: a checker, or an invariant that says so, tells. */
-    static void holds(Consumer<Scenario> story, Mutations mistake, String... by) {
-        holds(THREE_SERVERS, story, mistake, by);
+    /** Asserts that the script passes without the bug, and that one of the given checkers or invariants detects it. */
+    static void holds(Consumer<Scenario> script, Mutations mutation, String... detectors) {
+        holds(THREE_SERVERS, script, mutation, detectors);
     }
 
-    static void holds(Setup setup, Consumer<Scenario> story, Mutations mistake, String... by) {
-        holds(setup, story, mistake::plant, by);
+    static void holds(Setup setup, Consumer<Scenario> script, Mutations mutation, String... detectors) {
+        holds(setup, script, mutation::plant, detectors);
     }
 
-    static void holds(Setup setup, Consumer<Scenario> story, Supplier<Mutation> mistake, String... by) {
-        check(setup, story, seed -> play(setup.withSeed(seed), story, mistake.get()), by);
+    static void holds(Setup setup, Consumer<Scenario> script, Supplier<Mutation> mutation, String... detectors) {
+        check(setup, script, seed -> play(setup.withSeed(seed), script, mutation.get()), detectors);
     }
 
-    /** The same for a bug in source code. The story is named, because the copy with the bug must load it again. */
-    static void holds(Class<? extends Consumer<Scenario>> story, SourceMutation bug, String... by) {
+    /** The same for a bug in source code. The script is a class, because the edited copy must load it again. */
+    static void holds(Class<? extends Consumer<Scenario>> script, SourceMutation bug, String... detectors) {
         MutatedClassLoader loader = MutatedClassLoader.with(bug);
         check(
                 THREE_SERVERS,
-                newStory(story.getName()),
+                newScript(script.getName()),
                 seed -> {
-                    String found = (String) loader.call(Scenario.class, "playHere", story.getName(), seed);
+                    String found = (String) loader.call(Scenario.class, "playHere", script.getName(), seed);
                     return found.isEmpty() ? null : new Finding(Finding.Kind.CHECKER, found, found, 0);
                 },
-                by);
+                detectors);
     }
 
     /** Returns what detected a violation, or an empty string. Called through {@link MutatedClassLoader}. */
-    static String playHere(String story, long seed) {
-        Finding finding = play(THREE_SERVERS.withSeed(seed), newStory(story), Mutation.NONE);
+    static String playHere(String script, long seed) {
+        Finding finding = play(THREE_SERVERS.withSeed(seed), newScript(script), Mutation.NONE);
         return finding == null ? "" : finding.by();
     }
 
     @SuppressWarnings("unchecked")
-    private static Consumer<Scenario> newStory(String className) {
+    private static Consumer<Scenario> newScript(String className) {
         try {
             return (Consumer<Scenario>)
                     Class.forName(className).getDeclaredConstructor().newInstance();
@@ -72,35 +72,35 @@ final class Scenario {
     }
 
     private static void check(
-            Setup setup, Consumer<Scenario> story, LongFunction<@Nullable Finding> withBug, String... by) {
-        boolean told = false;
-        for (int i = 0; i < SEEDS_MIN || (i < SEEDS_MAX && !told); i++) {
+            Setup setup, Consumer<Scenario> script, LongFunction<@Nullable Finding> withBug, String... detectors) {
+        boolean detected = false;
+        for (int i = 0; i < SEEDS_MIN || (i < SEEDS_MAX && !detected); i++) {
             long seed = setup.seed() + i;
-            Finding without = play(setup.withSeed(seed), story, Mutation.NONE);
+            Finding without = play(setup.withSeed(seed), script, Mutation.NONE);
             if (without != null) {
                 throw new AssertionError("seed " + seed + " without the mistake: " + without);
             }
             Finding with = withBug.apply(seed);
-            if (with != null && Arrays.stream(by).noneMatch(with.by()::contains)) {
-                throw new AssertionError("seed " + seed + ", where " + List.of(by) + " should tell: " + with);
+            if (with != null && Arrays.stream(detectors).noneMatch(with.by()::contains)) {
+                throw new AssertionError("seed " + seed + ", where " + List.of(detectors) + " should tell: " + with);
             }
-            told |= with != null;
+            detected |= with != null;
         }
-        if (!told) {
-            throw new AssertionError("the mistake was not told of by " + List.of(by));
+        if (!detected) {
+            throw new AssertionError("the mistake was not told of by " + List.of(detectors));
         }
     }
 
-    /** Null if it ends well. */
-    private static @Nullable Finding play(Setup setup, Consumer<Scenario> story, Mutation mistake) {
+    /** Returns null if the script passes. */
+    private static @Nullable Finding play(Setup setup, Consumer<Scenario> script, Mutation mutation) {
         Scenario scenario;
         try {
-            scenario = new Scenario(setup, mistake);
+            scenario = new Scenario(setup, mutation);
         } catch (RuntimeException | Error e) {
             return Finding.of(e, 0);
         }
         try {
-            story.accept(scenario);
+            script.accept(scenario);
             new FinalChecks(scenario.sim).run();
             return null;
         } catch (RuntimeException | Error e) {
@@ -125,7 +125,7 @@ final class Scenario {
         return sim.nodes().stream().filter(SimNode::isLeading).findFirst().orElseThrow();
     }
 
-    /** Those that follow, in order of their ids. */
+    /** Returns the followers in ID order. */
     List<SimNode> followers() {
         SimNode leader = leader();
         return sim.nodes().stream().filter(node -> node != leader).toList();
@@ -135,22 +135,22 @@ final class Scenario {
         sim.clock().runUntil(sim.clock().nowMs() + ms);
     }
 
-    void until(BooleanSupplier isSo) {
-        long patienceMs = sim.clock().nowMs() + PATIENCE_MS;
-        while (!isSo.getAsBoolean()) {
-            if (sim.clock().nowMs() > patienceMs) {
+    void until(BooleanSupplier condition) {
+        long deadlineMs = sim.clock().nowMs() + TIMEOUT_MS;
+        while (!condition.getAsBoolean()) {
+            if (sim.clock().nowMs() > deadlineMs) {
                 throw new SimFailure("Liveness", "what the story waits for never comes: " + sim.nodes());
             }
             run(1);
         }
     }
 
-    /** Waits for a moment in the life of a node. */
-    void until(FaultWindow moment, SimNode node) {
-        until(() -> node.isUp() && moment.isNow(node));
+    /** Waits until a server is in the given window. */
+    void until(FaultWindow window, SimNode node) {
+        until(() -> node.isUp() && window.isNow(node));
     }
 
-    void cutOff(SimNode node) {
+    void partition(SimNode node) {
         others(node, other -> network().cut(node.index(), other.index()));
     }
 
@@ -162,26 +162,26 @@ final class Scenario {
         sim.nodes().stream().filter(Predicate.not(node::equals)).forEach(action);
     }
 
-    /** The power of all of them goes at once, and comes back. */
+    /** Cuts the power of all these servers at once, and restarts them. */
     void powerCut(List<SimNode> victims) {
         victims.forEach(SimNode::crashIfUp);
         run(50);
         victims.forEach(SimNode::start);
     }
 
-    /** It is away for so long, and then synchronized. */
-    void away(SimNode node, int ms) {
+    /** Crashes a server and restarts it after a delay, so that it must synchronize. */
+    void restartAfter(SimNode node, int ms) {
         node.crashIfUp();
         run(ms);
         node.start();
     }
 
-    /** A leader that nobody hears holds proposals that nobody else has; it comes back when others have gone on. */
+    /** Partitions the leader while it has proposals that no other server has, and waits for a new leader to commit. */
     SimNode leaderWithTail() {
         SimNode leader = leader();
         followers().forEach(other -> network().stall(leader.index(), other.index()));
         run(400);
-        cutOff(leader);
+        partition(leader);
         until(() -> sim.nodes().stream().anyMatch(node -> node != leader && node.isLeading()));
         run(500);
         return leader;

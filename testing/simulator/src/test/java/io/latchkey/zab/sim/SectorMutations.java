@@ -2,16 +2,16 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.zab.storage.JournalBytes;
 
-/** A mistake with the bytes of a journal. */
+/** A planted bug in the journal's byte-level behavior. */
 final class SectorMutations extends Mutation {
-    private final JournalBytes.Mistake mistake;
+    private final JournalBytes.Mistake mutation;
 
-    SectorMutations(JournalBytes.Mistake mistake) {
-        this.mistake = mistake;
+    SectorMutations(JournalBytes.Mistake mutation) {
+        this.mutation = mutation;
     }
 
     @Override
     JournalBytes.Mistake journalMistake() {
-        return mistake;
+        return mutation;
     }
 }

@@ -296,13 +296,13 @@ enum ServerMutations implements SourceMutation {
 
     private final int foundAt;
     private final Runs runs;
-    private final String what;
+    private final String description;
     private final List<Edit> edits;
 
-    ServerMutations(int foundAt, Runs runs, String what, Edit... edits) {
+    ServerMutations(int foundAt, Runs runs, String description, Edit... edits) {
         this.foundAt = foundAt;
         this.runs = runs;
-        this.what = what;
+        this.description = description;
         this.edits = List.of(edits);
     }
 
@@ -325,8 +325,8 @@ enum ServerMutations implements SourceMutation {
     }
 
     @Override
-    public String what() {
-        return what;
+    public String description() {
+        return description;
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.latchkey.zab.sim;
 import java.util.SplittableRandom;
 
 /**
- * What one run is made from: the same setup gives the same run.
+ * The parameters of one run. The same setup always produces the same run.
  *
- * @param nodes servers with a vote, at the start
- * @param observers servers without one
+ * @param nodes the initial number of voters
+ * @param observers the number of non-voting servers
  */
 record Setup(long seed, int nodes, int observers, FaultProfile profile) {
     private static final int[] SIZES = {1, 3, 3, 3, 3, 3, 3, 5, 5, 5};
@@ -15,7 +15,7 @@ record Setup(long seed, int nodes, int observers, FaultProfile profile) {
         this(seed, nodes, 0, profile);
     }
 
-    /** One node, three, five, or five and two observers, and the profile of faults, as the seed has it. */
+    /** Derives the size (one, three or five voters, or five with two observers) and the fault profile from the seed. */
     static Setup of(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int nodes = SIZES[random.nextInt(SIZES.length)];
@@ -38,12 +38,12 @@ record Setup(long seed, int nodes, int observers, FaultProfile profile) {
         return new Setup(seed, nodes, observers, other);
     }
 
-    /** All servers, with a vote or without. */
+    /** Returns the number of voters and observers. */
     int size() {
         return nodes + observers;
     }
 
-    /** The command that does the same run again. */
+    /** Returns the command that replays this run. */
     String replay() {
         Setup drawn = of(seed);
         return "bin/latchkey-sim --seed " + seed + (size() == drawn.size() ? "" : " --nodes " + size())

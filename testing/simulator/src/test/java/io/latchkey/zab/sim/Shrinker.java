@@ -7,18 +7,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a plan that fails smaller, as long as it fails in the same way: without what comes after the failure, with
- * fewer faults, fewer clients, fewer operations, fewer nodes.
+ * Minimizes a failing plan while it keeps failing in the same way. It drops everything after the failure, and reduces
+ * the faults, clients, operations and servers.
  */
 final class Shrinker {
     private static final int RUNS_MAX = 1_500;
     private static final int ROUNDS_MAX = 3;
 
-    private final Supplier<Mutation> mistake;
+    private final Supplier<Mutation> mutation;
     private int runs;
 
-    Shrinker(Supplier<Mutation> mistake) {
-        this.mistake = mistake;
+    Shrinker(Supplier<Mutation> mutation) {
+        this.mutation = mutation;
     }
 
     /** How many plans were tried. */
@@ -26,13 +26,13 @@ final class Shrinker {
         return runs;
     }
 
-    /** A plan that fails, and how. */
+    /** A failing plan and its failure. */
     record Failing(Plan plan, Finding finding) {}
 
-    /** The smallest plan found that fails in the way of {@code plan}; null if that doesn't fail. */
+    /** Returns the smallest plan found that fails like {@code plan}, or null if {@code plan} does not fail. */
     @Nullable
     Failing shrink(Plan plan) {
-        Finding finding = Finding.of(plan, mistake);
+        Finding finding = Finding.of(plan, mutation);
         if (finding == null) {
             return null;
         }
@@ -59,17 +59,17 @@ final class Shrinker {
         return smaller;
     }
 
-    /** The plan {@code with} less, if it still fails in the same way; otherwise what we had. */
+    /** Returns the smaller plan {@code with} if it fails in the same way, and otherwise {@code failing}. */
     private Failing better(Failing failing, Plan with) {
         if (with.equals(failing.plan) || runs >= RUNS_MAX) {
             return failing;
         }
         runs++;
-        Finding finding = Finding.of(with, mistake);
+        Finding finding = Finding.of(with, mutation);
         return failing.finding.isSameAs(finding) ? new Failing(with, finding) : failing;
     }
 
-    /** Delta debugging: leaves out ever smaller parts of a list, until no single element can be left out. */
+    /** Delta debugging: removes ever smaller parts of a list, until no single element can be removed. */
     private <T> Failing reduce(Failing failing, List<T> all, Function<List<T>, Plan> plan) {
         Failing smallest = failing;
         List<T> kept = all;
@@ -92,7 +92,7 @@ final class Shrinker {
         return smallest;
     }
 
-    /** Operations are few if they are the first ones: halves their number as long as that goes, then steps back. */
+    /** Keeps only the first operations, and finds the smallest failing number of them by bisection. */
     private Failing withFewerOperations(Failing failing) {
         Failing smallest = failing;
         int step = Math.min(failing.plan.operationsMax(), 4_096);

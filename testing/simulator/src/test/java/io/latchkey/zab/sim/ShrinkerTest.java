@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A failing seed becomes a short test. */
+/** Tests reducing a failing seed to a short test. */
 class ShrinkerTest {
     @Test
-    void a_planted_fault_leaves_a_plan_of_a_few_blows_that_fails_in_the_same_way() {
-        Mutations mistake = Mutations.TRUNC_SKIPPED;
-        MutationRunner.Kill kill = MutationRunner.hunt(mistake, 1, 50);
+    void failing_plan_shrinks_to_a_few_faults_with_the_same_failure() {
+        Mutations mutation = Mutations.TRUNC_SKIPPED;
+        MutationRunner.Kill kill = MutationRunner.hunt(mutation, 1, 50);
         assertThat(kill).isNotNull();
-        Plan whole = mistake.plan(kill.seed());
-        Shrinker.Failing smallest = new Shrinker(mistake::plant).shrink(whole);
+        Plan whole = mutation.plan(kill.seed());
+        Shrinker.Failing smallest = new Shrinker(mutation::plant).shrink(whole);
         assertThat(smallest).isNotNull();
         assertThat(smallest.finding().by()).isEqualTo(kill.by());
         assertThat(smallest.plan().plannedFaults().size())
@@ -24,20 +24,20 @@ class ShrinkerTest {
                 .isLessThanOrEqualTo(whole.clients().size() / 2);
         assertThat(smallest.plan().operationsMax()).isLessThan(100);
         assertThat(smallest.plan().setup().nodes()).isEqualTo(3);
-        assertThat(Finding.of(smallest.plan(), mistake::plant)).isEqualTo(smallest.finding());
+        assertThat(Finding.of(smallest.plan(), mutation::plant)).isEqualTo(smallest.finding());
         assertThat(Finding.of(smallest.plan(), () -> Mutation.NONE))
                 .as("without the mistake")
                 .isNull();
     }
 
     @Test
-    void what_does_not_fail_is_left_alone() {
+    void passing_plan_is_not_shrunk() {
         assertThat(new Shrinker(() -> Mutation.NONE).shrink(Plan.of(Setup.of(1))))
                 .isNull();
     }
 
     @Test
-    void a_plan_is_printed_as_a_test() {
+    void plan_is_printed_as_a_junit_test() {
         Plan plan = new Plan(
                 new Setup(-7, 3, FaultProfile.FLAPPING),
                 1_500,

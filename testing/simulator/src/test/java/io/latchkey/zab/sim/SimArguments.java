@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The command line of {@link SimMain}.
  *
- * @param nodes 0 for what each seed says
- * @param profile null for what each seed says
+ * @param nodes 0 to derive it from each seed
+ * @param profile null to derive it from each seed
  */
 record SimArguments(
         long seeds,
@@ -50,7 +50,7 @@ record SimArguments(
         return profile == null ? setup : setup.withProfile(profile);
     }
 
-    /** What a run of that setup does. */
+    /** Returns the plan for a setup. */
     Plan plan(Setup setup) {
         Plan plan = Plan.of(setup);
         return locks ? plan.locked() : plan;

@@ -22,7 +22,7 @@ final class SimClient implements SimConnection.Client {
     private static final int CHILDREN_CHANGED = 4;
     private static final int PADDING_BYTES_MAX = 6 << 10;
     private static final int OUTSTANDING_MAX = 3;
-    private static final long OF_ALL = -1;
+    private static final long SHARED_STREAM = -1;
     private static final String[] PATHS = {"/a", "/b", "/c", "/d", "/a/x", "/a/y", "/b/x"};
     private static final List<Op.Watch> WATCHES =
             List.of(Op.Watch.NONE, Op.Watch.NONE, Op.Watch.ONCE, Op.Watch.ONCE, Op.Watch.PERSISTENT);
@@ -36,11 +36,11 @@ final class SimClient implements SimConnection.Client {
 
     private final Simulation sim;
     private final SimClock clock;
-    private final SimRandom dice;
-    private final ReadSpeed reading;
+    private final SimRandom random;
+    private final ReadSpeed readSpeed;
     private final ClientWatches watches;
-    private final SimRandom ofRecursive;
-    private final boolean watchesBelow;
+    private final SimRandom recursiveRandom;
+    private final boolean usesRecursiveWatches;
     private final int everyMs;
     private final int timeoutMs;
     private final ArrayDeque<Op> outstanding = new ArrayDeque<>();
@@ -52,26 +52,29 @@ final class SimClient implements SimConnection.Client {
     private long respondedZxid; // Unlike seenZxid, it ignores events.
     private long lastOpZxid;
     private int lastXid;
-    private long heardAtMs;
+    private long lastReceivedMs;
     private long silentUntilMs;
     private boolean working = true;
     private @Nullable SimNode lastServer;
-    private List<SimNode> servers; // those that it tries
+    private List<SimNode> servers; // the servers that it tries
     private List<SimNode> cutFrom = List.of();
 
-    /** @param number makes the random choices of one client differ from those of others */
+    /**
+     * @param number selects this client's random stream
+     */
     SimClient(Simulation sim, int number) {
         this.sim = sim;
         clock = sim.clock();
         servers = sim.nodes();
-        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.CLIENT, number);
-        reading = ReadSpeed.of(sim, number);
+        random = SimRandom.of(sim.setup().seed(), SimRandom.Of.CLIENT, number);
+        readSpeed = ReadSpeed.of(sim, number);
         watches = sim.clients().newWatches();
-        ofRecursive = SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, number);
-        watchesBelow =
-                SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, OF_ALL).oneIn(2) && ofRecursive.oneIn(2);
-        everyMs = dice.between(20, 300);
-        timeoutMs = dice.between(400, 3000);
+        recursiveRandom = SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, number);
+        usesRecursiveWatches = SimRandom.of(sim.setup().seed(), SimRandom.Of.RECURSIVE, SHARED_STREAM)
+                        .oneIn(2)
+                && recursiveRandom.oneIn(2);
+        everyMs = random.between(20, 300);
+        timeoutMs = random.between(400, 3000);
     }
 
     void start() {
@@ -80,7 +83,7 @@ final class SimClient implements SimConnection.Client {
     }
 
     private void actLater() {
-        clock.after(dice.between(1, everyMs), () -> {
+        clock.after(random.between(1, everyMs), () -> {
             if (clock.nowMs() >= silentUntilMs) {
                 act();
             }
@@ -88,12 +91,12 @@ final class SimClient implements SimConnection.Client {
         });
     }
 
-    /** Whether it asks anything; what has been asked is still to be answered. */
-    void setWorking(boolean asks) {
-        working = asks;
+    /** Sets whether the client sends new requests. Outstanding requests must still be answered. */
+    void setWorking(boolean enabled) {
+        working = enabled;
     }
 
-    /** Whether it has a connection that works: it may not have noticed yet that another one does not. */
+    /** Returns whether its connection works. The client may not have noticed yet that it is severed. */
     boolean isConnected() {
         return connected && connection != null && !connection.isSevered();
     }
@@ -102,13 +105,13 @@ final class SimClient implements SimConnection.Client {
         return connected && !outstanding.isEmpty();
     }
 
-    /** The server of its connection, or null. */
+    /** Returns the server that it is connected to, or null. */
     @Nullable
     SimNode server() {
         return connection == null ? null : connection.server();
     }
 
-    /** Nothing gets to these servers any more, and nothing from them. */
+    /** Silently partitions the client from these servers. */
     void cutFrom(List<SimNode> servers) {
         cutFrom = servers;
         if (connection != null && servers.contains(connection.server())) {
@@ -117,20 +120,20 @@ final class SimClient implements SimConnection.Client {
         }
     }
 
-    /** It speaks again, and looks only for servers that can be reached. */
+    /** Ends the client's faults, and limits it to the reachable servers. */
     void heal(List<SimNode> reachable) {
         cutFrom = List.of();
         servers = reachable;
         silentUntilMs = 0;
-        reading.hurry();
+        readSpeed.hurry();
     }
 
     private void pingLater() {
         clock.after(timeoutMs / 4, () -> {
             SimConnection c = connection;
-            if (c != null && clock.nowMs() - heardAtMs > timeoutMs) {
-                drop(c); // it does not answer
-            } else if (c != null && connected && clock.nowMs() >= silentUntilMs && !dice.oneIn(20)) {
+            if (c != null && clock.nowMs() - lastReceivedMs > timeoutMs) {
+                drop(c); // the server is unresponsive
+            } else if (c != null && connected && clock.nowMs() >= silentUntilMs && !random.oneIn(20)) {
                 c.sendToServer(RequestFrames.frame(Xid.PING, OpCode.PING, out -> {}));
             }
             pingLater();
@@ -141,16 +144,16 @@ final class SimClient implements SimConnection.Client {
         if (connection == null) {
             connect();
         } else if (connected && working) {
-            if (outstanding.size() < OUTSTANDING_MAX && sim.mayAsk()) {
-                ask();
+            if (outstanding.size() < OUTSTANDING_MAX && sim.mayRequest()) {
+                send();
             }
-            if (dice.oneIn(100)) {
+            if (random.oneIn(100)) {
                 drop(connection);
-            } else if (dice.oneIn(300)) {
+            } else if (random.oneIn(300)) {
                 drop(connection);
                 newSession(); // the old one is left to expire
-            } else if (dice.oneIn(300)) {
-                silentUntilMs = clock.nowMs() + dice.between(timeoutMs / 2, 2 * timeoutMs);
+            } else if (random.oneIn(300)) {
+                silentUntilMs = clock.nowMs() + random.between(timeoutMs / 2, 2 * timeoutMs);
             }
         }
     }
@@ -164,14 +167,14 @@ final class SimClient implements SimConnection.Client {
     }
 
     private void connect() {
-        SimNode server = dice.of(servers);
-        SimConnection c = new SimConnection(sim, this, server, dice, reading);
+        SimNode server = random.of(servers);
+        SimConnection c = new SimConnection(sim, this, server, random, readSpeed);
         if (cutFrom.contains(server)) {
             c.sever();
         }
         connection = c;
         connected = false;
-        heardAtMs = clock.nowMs();
+        lastReceivedMs = clock.nowMs();
         if (session != 0) {
             boolean leaderless = sim.nodes().stream().noneMatch(SimNode::isLeading);
             sim.rareStates().sawIf(leaderless, RareState.SESSION_KNOCKS_IN_ELECTION);
@@ -179,8 +182,8 @@ final class SimClient implements SimConnection.Client {
                     .sawIf(server.isServing() && seenZxid > server.tree().zxid(), RareState.CLIENT_AHEAD);
         }
         c.sendToServer(RequestFrames.connect(seenZxid, timeoutMs, session, password));
-        int patience = dice.between(timeoutMs, 2 * timeoutMs);
-        clock.after(patience, () -> {
+        int handshakeTimeoutMs = random.between(timeoutMs, 2 * timeoutMs);
+        clock.after(handshakeTimeoutMs, () -> {
             if (connection == c && !connected) {
                 drop(c);
             }
@@ -194,7 +197,7 @@ final class SimClient implements SimConnection.Client {
 
     @Override
     public void onFrame(SimConnection c, byte[] frame) {
-        heardAtMs = clock.nowMs();
+        lastReceivedMs = clock.nowMs();
         FieldReader in = ResponseFrames.open(frame);
         if (!connected) {
             onConnectResponse(c, in);
@@ -277,7 +280,7 @@ final class SimClient implements SimConnection.Client {
             connection = null;
             connected = false;
             watches.onConnectionLost();
-            outstanding.clear(); // what became of them, nobody will say
+            outstanding.clear(); // their outcome is unknown
         }
     }
 
@@ -289,7 +292,7 @@ final class SimClient implements SimConnection.Client {
         }
         ResponseFrames.decode(op, in);
         // A write may be acknowledged after later events and heartbeat responses, with the zxid of its transaction.
-        sim.clients().onAnswer(op, op.request == null ? seenZxid : lastOpZxid);
+        sim.clients().onResponse(op, op.request == null ? seenZxid : lastOpZxid);
         lastOpZxid = op.zxid;
         onShown(op.zxid);
         watches.onRead(op);
@@ -299,29 +302,29 @@ final class SimClient implements SimConnection.Client {
         }
     }
 
-    private void ask() {
-        switch (dice.below(12)) {
-            case 0, 1, 2 -> ask(read(watch()));
+    private void send() {
+        switch (random.below(12)) {
+            case 0, 1, 2 -> send(read(watch()));
             case 3 -> {
-                ask(write(new Request.Sync()));
+                send(write(new Request.Sync()));
                 Op read = read(Op.Watch.NONE);
                 read.mustBeFresh = true;
-                ask(read);
+                send(read);
             }
             case 4 -> {
-                if (dice.oneIn(20)) {
-                    ask(write(new Request.CloseSession(session)));
-                    ask(write(create(path(), CreateMode.EPHEMERAL))); // Must fail, because it follows the close.
+                if (random.oneIn(20)) {
+                    send(write(new Request.CloseSession(session)));
+                    send(write(create(path(), CreateMode.EPHEMERAL))); // Must fail, because it follows the close.
                 }
             }
-            default -> ask(write(request()));
+            default -> send(write(request()));
         }
     }
 
     private Op read(Op.Watch watch) {
         OpCode type = switch (watch) {
             case NONE -> OpCode.GET_DATA;
-            case ONCE -> dice.oneIn(2) ? OpCode.GET_DATA : OpCode.EXISTS;
+            case ONCE -> random.oneIn(2) ? OpCode.GET_DATA : OpCode.EXISTS;
             case PERSISTENT, RECURSIVE -> OpCode.ADD_WATCH;
         };
         return Op.read(type, path(), watch, sim.clients().completed());
@@ -332,11 +335,13 @@ final class SimClient implements SimConnection.Client {
     }
 
     private Op.Watch watch() {
-        Op.Watch watch = dice.of(WATCHES);
-        return watch == Op.Watch.PERSISTENT && watchesBelow && ofRecursive.oneIn(2) ? Op.Watch.RECURSIVE : watch;
+        Op.Watch watch = random.of(WATCHES);
+        return watch == Op.Watch.PERSISTENT && usesRecursiveWatches && recursiveRandom.oneIn(2)
+                ? Op.Watch.RECURSIVE
+                : watch;
     }
 
-    private void ask(Op op) {
+    private void send(Op op) {
         SimConnection c = connection;
         if (c != null) {
             sim.countOperation();
@@ -346,20 +351,20 @@ final class SimClient implements SimConnection.Client {
     }
 
     private Request request() {
-        return dice.oneIn(6) ? multi() : op();
+        return random.oneIn(6) ? multi() : op();
     }
 
     private Request multi() {
         List<Request> ops = new ArrayList<>();
-        for (int i = dice.between(1, 3); i >= 0; i--) {
-            ops.add(dice.oneIn(5) ? new Request.Check(path(), version()) : op());
+        for (int i = random.between(1, 3); i >= 0; i--) {
+            ops.add(random.oneIn(5) ? new Request.Check(path(), version()) : op());
         }
         return new Request.Multi(ops);
     }
 
     private Request op() {
-        return switch (dice.below(5)) {
-            case 0, 1 -> create(path(), MODES[dice.below(MODES.length)]);
+        return switch (random.below(5)) {
+            case 0, 1 -> create(path(), MODES[random.below(MODES.length)]);
             case 2 -> new Request.Delete(path(), version());
             default -> new Request.SetData(path(), data(), version());
         };
@@ -371,17 +376,17 @@ final class SimClient implements SimConnection.Client {
     }
 
     private byte[] data() {
-        byte[] number = Results.data(dice.below(1 << 30));
+        byte[] number = Results.data(random.below(1 << 30));
         return sim.limits().hasDataLimit()
-                ? Arrays.copyOf(number, number.length + dice.below(PADDING_BYTES_MAX))
+                ? Arrays.copyOf(number, number.length + random.below(PADDING_BYTES_MAX))
                 : number;
     }
 
     private String path() {
-        return PATHS[dice.below(PATHS.length)];
+        return PATHS[random.below(PATHS.length)];
     }
 
     private int version() {
-        return dice.oneIn(2) ? Request.ANY_VERSION : dice.below(4);
+        return random.oneIn(2) ? Request.ANY_VERSION : random.below(4);
     }
 }

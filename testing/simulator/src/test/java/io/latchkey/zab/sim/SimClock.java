@@ -4,9 +4,9 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual time in milliseconds, and what is to happen. Nearly all that is to happen comes within some seconds: it
- * waits in a wheel with a place for each of the milliseconds to come, first come, first served; what comes later waits
- * until the wheel has a place for its time.
+ * Virtual time in milliseconds, and the scheduled events. Nearly all events are due within a few seconds, and wait in a
+ * timing wheel with one FIFO slot per millisecond. Later events wait in a priority queue until the wheel covers their
+ * time.
  */
 final class SimClock {
     private static final int WHEEL_MS = 4_096; // a power of two
@@ -15,16 +15,16 @@ final class SimClock {
         final Runnable action;
 
         @Nullable
-        Event next; // of the same millisecond
+        Event next; // in the same millisecond
 
         Event(Runnable action) {
             this.action = action;
         }
     }
 
-    private record Later(long at, long order, Event event) implements Comparable<Later> {
+    private record DistantEvent(long at, long order, Event event) implements Comparable<DistantEvent> {
         @Override
-        public int compareTo(Later other) {
+        public int compareTo(DistantEvent other) {
             int byTime = Long.compare(at, other.at);
             return byTime != 0 ? byTime : Long.compare(order, other.order);
         }
@@ -32,10 +32,10 @@ final class SimClock {
 
     private final @Nullable Event[] first = new Event[WHEEL_MS];
     private final @Nullable Event[] last = new Event[WHEEL_MS];
-    private final PriorityQueue<Later> later = new PriorityQueue<>();
+    private final PriorityQueue<DistantEvent> later = new PriorityQueue<>();
     private long nowMs;
     private long order;
-    private long trace; // of all that happened, to tell whether two runs are the same
+    private long trace; // a hash of all events, to compare two runs
 
     long nowMs() {
         return nowMs;
@@ -45,9 +45,9 @@ final class SimClock {
         return trace;
     }
 
-    /** Something worth comparing has happened. */
-    void note(long what) {
-        trace = trace * 31 + what;
+    /** Adds a value to the trace. */
+    void note(long value) {
+        trace = trace * 31 + value;
     }
 
     void after(long delayMs, Runnable action) {
@@ -56,35 +56,35 @@ final class SimClock {
         }
         Event event = new Event(action);
         if (delayMs < WHEEL_MS) {
-            entry(nowMs + delayMs, event);
+            enqueue(nowMs + delayMs, event);
         } else {
-            later.add(new Later(nowMs + delayMs, order++, event));
+            later.add(new DistantEvent(nowMs + delayMs, order++, event));
         }
     }
 
-    /** Lets everything happen up to a time. */
+    /** Runs all events up to the given time. */
     void runUntil(long untilMs) {
-        runPresent();
+        runDueEvents();
         while (nowMs < untilMs) {
             nowMs++;
             while (!later.isEmpty() && later.element().at < nowMs + WHEEL_MS) {
-                Later due = later.remove(); // before anything else can take a place at its time
-                entry(due.at, due.event);
+                DistantEvent due = later.remove(); // before newer events can enter its slot
+                enqueue(due.at, due.event);
             }
-            runPresent();
+            runDueEvents();
         }
     }
 
-    private void runPresent() {
-        int present = slot(nowMs);
-        for (Event event = first[present]; event != null; event = first[present]) {
-            first[present] = event.next;
+    private void runDueEvents() {
+        int currentSlot = slot(nowMs);
+        for (Event event = first[currentSlot]; event != null; event = first[currentSlot]) {
+            first[currentSlot] = event.next;
             note(nowMs);
             event.action.run();
         }
     }
 
-    private void entry(long at, Event event) {
+    private void enqueue(long at, Event event) {
         int slot = slot(at);
         Event before = last[slot];
         if (first[slot] == null || before == null) {

@@ -15,12 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Journal and snapshots of one node. A crash keeps any part of what is in the {@link SimDiskQueue}, whole records and
- * torn ones. What recovery makes of that is the journal's rule: it takes records up to the first that is not whole, for
- * nobody was told that one was durable.
+ * The journal and snapshots of one server. A crash keeps an arbitrary part of the {@link SimDiskQueue}, including torn
+ * records. Recovery follows the journal's rule and stops at the first torn record, which was never reported as durable.
  */
 final class SimDisk {
-    /** What a crash made of the writes that were not synced, each in order. */
+    /** The unsynced writes that a crash kept and lost, each in order. */
     record Loss(List<WriteKind> kept, List<WriteKind> lost, JournalBytes.Left left, boolean losesName) {
         Loss(List<WriteKind> kept, List<WriteKind> lost) {
             this(kept, lost, NOTHING_LEFT, false);
@@ -29,14 +28,14 @@ final class SimDisk {
 
     private static final JournalBytes.Left NOTHING_LEFT = new JournalBytes.Left(0, false, false);
 
-    /** A snapshot that is complete, and whose name may still be lost. */
+    /** A complete snapshot whose directory entry may still be lost. */
     private record Named(long zxid, DataTree snapshot) {}
 
-    /** Who waits for syncs. */
+    /** Receives the results of fsyncs. */
     interface Listener {
         void onDurable(long ticket);
 
-        /** What was written is lost, and nobody can say how much; true to carry on as if nothing had happened. */
+        /** An unknown part of the written data is lost. Returns true to continue as if nothing had happened. */
         boolean onSyncFailed();
     }
 
@@ -44,9 +43,9 @@ final class SimDisk {
     private static final long NOTHING = -1;
 
     private final SimClock clock;
-    private final @Nullable SimSectors sectors; // if this disk is looked at so closely
+    private final @Nullable SimSectors sectors; // null unless the disk is simulated at sector level
     private final SimDiskQueue queue;
-    private Program program = Program.PRESENT; // that reads and writes it
+    private Program program = Program.PRESENT; // the version that reads and writes it
     private final ArrayList<Proposal> log = new ArrayList<>();
     private final TreeMap<Long, DataTree> snapshots = new TreeMap<>();
     private final SimLostRecords losses;
@@ -54,18 +53,18 @@ final class SimDisk {
     private long acceptedEpoch;
     private long currentEpoch;
     private long label = DurableState.UNLABELLED;
-    private long damagedRecord = NOTHING;
-    private boolean newestSnapshotIsDamaged;
+    private long corruptRecord = NOTHING;
+    private boolean newestSnapshotIsCorrupt;
     private @Nullable Named named;
 
-    SimDisk(SimClock clock, SimRandom dice, @Nullable SimSectors sectors) {
+    SimDisk(SimClock clock, SimRandom random, @Nullable SimSectors sectors) {
         this.clock = clock;
         this.sectors = sectors;
-        queue = new SimDiskQueue(this, clock, dice, sectors);
+        queue = new SimDiskQueue(this, clock, random, sectors);
         losses = new SimLostRecords(this, sectors == null);
     }
 
-    /** What is written and not durable yet. */
+    /** Returns the writes that are not durable yet. */
     SimDiskQueue queue() {
         return queue;
     }
@@ -78,11 +77,11 @@ final class SimDisk {
         program = next;
     }
 
-    /** What a start of the program finds; if it is sound, a new life begins. */
+    /** Opens the disk at server start, and returns its condition. If it is intact, a new run starts. */
     SimSectors.Found open() {
-        discardDamagedSnapshotIfCovered();
+        discardCorruptSnapshotIfCovered();
         if (sectors == null) {
-            return isDamaged() ? SimSectors.Found.DAMAGED : SimSectors.Found.SOUND;
+            return isCorrupt() ? SimSectors.Found.DAMAGED : SimSectors.Found.SOUND;
         }
         return hasNoSnapshot() ? SimSectors.Found.DAMAGED : sectors.open(recover(), snapshotZxid(), program);
     }
@@ -91,7 +90,7 @@ final class SimDisk {
         return acceptedEpoch;
     }
 
-    /** The latest configuration on it. */
+    /** Returns the latest configuration on the disk. */
     QuorumConfig config(QuorumConfig initial) {
         for (int i = log.size() - 1; i >= 0; i--) {
             QuorumConfig config = log.get(i).config();
@@ -99,11 +98,11 @@ final class SimDisk {
                 return config;
             }
         }
-        QuorumConfig ofSnapshot = QuorumNode.of(recoverTree());
-        return ofSnapshot == null ? initial : ofSnapshot;
+        QuorumConfig snapshotConfig = QuorumNode.of(recoverTree());
+        return snapshotConfig == null ? initial : snapshotConfig;
     }
 
-    /** A disk that never held anything is in its place. */
+    /** Replaces the disk with an empty one. */
     void replace() {
         log.clear();
         losses.clear();
@@ -112,55 +111,55 @@ final class SimDisk {
         acceptedEpoch = 0;
         currentEpoch = 0;
         label = DurableState.UNLABELLED;
-        damagedRecord = NOTHING;
-        newestSnapshotIsDamaged = false;
+        corruptRecord = NOTHING;
+        newestSnapshotIsCorrupt = false;
         if (sectors != null) {
             sectors.replace();
         }
     }
 
     /**
-     * Something that is durable changes: a record that others follow, or the newest snapshot. (Of the very last record
-     * nobody can tell whether it is damaged or was never whole.)
+     * Corrupts the newest snapshot or a durable record other than the last, for which corruption could not be
+     * distinguished from a torn write.
      *
-     * @return false if there is nothing to damage
+     * @return false if there is nothing to corrupt
      */
-    boolean damage(SimRandom dice) {
-        if (dice.oneIn(3) && !snapshots.isEmpty()) {
-            newestSnapshotIsDamaged = true;
+    boolean corrupt(SimRandom random) {
+        if (random.oneIn(3) && !snapshots.isEmpty()) {
+            newestSnapshotIsCorrupt = true;
             return true;
         }
-        if (log.size() < 2 || damagedRecord != NOTHING) {
+        if (log.size() < 2 || corruptRecord != NOTHING) {
             return false;
         }
-        long zxid = log.get(dice.below(log.size() - 1)).zxid();
+        long zxid = log.get(random.below(log.size() - 1)).zxid();
         if (sectors != null) {
-            return sectors.damage(zxid);
+            return sectors.corrupt(zxid);
         }
-        damagedRecord = zxid;
+        corruptRecord = zxid;
         return true;
     }
 
-    /** Whether it is damaged, or will be when the journal lets go of what a damaged snapshot has too. */
-    boolean hasLatentDamage() {
-        return newestSnapshotIsDamaged || isDamaged() || !losses.isEmpty();
+    /** Returns whether the disk is corrupt, or will be once the journal purges what a corrupt snapshot covers. */
+    boolean hasLatentCorruption() {
+        return newestSnapshotIsCorrupt || isCorrupt() || !losses.isEmpty();
     }
 
-    /** Whether recovery finds something missing that was durable, and nothing that makes up for it. */
-    boolean isDamaged() {
-        boolean journal = sectors == null ? damagedRecord > floor && indexOf(damagedRecord) >= 0 : sectors.isDamaged();
+    /** Returns whether recovery would miss durable data for which there is no other copy on the disk. */
+    boolean isCorrupt() {
+        boolean journal = sectors == null ? corruptRecord > floor && indexOf(corruptRecord) >= 0 : sectors.isCorrupt();
         return hasNoSnapshot() || journal;
     }
 
     private boolean hasNoSnapshot() {
-        return newestSnapshotIsDamaged && olderSnapshot() < floor;
+        return newestSnapshotIsCorrupt && olderSnapshot() < floor;
     }
 
-    /** The one before it is taken instead, if that will do. */
-    private void discardDamagedSnapshotIfCovered() {
-        if (newestSnapshotIsDamaged && !isDamaged()) {
+    /** Falls back to the previous snapshot, if that is sufficient. */
+    private void discardCorruptSnapshotIfCovered() {
+        if (newestSnapshotIsCorrupt && !isCorrupt()) {
             snapshots.pollLastEntry();
-            newestSnapshotIsDamaged = false;
+            newestSnapshotIsCorrupt = false;
         }
     }
 
@@ -169,13 +168,13 @@ final class SimDisk {
         return older == null ? Zxid.NONE : older;
     }
 
-    /** What recovery must not do with damage: take it for the torn end of the journal. */
-    void cutAtDamage() {
-        if (damagedRecord > floor) {
-            truncate(damagedRecord - 1);
+    /** A planted bug: treats corruption as the journal's torn tail. */
+    void truncateAtCorruption() {
+        if (corruptRecord > floor) {
+            truncate(corruptRecord - 1);
         }
-        damagedRecord = NOTHING;
-        newestSnapshotIsDamaged = false;
+        corruptRecord = NOTHING;
+        newestSnapshotIsCorrupt = false;
     }
 
     long label() {
@@ -186,9 +185,9 @@ final class SimDisk {
         return currentEpoch;
     }
 
-    /** Whether exactly this proposal would be found after a crash now. */
+    /** Returns whether exactly this proposal would survive a crash now. */
     boolean holds(long zxid) {
-        return zxid <= snapshotZxid() || losses.hasLeft(zxid);
+        return zxid <= snapshotZxid() || losses.survives(zxid);
     }
 
     long snapshotZxid() {
@@ -240,9 +239,9 @@ final class SimDisk {
     }
 
     /**
-     * Power is lost.
+     * Simulates a power loss.
      *
-     * @param ignoresChecksums a torn record is taken for whole: a mistake
+     * @param ignoresChecksums a planted bug that treats a torn record as intact
      */
     Loss crash(boolean ignoresChecksums) {
         queue.stop();
@@ -255,7 +254,7 @@ final class SimDisk {
         if (ignoresChecksums && torn != null) {
             torn.persistTorn(this);
         }
-        queue.clear(); // some of it may be there, but behind what is torn or missing
+        queue.clear(); // later records may be on disk, but after a torn or missing one
         return new Loss(kept, lost);
     }
 
@@ -264,7 +263,7 @@ final class SimDisk {
         List<WriteKind> kept = queue.persist(left.survivors());
         List<WriteKind> lost = queue.kinds();
         if (queue.first() instanceof SimRecord.Install install && bySector.keepsName()) {
-            keepSnapshot(install.zxid(), install.snapshot()); // it had its name before the record was written
+            keepSnapshot(install.zxid(), install.snapshot()); // renamed before the record was written
         }
         boolean losesName = named != null && !bySector.keepsName();
         if (named != null && !losesName) {
@@ -275,7 +274,7 @@ final class SimDisk {
         return new Loss(kept, lost, left, losesName);
     }
 
-    /** Unless the history does not pass through it: then recovery does not look at it. */
+    /** Skips a snapshot that the history does not pass through, because recovery ignores it. */
     private void keepSnapshot(long zxid, DataTree snapshot) {
         if (zxid > logEnd() || zxid == floor || indexOf(zxid) >= 0) {
             putSnapshot(zxid, snapshot);
@@ -299,7 +298,7 @@ final class SimDisk {
         floor = zxid;
     }
 
-    /** A snapshot is complete, and gets its name: that is durable once the directory is synced. */
+    /** Renames a complete snapshot into place, which is durable once the directory is fsynced. */
     void nameSnapshot(long zxid, DataTree tree, Runnable onDurable) {
         if (sectors == null) {
             putSnapshot(zxid, tree);
@@ -318,7 +317,7 @@ final class SimDisk {
     }
 
     void putSnapshot(long zxid, DataTree tree) {
-        newestSnapshotIsDamaged = false;
+        newestSnapshotIsCorrupt = false;
         snapshots.put(zxid, tree);
         if (sectors != null) {
             sectors.putSnapshot(zxid, tree, program.writes());
@@ -334,13 +333,11 @@ final class SimDisk {
         currentEpoch = current;
     }
 
-    /**
-     * Proposals up to here are wanted no more; they go as far as a snapshot covers them, and another should it fail.
-     */
+    /** Purges proposals up to the new floor, as far as both a snapshot and its fallback cover them. */
     void purge(long newFloor) {
-        long needless = snapshots.isEmpty() ? Zxid.NONE : Math.min(newFloor, snapshots.firstKey());
+        long purgeUpTo = snapshots.isEmpty() ? Zxid.NONE : Math.min(newFloor, snapshots.firstKey());
         int drop = 0;
-        while (drop < log.size() && log.get(drop).zxid() <= needless) {
+        while (drop < log.size() && log.get(drop).zxid() <= purgeUpTo) {
             drop++;
         }
         if (drop > 0) {
@@ -348,12 +345,12 @@ final class SimDisk {
             log.subList(0, drop).clear();
         }
         if (sectors != null) {
-            sectors.purge(Math.min(needless, floor));
+            sectors.purge(Math.min(purgeUpTo, floor));
         }
     }
 
     DurableState recover() {
-        damagedRecord = NOTHING; // truncated, or let go of
+        corruptRecord = NOTHING; // truncated or purged
         if (logEnd() < snapshotZxid()) { // the log's end was lost, and the snapshot covers it
             log.clear();
             floor = snapshotZxid();

@@ -7,21 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The writes to one disk that are not durable yet: each is volatile until a sync that began after it has ended. */
+/** The writes to one disk that are not durable yet. Each is volatile until an fsync that started after it completes. */
 final class SimDiskQueue {
     /**
-     * A record that was asked for under a ticket.
+     * A requested write and its ticket.
      *
-     * @param entry the same, as the journal has it
+     * @param entry the same write as a journal record
      */
     private record Write(long ticket, WriteKind kind, SimRecord record, JournalRecord entry) {}
 
-    /** How many of ten records that were not synced survive a crash: one of these. */
-    private static final List<Integer> WHOLE_OF_TEN = List.of(0, 5, 8, 9, 10);
+    /** The possible numbers of survivors per ten unsynced records in a crash. */
+    private static final List<Integer> SURVIVORS_OF_TEN = List.of(0, 5, 8, 9, 10);
 
     private final SimDisk disk;
     private final SimClock clock;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final @Nullable SimSectors sectors;
     private final ArrayDeque<Write> pending = new ArrayDeque<>();
     private final ArrayDeque<Write> late = new ArrayDeque<>();
@@ -30,15 +30,15 @@ final class SimDiskQueue {
     private long lastTicket;
     private boolean failNext;
     private boolean full;
-    private long syncs; // the number of the present sync, or of that to come
+    private long syncs; // the number of the current or next fsync
     private Runnable syncEnd = () -> {};
     private int slowness = 1;
     private int syncMaxMs = 10;
 
-    SimDiskQueue(SimDisk disk, SimClock clock, SimRandom dice, @Nullable SimSectors sectors) {
+    SimDiskQueue(SimDisk disk, SimClock clock, SimRandom random, @Nullable SimSectors sectors) {
         this.disk = disk;
         this.clock = clock;
-        this.dice = dice;
+        this.random = random;
         this.sectors = sectors;
     }
 
@@ -55,7 +55,7 @@ final class SimDiskQueue {
         }
     }
 
-    /** As {@link #write}, but lands before whatever is pending: a mistake, for the journal has one order. */
+    /** Like {@link #write}, but overtakes the pending writes. This is a planted bug, because the journal is ordered. */
     void writeFirst(long ticket, WriteKind kind, SimRecord record, JournalRecord entry, SimDisk.Listener listener) {
         lastTicket = ticket;
         pending.addFirst(new Write(ticket, kind, record, entry));
@@ -64,14 +64,14 @@ final class SimDiskQueue {
         }
     }
 
-    /** What is pending but not being synced lands behind what is written next: a mistake. */
+    /** A planted bug: pending writes that are not being fsynced land after the next ones. */
     void delayPending() {
         while (pending.size() > (syncing ? syncingNow : 0)) {
             late.addFirst(pending.removeLast());
         }
     }
 
-    /** Whether a write of this kind is under way. */
+    /** Returns whether a write of this kind is in flight. */
     boolean isWriting(WriteKind kind) {
         return pending.stream().anyMatch(write -> write.kind == kind);
     }
@@ -82,13 +82,13 @@ final class SimDiskQueue {
         if (sectors != null) {
             pending.forEach(write -> sectors.write(write.entry, disk.program().writes()));
         }
-        long of = syncs;
+        long syncNumber = syncs;
         syncEnd = () -> {
-            if (syncs == of) {
+            if (syncs == syncNumber) {
                 endSync(listener);
             }
         };
-        clock.after(dice.between(1, syncMaxMs) * (long) slowness, syncEnd);
+        clock.after(random.between(1, syncMaxMs) * (long) slowness, syncEnd);
     }
 
     private void endSync(SimDisk.Listener listener) {
@@ -119,12 +119,12 @@ final class SimDiskQueue {
         }
     }
 
-    /** The next sync fails: its pages count as clean from then on, and are lost. */
+    /** Fails the next fsync. Its pages are then marked clean, and are lost. */
     void failNextSync() {
         failNext = true;
     }
 
-    /** Whether nothing can be written for want of room. */
+    /** Sets whether all writes fail because the disk is full. */
     void setFull(boolean isFull) {
         full = isFull;
     }
@@ -133,8 +133,8 @@ final class SimDiskQueue {
         return full;
     }
 
-    /** From now on, fast and without fault. */
-    void mend() {
+    /** Makes the disk fast and reliable from now on. */
+    void heal() {
         failNext = false;
         full = false;
         setSpeed(1, 3);
@@ -143,19 +143,19 @@ final class SimDiskQueue {
         }
     }
 
-    /** Power is lost: no sync ends any more. */
+    /** Simulates a power loss, so that no pending fsync completes. */
     void stop() {
         syncs++;
         syncing = false;
         failNext = false;
     }
 
-    /** What the writes that wait are about, in order. */
+    /** Returns the kinds of the pending writes, in order. */
     List<WriteKind> kinds() {
         return pending.stream().map(Write::kind).toList();
     }
 
-    /** Null if nothing waits. */
+    /** Returns the first pending record, or null. */
     @Nullable
     SimRecord first() {
         return pending.isEmpty() ? null : pending.element().record;
@@ -167,20 +167,20 @@ final class SimDiskQueue {
         lastTicket = 0;
     }
 
-    /** Some of the first writes survive a crash. Returns what they are about. */
+    /** Persists a random prefix of the writes in a crash, and returns their kinds. */
     List<WriteKind> persistSome() {
-        int wholeOfTen = dice.of(WHOLE_OF_TEN);
-        int some = 0;
-        while (some < pending.size() && dice.below(10) < wholeOfTen) {
-            some++;
+        int survivorsOfTen = random.of(SURVIVORS_OF_TEN);
+        int count = 0;
+        while (count < pending.size() && random.below(10) < survivorsOfTen) {
+            count++;
         }
-        return persist(some);
+        return persist(count);
     }
 
-    /** That many of the first writes survive a crash. Returns what they are about. */
-    List<WriteKind> persist(int some) {
+    /** Persists the first {@code count} writes in a crash, and returns their kinds. */
+    List<WriteKind> persist(int count) {
         List<WriteKind> kept = new ArrayList<>();
-        for (int i = 0; i < some; i++) {
+        for (int i = 0; i < count; i++) {
             Write write = pending.remove();
             write.record.persist(disk);
             kept.add(write.kind);

@@ -1,13 +1,13 @@
 package io.latchkey.zab.sim;
 
-/** A checker found something that must not be. */
+/** A violation that a checker has detected. */
 public final class SimFailure extends AssertionError {
     private static final long serialVersionUID = 1;
 
     private final String checker;
 
-    SimFailure(String checker, String what) {
-        super(checker + ": " + what);
+    SimFailure(String checker, String description) {
+        super(checker + ": " + description);
         this.checker = checker;
     }
 

@@ -13,17 +13,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Something that a client holds, as its lease says it: a lock, several at once, or permits. */
+/** A client's hold, as its lease reports it: a lock, a multi-lock or semaphore permits. */
 final class SimHold {
-    private final List<String> entries; // of permits the first
+    private final List<String> entries; // for permits, only the first
     private final long token;
     private final long session;
     private final boolean downgraded;
     private final BooleanSupplier valid;
     private final CompletionStage<LossReason> lost;
     private final Supplier<CompletionStage<Boolean>> release;
-    private final @Nullable LockLease lease; // of one lock
-    private boolean over;
+    private final @Nullable LockLease lease; // null for a multi-lock or an election
+    private boolean ended;
 
     private SimHold(
             List<String> entries,
@@ -44,7 +44,9 @@ final class SimHold {
         this.lease = lease;
     }
 
-    /** @param session in which it was granted */
+    /**
+     * @param session the session in which it was granted
+     */
     static SimHold of(LockLease lease, long session, boolean downgraded) {
         return new SimHold(
                 List.of(lease.guard().path()),
@@ -101,34 +103,34 @@ final class SimHold {
         return downgraded;
     }
 
-    /** Whether its owner is told that it is valid if it asks now. */
+    /** Returns whether the lease reports itself as valid now. */
     boolean isValid() {
         return valid.getAsBoolean();
     }
 
-    /** Whether its owner has neither given it back nor been told that it is lost. */
+    /** Returns whether its owner has neither released it nor been notified of its loss. */
     boolean isHeld() {
-        return !over;
+        return !ended;
     }
 
     void end() {
-        over = true;
+        ended = true;
     }
 
-    /** Whether it is of permits, which exclude nobody. */
-    boolean isOfPermits() {
+    /** Returns whether it holds permits, which are not exclusive. */
+    boolean isSemaphore() {
         return PermitHistory.isPermit(entries.get(0));
     }
 
-    boolean isOfWriter() {
+    boolean isWriteLock() {
         return entries.get(0).contains("__WRIT__");
     }
 
     boolean isShared() {
-        return isOfPermits() || LockQueues.isShared(entries.get(0));
+        return isSemaphore() || LockQueues.isShared(entries.get(0));
     }
 
-    /** Of one lock or of permits; null if it is of several locks. */
+    /** Returns the lease of a single lock or of permits, or null for a multi-lock. */
     @Nullable
     LockLease lease() {
         return lease;
@@ -138,7 +140,7 @@ final class SimHold {
         return lost;
     }
 
-    /** Completes when servers have confirmed it. */
+    /** Completes when the servers have confirmed the release. */
     CompletionStage<Boolean> release() {
         return release.get();
     }

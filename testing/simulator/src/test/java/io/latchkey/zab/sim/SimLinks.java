@@ -55,7 +55,7 @@ final class SimLinks implements PeerTransport, LinkReader.Handler {
 
     /** Queues a message of the core until the next flush. */
     void send(int to, Message message) {
-        Message m = sim.mistake().onSend(node, to, message);
+        Message m = sim.mutation().onSend(node, to, message);
         if (m == null) {
             return;
         }

@@ -17,19 +17,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that takes locks and gives them back, several at once, with the client that applications have; that
- * stands still for longer than its session lives, loses connections, gives up waiting. Its client asks servers for
- * entries, or goes Curator's way.
+ * An application that acquires and releases locks, several at a time, with the production Java client. It pauses for
+ * longer than its session timeout, loses connections and abandons waits. Its client uses either the lock extension or
+ * Curator's recipes.
  */
 final class SimLocker {
-    /** Below which all queues are. */
+    /** The parent of all lock queues. */
     static final String ROOT = "/l";
 
-    /** Numbers from here on are of those that ask as often as they can. */
+    /** Clients with this number or higher acquire locks as often as they can. */
     static final int BUSY = 100;
 
-    /** The number from which the random choices of all of them together are made. */
-    static final long OF_ALL = -1;
+    /** The random stream for choices that apply to all lock clients. */
+    static final long SHARED_STREAM = -1;
 
     private static final String ELECTIONS = "/e";
     private static final String ELECTION = "leader";
@@ -39,26 +39,26 @@ final class SimLocker {
     private static final String SEMAPHORE = "s";
     private static final int TIMEOUT_MIN_MS = 1_500;
     private static final int SILENT_TIMEOUT_MS = 700;
-    private static final int KINDS = 15; // of seeds
-    private static final int LOOKING = 0;
+    private static final int KINDS = 15; // seeds per cycle of client behaviors
+    private static final int READING = 0;
     private static final int SILENT = 3;
-    private static final int READERS = 20_000; // their numbers among the slow and quick readers
+    private static final int READERS = 20_000; // offset of their ReadSpeed numbers
 
-    /** What somebody waits for: the node whose children are the queue, or the first of several. */
+    /** A pending acquisition. The queue is the lock's znode, or the first of several. */
     record Wait(String queue, int number) {}
 
     private final Simulation sim;
     private final int number;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final ClientProcess process;
-    private final boolean asksServers;
+    private final boolean usesExtension;
     private final int timeoutMs;
     private final int everyMs;
     private final LockUse use;
     private final PermitMax permitMax;
     private final KeyPublishing publishing;
-    private final int atOnceMax;
-    private final boolean looksAround;
+    private final int concurrentMax;
+    private final boolean readsWhileHolding;
     private final boolean holdsSilently;
     private final Set<Wait> waits = new LinkedHashSet<>();
     private final Set<SimHold> holds = new LinkedHashSet<>();
@@ -69,25 +69,25 @@ final class SimLocker {
     private boolean ended;
 
     /**
-     * @param number makes the random choices of one differ from those of others, and whether it asks as often as it can
+     * @param number selects this client's random stream, and whether it acquires as often as it can
      */
     SimLocker(Simulation sim, int number) {
         this.sim = sim;
         this.number = number;
         boolean busy = number >= BUSY;
-        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOCKS, number);
-        process = new ClientProcess(sim, dice, READERS + number);
+        random = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOCKS, number);
+        process = new ClientProcess(sim, random, READERS + number);
         holdsSilently = sim.setup().seed() % KINDS == SILENT;
-        int drawnMs = dice.between(TIMEOUT_MIN_MS, 4_000);
-        // each answer tells a client how far its server is, and hides what it missed
-        looksAround = sim.setup().seed() % KINDS == LOOKING;
-        timeoutMs = holdsSilently || looksAround ? SILENT_TIMEOUT_MS : drawnMs;
-        asksServers = !dice.oneIn(3);
-        everyMs = busy ? dice.between(2, 40) : dice.between(50, 400);
-        use = new LockUse(this, dice, busy ? dice.between(2, 30) : dice.between(5, 300));
-        permitMax = new PermitMax(process, dice);
-        publishing = new KeyPublishing(process, dice, number);
-        atOnceMax = dice.between(1, 3);
+        int drawnMs = random.between(TIMEOUT_MIN_MS, 4_000);
+        // each response reveals the server's zxid to the client, which hides what it missed
+        readsWhileHolding = sim.setup().seed() % KINDS == READING;
+        timeoutMs = holdsSilently || readsWhileHolding ? SILENT_TIMEOUT_MS : drawnMs;
+        usesExtension = !random.oneIn(3);
+        everyMs = busy ? random.between(2, 40) : random.between(50, 400);
+        use = new LockUse(this, random, busy ? random.between(2, 30) : random.between(5, 300));
+        permitMax = new PermitMax(process, random);
+        publishing = new KeyPublishing(process, random, number);
+        concurrentMax = random.between(1, 3);
     }
 
     ClientProcess process() {
@@ -106,10 +106,10 @@ final class SimLocker {
 
     private void connect() {
         ClientOptions.Builder options = process.options(timeoutMs)
-                .requestTimeout(Duration.ofMillis(dice.between(1_000, 10_000)))
+                .requestTimeout(Duration.ofMillis(random.between(1_000, 10_000)))
                 .electionRoot(ELECTIONS)
                 .configRoot(GuardedWrite.ROOT)
-                .stockProtocol(!asksServers)
+                .stockProtocol(!usesExtension)
                 .owner("client " + number);
         process.connect(options, opened -> {
             client = opened;
@@ -120,12 +120,12 @@ final class SimLocker {
         });
     }
 
-    /** Whether it asks for more locks; what it has it gives back. */
-    void setWorking(boolean asks) {
-        working = asks;
+    /** Sets whether it acquires more locks. It still releases those that it holds. */
+    void setWorking(boolean enabled) {
+        working = enabled;
     }
 
-    /** Whether it gives nothing back. */
+    /** Sets whether it keeps all its locks instead of releasing them. */
     void holdOn(boolean on) {
         use.holdOn(on);
     }
@@ -134,14 +134,14 @@ final class SimLocker {
         return !holds.isEmpty();
     }
 
-    /** It neither stands still any more nor loses its connection for no reason. */
+    /** Stops the random pauses and disconnections. */
     void endFaults() {
         ended = true;
         use.endFaults();
         process.endFaults();
     }
 
-    /** Whether it neither holds nor wants anything, and all that it has asked for is answered. */
+    /** Returns whether it has no holds, no waits and no outstanding requests. */
     boolean isIdle() {
         return waits.isEmpty() && holds.isEmpty() && permitMax.isSettled() && process.isIdle();
     }
@@ -151,7 +151,7 @@ final class SimLocker {
     }
 
     private void actLater() {
-        process.later(dice.between(1, 2 * everyMs), () -> {
+        process.later(random.between(1, 2 * everyMs), () -> {
             LockClient open = client;
             if (open != null) {
                 act(open);
@@ -162,35 +162,35 @@ final class SimLocker {
 
     private void act(LockClient open) {
         if (holdsSilently && use.holdsOn() && !ended) {
-            return; // its session lives by pings alone
+            return; // only pings keep its session alive
         }
-        if (looksAround && use.holdsOn() && !ended) {
+        if (readsWhileHolding && use.holdsOn() && !ended) {
             // Only reads, which a partitioned server still answers.
             process.await(open.lock(MUTEX).inspectAsync(), (info, failure) -> {});
             return;
         }
-        if (working && !use.holdsOn() && waits.size() + holds.size() < atOnceMax && sim.mayAsk()) {
+        if (working && !use.holdsOn() && waits.size() + holds.size() < concurrentMax && sim.mayRequest()) {
             sim.countOperation();
-            ask(open);
+            acquire(open);
         }
-        if (!holds.isEmpty() && dice.oneIn(4)) {
+        if (!holds.isEmpty() && random.oneIn(4)) {
             verify(holds.iterator().next());
-        } else if (!holds.isEmpty() && looksAround) {
+        } else if (!holds.isEmpty() && readsWhileHolding) {
             process.await(open.lock(MUTEX).inspectAsync(), (info, failure) -> {});
         }
         permitMax.act(open.semaphore(SEMAPHORE, PermitMax.INITIAL), !working);
-        if (working && config != null && dice.oneIn(8)) {
+        if (working && config != null && random.oneIn(8)) {
             publishing.act(config);
         }
         if (ended) {
             return;
-        } else if (dice.oneIn(80)) {
+        } else if (random.oneIn(80)) {
             process.disconnect();
-        } else if (dice.oneIn(150)) {
+        } else if (random.oneIn(150)) {
             process.process().pause();
-            int ms = dice.between(timeoutMs / 4, 2 * timeoutMs);
+            int ms = random.between(timeoutMs / 4, 2 * timeoutMs);
             sim.clock().after(ms, process.process()::resume);
-        } else if (dice.oneIn(400)) {
+        } else if (random.oneIn(400)) {
             open.close();
             client = null;
             config = null;
@@ -198,30 +198,30 @@ final class SimLocker {
         }
     }
 
-    // What it wants.
+    // Acquisitions.
 
-    private void ask(LockClient open) {
-        if (dice.oneIn(4)) {
-            int count = dice.between(1, 2);
+    private void acquire(LockClient open) {
+        if (random.oneIn(4)) {
+            int count = random.between(1, 2);
             AcquireOptions options = options(false);
-            ask(
+            acquire(
                     new Wait(ROOT + "/s/locks", ++lastWait),
                     open.semaphore(SEMAPHORE, PermitMax.INITIAL).acquireAsync(count, options),
                     this::hold);
             return;
         }
-        switch (dice.below(7)) {
+        switch (random.below(7)) {
             case 6 ->
-                ask(
+                acquire(
                         new Wait(ELECTIONS + "/" + ELECTION, ++lastWait),
                         open.election(ELECTION).campaign(),
                         this::term);
-            case 0, 1 -> ask(MUTEX, open.lock(MUTEX), options(false));
-            case 2 -> ask(READ_WRITE, open.readWriteLock(READ_WRITE).writeLock(), options(false));
-            case 3 -> ask(READ_WRITE, open.readWriteLock(READ_WRITE).readLock(), options(false));
-            case 4 -> ask(DELAYED, open.lock(DELAYED), options(asksServers && dice.oneIn(2)));
+            case 0, 1 -> acquire(MUTEX, open.lock(MUTEX), options(false));
+            case 2 -> acquire(READ_WRITE, open.readWriteLock(READ_WRITE).writeLock(), options(false));
+            case 3 -> acquire(READ_WRITE, open.readWriteLock(READ_WRITE).readLock(), options(false));
+            case 4 -> acquire(DELAYED, open.lock(DELAYED), options(usesExtension && random.oneIn(2)));
             default -> {
-                ask(
+                acquire(
                         new Wait(ROOT + "/" + DELAYED, ++lastWait),
                         open.all(DELAYED, MUTEX).acquireAsync(options(false)),
                         lease -> SimHold.of(lease, process.session()));
@@ -229,18 +229,18 @@ final class SimLocker {
         }
     }
 
-    private void ask(String name, DLock lock, AcquireOptions options) {
-        ask(new Wait(ROOT + "/" + name, ++lastWait), lock.acquireAsync(options), this::hold);
+    private void acquire(String name, DLock lock, AcquireOptions options) {
+        acquire(new Wait(ROOT + "/" + name, ++lastWait), lock.acquireAsync(options), this::hold);
     }
 
     private AcquireOptions options(boolean delayed) {
-        AcquireOptions options = dice.oneIn(8)
+        AcquireOptions options = random.oneIn(8)
                 ? AcquireOptions.within(Duration.ZERO)
-                : dice.oneIn(6)
-                        ? AcquireOptions.within(Duration.ofMillis(dice.between(1, 1_500)))
+                : random.oneIn(6)
+                        ? AcquireOptions.within(Duration.ofMillis(random.between(1, 1_500)))
                         : AcquireOptions.waitForever();
-        options = dice.oneIn(6) ? options.withMaxHold(Duration.ofMillis(use.limitMs())) : options;
-        return delayed ? options.withLockDelay(Duration.ofMillis(dice.between(1, 600))) : options;
+        options = random.oneIn(6) ? options.withMaxHold(Duration.ofMillis(use.limitMs())) : options;
+        return delayed ? options.withLockDelay(Duration.ofMillis(random.between(1, 600))) : options;
     }
 
     private SimHold hold(LockLease lease) {
@@ -252,28 +252,29 @@ final class SimLocker {
         return SimHold.of(leadership, process.session(), process::offer);
     }
 
-    private <L> void ask(Wait wait, CompletionStage<L> asked, Function<L, SimHold> hold) {
+    private <L> void acquire(Wait wait, CompletionStage<L> request, Function<L, SimHold> hold) {
         waits.add(wait);
-        process.await(asked, (lease, failure) -> {
+        process.await(request, (lease, failure) -> {
             waits.remove(wait);
             if (lease != null) {
-                keep(hold.apply(lease));
+                onGranted(hold.apply(lease));
             }
         });
-        if (dice.oneIn(3)) {
+        if (random.oneIn(3)) {
             process.later(
-                    dice.between(1, 1_500), () -> asked.toCompletableFuture().cancel(false));
+                    random.between(1, 1_500),
+                    () -> request.toCompletableFuture().cancel(false));
         }
     }
 
-    // What it has.
+    // Holds.
 
-    private void keep(SimHold hold) {
+    private void onGranted(SimHold hold) {
         holds.add(hold);
         sim.locks().onGranted(hold);
         sim.stats().grants++;
         if (sim.locks().hasWaited(hold)) {
-            sim.stats().handOvers++;
+            sim.stats().handoffs++;
             sim.rareStates().saw(RareState.LOCK_HANDED_OVER);
         }
         process.whenever(hold.lost(), reason -> {
@@ -289,7 +290,7 @@ final class SimLocker {
         sim.locks().onEnded(hold);
     }
 
-    /** As whoever holds a lock may, it asks whether it has it. */
+    /** Verifies the lease with the server, as any holder may. */
     private void verify(SimHold hold) {
         LockLease lease = hold.lease();
         if (lease != null) {
@@ -304,7 +305,7 @@ final class SimLocker {
         }
     }
 
-    /** A writer goes on as a reader. */
+    /** Downgrades a write lock to a read lock. */
     void downgrade(SimHold writer) {
         LockClient open = client;
         LockLease lease = writer.lease();
@@ -315,7 +316,7 @@ final class SimLocker {
         ended(writer);
         process.await(open.readWriteLock(READ_WRITE).downgradeAsync(lease), (reader, failure) -> {
             if (reader != null) {
-                keep(SimHold.of(reader, writer.session(), true));
+                onGranted(SimHold.of(reader, writer.session(), true));
             }
         });
     }

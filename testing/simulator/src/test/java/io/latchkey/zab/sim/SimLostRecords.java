@@ -7,19 +7,21 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Records of a journal that can't be read any more, and that other servers can give back. */
+/** Journal records that are no longer readable, and that other servers can supply. */
 final class SimLostRecords {
     private final SimDisk disk;
     private final boolean possible;
     private final TreeSet<Long> zxids = new TreeSet<>();
 
-    /** @param possible not where the journal is looked at byte by byte */
+    /**
+     * @param possible false if the journal is simulated at byte level
+     */
     SimLostRecords(SimDisk disk, boolean possible) {
         this.disk = disk;
         this.possible = possible;
     }
 
-    /** Not what a snapshot covers, nor what nobody could name, because nothing of that epoch follows. */
+    /** Ignores a record that a snapshot covers, or that is unidentifiable because no record of its epoch follows. */
     void add(long zxid) {
         if (possible && zxid > disk.snapshotZxid() && disk.logHas(zxid) && disk.logHas(zxid + 1)) {
             zxids.add(zxid);
@@ -34,12 +36,12 @@ final class SimLostRecords {
         return zxids;
     }
 
-    /** What another server can get from this disk. */
-    List<Proposal> left() {
+    /** Returns the proposals that another server can fetch from this disk. */
+    List<Proposal> surviving() {
         return disk.log().stream().filter(p -> !zxids.contains(p.zxid())).toList();
     }
 
-    boolean hasLeft(long zxid) {
+    boolean survives(long zxid) {
         return disk.logHas(zxid) && !zxids.contains(zxid);
     }
 
@@ -47,8 +49,8 @@ final class SimLostRecords {
         zxids.clear();
     }
 
-    /** All of it comes back, and must be what it was. */
-    void regain(List<Proposal> found) {
+    /** Restores all lost records, and checks that they equal the originals. */
+    void restore(List<Proposal> found) {
         for (Proposal p : disk.log()) {
             if (zxids.contains(p.zxid()) && found.stream().noneMatch(f -> same(f, p))) {
                 throw new SimFailure("Recovery", "a journal has lost " + p + ", and gets back " + found);

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Long runs, and the replay of one seed: see {@link SimArguments}. */
+/** Runs many seeds or replays one: see {@link SimArguments}. */
 public final class SimMain {
     private static final long PROGRESS_NS = 5_000_000_000L;
     private static final int VIOLATIONS_MAX = 20;
@@ -34,7 +34,7 @@ public final class SimMain {
         System.exit(run(args, System.out));
     }
 
-    /** What the process is to exit with: 0, or 1 after a violation, or 2 for wrong arguments. */
+    /** Returns the exit code: 0, or 1 after a violation, or 2 for invalid arguments. */
     static int run(String[] args, PrintStream out) throws InterruptedException {
         SimArguments arguments;
         try {
@@ -133,7 +133,7 @@ public final class SimMain {
         Shrinker shrinker = new Shrinker(() -> Mutation.NONE);
         Shrinker.Failing smallest = shrinker.shrink(arguments.plan(setup));
         if (smallest == null) {
-            out.println("it does not fail again"); // two runs of a seed differ: that is the failure
+            out.println("it does not fail again"); // the failure is nondeterminism
             return;
         }
         Plan plan = smallest.plan();
@@ -167,7 +167,7 @@ public final class SimMain {
                 total.reads,
                 total.expiries,
                 total.grants,
-                total.handOvers);
+                total.handoffs);
         double hours = total.simulatedMs / 3.6e6;
         out.printf(
                 "seeds: %d, violations: %d, simulated hours: %.1f, speed: %.0f times real time%n",

@@ -10,27 +10,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What bin/latchkey-sim says. */
+/** Tests the output of bin/latchkey-sim. */
 class SimMainTest {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
     @Test
-    void a_long_run_ends_with_its_figures() throws InterruptedException {
+    void multi_seed_run_prints_a_summary() throws InterruptedException {
         assertThat(run("--seeds", "6", "--first-seed", "7", "--jobs", "2", "--nodes", "3", "--profile", "stalls"))
                 .isZero();
-        assertThat(said())
+        assertThat(output())
                 .containsPattern("seeds: 6, violations: 0, simulated hours: 0\\.\\d, speed: \\d+ times real time");
     }
 
-    /** Those of every build; their figures are in the build's output. */
+    /** These seeds run in every build, and their statistics appear in the build output. */
     @Test
-    void a_hundred_seeds_show_no_violation() throws InterruptedException {
+    void first_100_seeds_have_no_violation() throws InterruptedException {
         assertThat(runSeeds(1, 100)).isZero();
     }
 
     @Test
     @Tag("long")
-    void ten_thousand_more_show_none_either() throws InterruptedException {
+    void next_10000_seeds_have_no_violation() throws InterruptedException {
         assertThat(runSeeds(101, 10_000)).isZero();
     }
 
@@ -39,9 +39,9 @@ class SimMainTest {
     }
 
     @Test
-    void coverage_tells_what_was_seen_and_what_cannot_be() throws InterruptedException {
+    void coverage_option_reports_reached_and_unreachable_cells() throws InterruptedException {
         assertThat(run("--seed", "1", "--coverage")).isZero();
-        assertThat(said())
+        assertThat(output())
                 .contains("  Propose of an equal epoch at FOLLOWING BROADCAST")
                 .contains("  Propose of a higher epoch at FOLLOWING BROADCAST: can't be, for a leader says it only")
                 .contains("| `SESSION_EXPIRED` | a session expires |")
@@ -49,9 +49,9 @@ class SimMainTest {
     }
 
     @Test
-    void help_is_no_error() throws InterruptedException {
+    void help_prints_usage_and_exits_with_zero() throws InterruptedException {
         assertThat(run("--help")).isZero();
-        assertThat(said())
+        assertThat(output())
                 .startsWith("usage: bin/latchkey-sim")
                 .contains("mixed, crashes, flapping, stalls, snapshots");
     }
@@ -68,13 +68,13 @@ class SimMainTest {
                         + " changes, stale, partitions, not fine",
                 "--speed 2|unknown option --speed"
             })
-    void wrong_arguments_are_told_with_what_is_right(String line, String message) throws InterruptedException {
+    void invalid_arguments_print_the_reason_and_usage(String line, String message) throws InterruptedException {
         assertThat(run(line.split(" "))).isEqualTo(2);
-        assertThat(said()).startsWith("latchkey-sim: " + message).contains("usage:");
+        assertThat(output()).startsWith("latchkey-sim: " + message).contains("usage:");
     }
 
     @Test
-    void a_setup_knows_the_command_that_replays_it() {
+    void replay_command_includes_only_overridden_options() {
         Setup drawn = Setup.of(17);
         assertThat(drawn.replay()).isEqualTo("bin/latchkey-sim --seed 17");
         int other = drawn.size() == 3 ? 5 : 3;
@@ -88,7 +88,7 @@ class SimMainTest {
         return SimMain.run(args, new PrintStream(bytes, true, StandardCharsets.UTF_8));
     }
 
-    private String said() {
+    private String output() {
         return bytes.toString(StandardCharsets.UTF_8);
     }
 }

@@ -4,17 +4,17 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 
 /**
- * Links as TCP has them: at most one between two nodes, in order, lost by a reset only, which each side learns of in
- * its own time, or, when the link is half open, not before there is a new one. Until then some of what was under way
- * still arrives. A direction can stall; what is under way then waits. A pair that is cut can't connect.
+ * TCP-like links: at most one between two servers, ordered, and lossy only on a reset. Each side notices a reset after
+ * its own delay or, if the link is half-open, only when a new link comes up. Until then, some frames in flight still
+ * arrive. A direction can stall, which holds its frames. A partitioned pair cannot connect.
  */
 final class SimNetwork {
-    /** What the network tells a node. */
+    /** A server's end of the network. */
     interface End {
         boolean isUp();
 
-        /** Whether both speak a version of the protocol in common. */
-        boolean speaksWith(int peer);
+        /** Returns whether the two servers have a protocol version in common. */
+        boolean isCompatibleWith(int peer);
 
         void onLinkUp(int peer, long link);
 
@@ -25,24 +25,24 @@ final class SimNetwork {
     private static final int BURST = 10; // messages
 
     /** One direction of a link. */
-    private final class Way {
+    private final class Direction {
         final int from;
         final int to;
         final ArrayDeque<Runnable> held = new ArrayDeque<>();
         boolean stalled;
-        long seen = NO_LINK; // the link that the sender believes in
-        long upAt; // when the receiver learns of the present link
+        long seen = NO_LINK; // the link that the sender considers current
+        long upAt; // when the receiver learns of the current link
         long lastAt; // when the last frame arrives
-        long lastNoticeAt; // when the sender learns the last thing about its links
-        long dying = NO_LINK; // the link that was reset last; what is under way on it arrives
+        long lastNoticeAt; // when the sender gets its last link notification
+        long dying = NO_LINK; // the link that was reset last, whose frames in flight still arrive
         long dyingUntil; // until then
 
-        final SimRandom dice;
+        final SimRandom random;
 
-        Way(int from, int to, SimRandom dice) {
+        Direction(int from, int to, SimRandom random) {
             this.from = from;
             this.to = to;
-            this.dice = dice;
+            this.random = random;
         }
 
         boolean carries(long number) {
@@ -53,8 +53,8 @@ final class SimNetwork {
     private final SimClock clock;
     private final RareStates states;
     private final End[] ends;
-    private final Way[][] ways;
-    private final long[][] link; // number of the present link of a pair; rises with each reset and connect
+    private final Direction[][] directions;
+    private final long[][] link; // the current link number of each pair; increases with each reset and connect
     private final boolean[][] connected;
     private final boolean[][] cut;
     private int delayMaxMs = 10;
@@ -65,13 +65,13 @@ final class SimNetwork {
         this.states = states;
         this.ends = ends;
         int n = ends.length;
-        ways = new Way[n][n];
+        directions = new Direction[n][n];
         link = new long[n][n];
         connected = new boolean[n][n];
         cut = new boolean[n][n];
         for (int a = 0; a < n; a++) {
             for (int b = 0; b < n; b++) {
-                ways[a][b] = new Way(a, b, SimRandom.of(seed, SimRandom.Of.NETWORK, a * 16L + b));
+                directions[a][b] = new Direction(a, b, SimRandom.of(seed, SimRandom.Of.NETWORK, a * 16L + b));
             }
         }
     }
@@ -81,24 +81,24 @@ final class SimNetwork {
         noticeMaxMs = noticeMax;
     }
 
-    /** Sends on the link that the sender believes in; if that is no more, nothing arrives. */
+    /** Sends on the link that the sender considers current. If that link is closed, nothing arrives. */
     void send(int from, int to, long number, Runnable deliver) {
-        Way way = ways[from][to];
-        if (way.seen != number) {
+        Direction direction = directions[from][to];
+        if (direction.seen != number) {
             return;
         }
-        long earliest = clock.nowMs() + 1 + way.dice.below(delayMaxMs);
-        long at = Math.max(earliest, Math.max(way.lastAt, way.upAt + 1));
-        way.lastAt = at;
+        long earliest = clock.nowMs() + 1 + direction.random.below(delayMaxMs);
+        long at = Math.max(earliest, Math.max(direction.lastAt, direction.upAt + 1));
+        direction.lastAt = at;
         Runnable arrival = () -> {
-            if (way.carries(number) && ends[to].isUp() && ways[to][from].seen == number) {
-                states.sawIf(way.seen != number, RareState.LINK_OLD_TAIL);
+            if (direction.carries(number) && ends[to].isUp() && directions[to][from].seen == number) {
+                states.sawIf(direction.seen != number, RareState.LINK_OLD_TAIL);
                 deliver.run();
             }
         };
         clock.after(at - clock.nowMs(), () -> {
-            if (way.stalled || !way.held.isEmpty()) {
-                way.held.add(arrival);
+            if (direction.stalled || !direction.held.isEmpty()) {
+                direction.held.add(arrival);
             } else {
                 arrival.run();
             }
@@ -106,14 +106,14 @@ final class SimNetwork {
     }
 
     void connectSoon(int a, int b) {
-        clock.after(ways[a][b].dice.between(1, 2 * noticeMaxMs), () -> connect(a, b));
+        clock.after(directions[a][b].random.between(1, 2 * noticeMaxMs), () -> connect(a, b));
     }
 
     private void connect(int a, int b) {
         if (a == b || connected[a][b] || cut[a][b] || !ends[a].isUp() || !ends[b].isUp()) {
             return;
         }
-        if (!ends[a].speaksWith(b)) {
+        if (!ends[a].isCompatibleWith(b)) {
             states.saw(RareState.VERSION_REFUSED);
             return;
         }
@@ -126,10 +126,10 @@ final class SimNetwork {
         noticeUp(b, a, number);
     }
 
-    /** A side that believes in an old link still, and that nobody tells, learns of its end with the new one. */
+    /** A side that was never notified that its old link closed learns of it when the new link comes up. */
     private void noticeLate(int side, int peer) {
-        Way way = ways[side][peer];
-        if (way.seen != NO_LINK && way.lastNoticeAt <= clock.nowMs()) {
+        Direction direction = directions[side][peer];
+        if (direction.seen != NO_LINK && direction.lastNoticeAt <= clock.nowMs()) {
             states.saw(RareState.LINK_HALF_OPEN);
         }
         noticeDown(side, peer);
@@ -142,7 +142,7 @@ final class SimNetwork {
         return number;
     }
 
-    /** Breaks the link; unless the pair is cut, it comes back. */
+    /** Breaks the link. It reconnects unless the pair is partitioned. */
     void reset(int a, int b) {
         if (disconnect(a, b)) {
             noticeDown(a, b);
@@ -151,11 +151,11 @@ final class SimNetwork {
         connectSoon(a, b);
     }
 
-    /** Breaks the link, and lets no other come, but only one end learns of it; the other sends to nowhere. */
-    void halfOpen(int knows, int deaf) {
-        refuse(knows, deaf);
-        if (disconnect(knows, deaf)) {
-            noticeDown(knows, deaf);
+    /** Breaks the link and prevents reconnection, but notifies only one end. The other end's frames are lost. */
+    void halfOpen(int notified, int unaware) {
+        refuse(notified, unaware);
+        if (disconnect(notified, unaware)) {
+            noticeDown(notified, unaware);
         }
     }
 
@@ -163,26 +163,26 @@ final class SimNetwork {
         if (!connected[a][b]) {
             return false;
         }
-        die(ways[a][b]);
-        die(ways[b][a]);
+        breakDirection(directions[a][b]);
+        breakDirection(directions[b][a]);
         renew(a, b);
         connected[a][b] = false;
         connected[b][a] = false;
         return true;
     }
 
-    /** A part of what is under way still arrives, unless it stands behind what is lost with the stall. */
-    private void die(Way way) {
-        boolean flows = !way.stalled && way.held.isEmpty();
-        way.dying = flows ? link[way.from][way.to] : NO_LINK;
-        way.dyingUntil = clock.nowMs() + way.dice.below(delayMaxMs) - delayMaxMs / 2;
-        if (!way.held.isEmpty()) {
-            way.held.clear();
-            way.dying = NO_LINK; // what comes behind what is lost is lost too
+    /** Some frames in flight still arrive, unless they follow frames that are lost in a stall. */
+    private void breakDirection(Direction direction) {
+        boolean flows = !direction.stalled && direction.held.isEmpty();
+        direction.dying = flows ? link[direction.from][direction.to] : NO_LINK;
+        direction.dyingUntil = clock.nowMs() + direction.random.below(delayMaxMs) - delayMaxMs / 2;
+        if (!direction.held.isEmpty()) {
+            direction.held.clear();
+            direction.dying = NO_LINK; // frames after a lost frame are lost too
         }
     }
 
-    /** The two can't connect; a link that they have stays. */
+    /** Prevents new connections between two servers. An existing link stays up. */
     void refuse(int a, int b) {
         cut[a][b] = true;
         cut[b][a] = true;
@@ -194,10 +194,10 @@ final class SimNetwork {
     }
 
     void stall(int from, int to) {
-        ways[from][to].stalled = true;
+        directions[from][to].stalled = true;
     }
 
-    /** Ends every cut and stall of the pair. */
+    /** Ends all partitions and stalls between two servers. */
     void heal(int a, int b) {
         cut[a][b] = false;
         cut[b][a] = false;
@@ -208,15 +208,15 @@ final class SimNetwork {
 
     /** Ends a stall. */
     void flow(int from, int to) {
-        Way way = ways[from][to];
-        way.stalled = false;
-        states.sawIf(way.held.size() >= BURST, RareState.LINK_BURST);
-        while (!way.held.isEmpty()) {
-            way.held.remove().run();
+        Direction direction = directions[from][to];
+        direction.stalled = false;
+        states.sawIf(direction.held.size() >= BURST, RareState.LINK_BURST);
+        while (!direction.held.isEmpty()) {
+            direction.held.remove().run();
         }
     }
 
-    /** The machine at this end is about to go without a word: nobody learns of it before it is back. */
+    /** Called before a machine loses power. Its peers are not notified until it returns. */
     void losePower(int node) {
         for (int peer = 0; peer < ends.length; peer++) {
             if (peer != node) {
@@ -225,12 +225,12 @@ final class SimNetwork {
         }
     }
 
-    /** The process at this end is gone: what it believed of its links went with it. */
+    /** Called when a process has crashed, which also discards its view of its links. */
     void onCrash(int node) {
         for (int peer = 0; peer < ends.length; peer++) {
             if (peer != node) {
                 reset(node, peer);
-                ways[node][peer].seen = NO_LINK;
+                directions[node][peer].seen = NO_LINK;
             }
         }
     }
@@ -245,32 +245,32 @@ final class SimNetwork {
 
     private void noticeUp(int side, int peer, long number) {
         long at = noticeAt(side, peer);
-        ways[peer][side].upAt = at;
+        directions[peer][side].upAt = at;
         clock.after(at - clock.nowMs(), () -> {
-            if (ends[side].isUp() && link[side][peer] == number && ways[side][peer].seen == NO_LINK) {
-                ways[side][peer].seen = number;
+            if (ends[side].isUp() && link[side][peer] == number && directions[side][peer].seen == NO_LINK) {
+                directions[side][peer].seen = number;
                 ends[side].onLinkUp(peer, number);
             }
         });
     }
 
     private void noticeDown(int side, int peer) {
-        Way way = ways[side][peer];
-        long gone = way.seen;
+        Direction direction = directions[side][peer];
+        long oldLink = direction.seen;
         long at = noticeAt(side, peer);
         clock.after(at - clock.nowMs(), () -> {
-            // a side that has not yet heard of the link coming up hears nothing of its end either
-            if (ends[side].isUp() && gone != NO_LINK && way.seen == gone) {
-                way.seen = NO_LINK;
-                ends[side].onLinkDown(peer, gone);
+            // a side that was never notified of the link is not notified of its end either
+            if (ends[side].isUp() && oldLink != NO_LINK && direction.seen == oldLink) {
+                direction.seen = NO_LINK;
+                ends[side].onLinkDown(peer, oldLink);
             }
         });
     }
 
     private long noticeAt(int side, int peer) {
-        Way way = ways[side][peer];
-        long at = Math.max(clock.nowMs() + way.dice.below(noticeMaxMs), way.lastNoticeAt + 1);
-        way.lastNoticeAt = at;
+        Direction direction = directions[side][peer];
+        long at = Math.max(clock.nowMs() + direction.random.below(noticeMaxMs), direction.lastNoticeAt + 1);
+        direction.lastNoticeAt = at;
         return at;
     }
 

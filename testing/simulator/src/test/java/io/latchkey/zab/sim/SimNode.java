@@ -27,7 +27,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     private final Simulation sim;
     private final int index;
     private final ZabConfig config;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final WallClock wallClock;
     private final SimDisk disk;
     private final ArrayDeque<Runnable> deferred = new ArrayDeque<>();
@@ -39,8 +39,8 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     private final SimRepair repair;
     private final SimSnapshots snapshots;
     private final SimWrites writes;
-    private long life;
-    private boolean ticked; // in this life
+    private long incarnation;
+    private boolean ticked; // in this incarnation
     private boolean paused;
     private int effectsUntilCrash = -1;
     private long reportedTicket;
@@ -53,15 +53,15 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         this.sim = sim;
         this.index = index;
         this.config = config;
-        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.NODE, index);
-        wallClock = new WallClock(sim.clock(), dice);
-        ticks = new DriftingTicks(dice);
+        random = SimRandom.of(sim.setup().seed(), SimRandom.Of.NODE, index);
+        wallClock = new WallClock(sim.clock(), random);
+        ticks = new DriftingTicks(random);
         disk = new SimDisk(
                 sim.clock(), SimRandom.of(sim.setup().seed(), SimRandom.Of.DISK, index), SimSectors.of(sim, index));
         program = sim.versions().first();
         disk.setProgram(program);
         repair = new SimRepair(sim, this);
-        snapshots = new SimSnapshots(sim, this, dice);
+        snapshots = new SimSnapshots(sim, this, random);
         writes = new SimWrites(sim, this);
     }
 
@@ -101,7 +101,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         return snapshots;
     }
 
-    /** The core of a node that is up. */
+    /** Returns the core of a running server. */
     Zab zab() {
         if (zab == null) {
             throw new IllegalStateException("node " + id() + " is down");
@@ -131,15 +131,15 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         return program;
     }
 
-    /** The one that is started next. */
+    /** Sets the version for the next start. */
     void setProgram(Program next) {
         program = next;
         disk.setProgram(next);
     }
 
     @Override
-    public boolean speaksWith(int peer) {
-        return program.speaksWith(sim.nodes().get(peer).program);
+    public boolean isCompatibleWith(int peer) {
+        return program.isCompatibleWith(sim.nodes().get(peer).program);
     }
 
     boolean isLeading() {
@@ -150,14 +150,14 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         return zab != null && zab.phase() == Phase.BROADCAST;
     }
 
-    /** The process starts, unless its disk is full: a start writes. */
+    /** Starts the process, unless its disk is full, because startup writes to it. */
     void start() {
         if (disk.queue().isFull()) {
             sim.rareStates().saw(RareState.START_ON_FULL_DISK);
             return;
         }
-        if (sim.mistake().takesDamageForTorn() && disk.isDamaged()) {
-            disk.cutAtDamage();
+        if (sim.mutation().treatsCorruptionAsTorn() && disk.isCorrupt()) {
+            disk.truncateAtCorruption();
         }
         if (repair.delaysStart()) {
             return;
@@ -172,16 +172,16 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
             replaceDisk();
             disk.open();
         }
-        life++;
+        incarnation++;
         ticked = false;
         reportedTicket = 0;
         DataTree tree = disk.recoverTree();
         sim.checkers().onStart(this, tree);
         writes.onStart();
-        long freshLabel = life * sim.nodes().size() + index + 1;
+        long freshLabel = incarnation * sim.nodes().size() + index + 1;
         zab = new Zab(
                 config,
-                sim.mistake()
+                sim.mutation()
                         .onRecover(this, disk.recover())
                         .labelled(freshLabel)
                         .withConfig(QuorumNode.of(tree)));
@@ -193,15 +193,15 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         if (zab != null) {
             sim.network().onStart(index);
             ticks.start(sim.clock().nowMs());
-            scheduleTick(life);
+            scheduleTick(incarnation);
         }
     }
 
     void crash() {
-        RareStateDetector sightings = sim.checkers().sightings();
-        sightings.onDies(this, effectsUntilCrash == 0, !ticked);
+        RareStateDetector detector = sim.checkers().detector();
+        detector.onCrashing(this, effectsUntilCrash == 0, !ticked);
         zab = null;
-        life++;
+        incarnation++;
         paused = false;
         snapshots.onCrash();
         drainDue = false;
@@ -209,15 +209,15 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         deferred.clear();
         deliveries.clear();
         ledEpoch = NO_EPOCH;
-        SimDisk.Loss loss = disk.crash(sim.mistake().ignoresChecksums());
-        sightings.onPowerLost(loss);
+        SimDisk.Loss loss = disk.crash(sim.mutation().ignoresChecksums());
+        detector.onPowerLost(loss);
         sim.network().onCrash(index);
         clientPort().onCrash();
         sim.checkers().onCrash(this);
-        sightings.onCrashed();
+        detector.onCrashed();
     }
 
-    /** Another disk takes the place of this one's, an empty one. The process is down. */
+    /** Replaces the disk with an empty one while the process is down. */
     void replaceDisk() {
         sim.checkers().onDiskReplaced(this);
         disk.replace();
@@ -229,7 +229,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         }
     }
 
-    /** The process dies after that many more effects, in the middle of a drain if need be. */
+    /** Crashes the process after this many more effects, even in the middle of a drain. */
     void crashAfterEffects(int effects) {
         effectsUntilCrash = effects;
     }
@@ -241,38 +241,38 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     void resume() {
         paused = false;
         if (zab != null && !deferred.isEmpty()) {
-            sim.checkers().sightings().onResumed(this);
+            sim.checkers().detector().onResumed(this);
         }
         while (!deferred.isEmpty() && zab != null && !paused) {
             deferred.remove().run();
         }
     }
 
-    private void scheduleTick(long of) {
+    private void scheduleTick(long startedIn) {
         sim.clock().after(ticks.delayMs(sim.clock().nowMs()), () -> {
-            if (life != of) {
+            if (incarnation != startedIn) {
                 return;
             }
-            if (!paused) { // a process that stands still does not count the ticks that it misses
+            if (!paused) { // a paused process does not catch up on missed ticks
                 ticked = true;
                 step(() -> {
                     engine().onTick();
                     snapshots.purge();
                 });
             }
-            scheduleTick(of);
+            scheduleTick(startedIn);
         });
     }
 
-    /** Something happens to this process: now, or when it runs again. */
+    /** Runs an input now, or when the process resumes. */
     void step(Runnable input) {
-        long of = life;
+        long startedIn = incarnation;
         if (zab == null) {
             return;
         }
         if (paused) {
             deferred.add(() -> {
-                if (life == of) {
+                if (incarnation == startedIn) {
                     stepNow(input);
                 }
             });
@@ -284,7 +284,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     private void stepNow(Runnable input) {
         sim.countStep();
         input.run();
-        if (dice.oneIn(3)) { // otherwise this step and the next make one batch
+        if (random.oneIn(3)) { // otherwise this step and the next form one batch
             drain();
         } else if (!drainDue) {
             drainDue = true;
@@ -295,11 +295,11 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         }
     }
 
-    /** Unless the process dies meanwhile. */
+    /** Schedules an action, which is dropped if the process crashes first. */
     void after(long delayMs, Runnable action) {
-        long of = life;
+        long startedIn = incarnation;
         sim.clock().after(delayMs, () -> {
-            if (life == of) {
+            if (incarnation == startedIn) {
                 action.run();
             }
         });
@@ -307,11 +307,11 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
 
     /** Runs a task of an event loop after a delay, or later if the process is paused by then. */
     void afterWhenRunning(long delayMs, Runnable task) {
-        long of = life;
+        long startedIn = incarnation;
         sim.clock().after(delayMs, () -> {
-            if (life == of && paused) {
+            if (incarnation == startedIn && paused) {
                 deferred.add(task);
-            } else if (life == of) {
+            } else if (incarnation == startedIn) {
                 task.run();
             }
         });
@@ -349,7 +349,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         }
     }
 
-    /** Counts an effect; false if the process has died before it. */
+    /** Counts an effect. Returns false if the process has crashed before it. */
     private boolean alive() {
         if (effectsUntilCrash > 0) {
             effectsUntilCrash--;
@@ -360,7 +360,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     @Override
     public void onLinkUp(int peer, long link) {
         step(() -> {
-            drain(); // as the engine does: what was said to a lost link must not go to the next one
+            drain(); // like the engine: messages for a lost link must not go to the next one
             if (zab == null) {
                 return;
             }
@@ -380,12 +380,12 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     }
 
     void receive(int from, long epoch, Message m) {
-        Message received = sim.mistake().onReceive(this, from, m);
+        Message received = sim.mutation().onReceive(this, from, m);
         if (received != null) {
             sim.coverage().add(received, epoch, zab());
             sim.checkers().onReceive(this, from, received);
             zab().onMessage(from, received);
-            sim.mistake().afterReceive(this, from, received);
+            sim.mutation().afterReceive(this, from, received);
         }
     }
 
@@ -407,7 +407,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     public void append(long ticket, Proposal proposal) {
         if (alive()) {
             onOutgoing(proposal);
-            if (sim.mistake().appliesUncommitted(this)) {
+            if (sim.mutation().appliesUncommitted(this)) {
                 deliveries.add(proposal);
             }
             writes.append(ticket, proposal);
@@ -448,7 +448,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     @Override
     public boolean onSyncFailed() {
         sim.rareStates().saw(disk.queue().isFull() ? RareState.DISK_FULL : RareState.SYNC_FAILED);
-        if (sim.mistake().survivesFailedSync()) {
+        if (sim.mutation().survivesFailedSync()) {
             return true;
         }
         sim.clock().after(0, this::crashIfUp);
@@ -466,13 +466,13 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
         while (!deliveries.isEmpty()) {
             Proposal p = deliveries.remove();
             Proposal next = deliveries.peek();
-            if (next != null && sim.mistake().swapsDeliveries(this)) {
+            if (next != null && sim.mutation().swapsDeliveries(this)) {
                 deliveries.remove();
                 deliveries.addFirst(p);
                 p = next;
             }
             sim.checkers().onDeliver(this, p);
-            engine().replica().deliver(sim.mistake().onDeliver(this, p));
+            engine().replica().deliver(sim.mutation().onDeliver(this, p));
             sim.checkers().onApplied(this, tree().digest());
         }
     }
@@ -490,7 +490,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     public void sendSnapshot(int to, long session) {
         deliverAll();
         DataTree tree = tree();
-        long zxid = sim.mistake().labelsSnapshot(this, tree.zxid());
+        long zxid = sim.mutation().labelsSnapshot(this, tree.zxid());
         sim.stats().snaps++;
         send(to, new Message.Snap(session, zxid, Snapshots.image(tree), QuorumNode.of(tree)));
     }
@@ -510,7 +510,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
     public void roleChanged(Role role, Phase phase, long epoch, int leader) {
         if (alive()) {
             deliverAll();
-            sim.mistake().onRoleChanged(this);
+            sim.mutation().onRoleChanged(this);
             ledEpoch = role == Role.LEADING && phase == Phase.BROADCAST ? epoch : NO_EPOCH;
             lastProposed = Zxid.NONE;
             engine().replica().roleChanged(role, phase, epoch, leader);

@@ -2,7 +2,7 @@ package io.latchkey.zab.sim;
 
 import java.util.ArrayDeque;
 
-/** A client's process, which may stand still: what arrives or is due meanwhile it does when it runs again. */
+/** A client process that may pause. It handles the input and timers that it missed when it resumes. */
 final class SimProcess {
     private final SimClock clock;
     private final ArrayDeque<Runnable> missed = new ArrayDeque<>();
@@ -12,7 +12,7 @@ final class SimProcess {
         this.clock = clock;
     }
 
-    /** Does something in a while, or when it runs again. */
+    /** Runs an action after a delay, or later if the process is paused by then. */
     void later(int ms, Runnable action) {
         clock.after(ms, () -> arrive(action));
     }

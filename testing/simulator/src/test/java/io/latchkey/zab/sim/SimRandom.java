@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The random choices of one part of a run. Each part has its own, so that a run without some of its clients or faults
- * draws the same for all that is left: that is what lets a failing seed be made smaller.
+ * The random stream of one component of a run. Each component has its own, so that removing clients or faults does not
+ * change the choices of the rest. That makes it possible to shrink a failing seed.
  */
 final class SimRandom {
-    /** Who draws. */
+    /** The component that owns a stream. */
     enum Of {
         SHAPE,
         FAULTS,
@@ -38,26 +38,26 @@ final class SimRandom {
     }
 
     /**
-     * @param seed of the run
-     * @param number tells parts of one kind apart
+     * @param seed the run's seed
+     * @param number distinguishes components of the same kind
      */
     static SimRandom of(long seed, Of part, long number) {
-        // drawn once, for streams of seeds that are a constant apart would be the same stream, shifted
+        // hash the seed first, because seeds that differ by a constant would give the same stream, shifted
         long partSeed = new SplittableRandom(seed ^ (part.ordinal() + 1) * 0x5851_f42d_4c95_7f2dL).nextLong();
         return new SimRandom(new SplittableRandom(partSeed ^ number * 0x2545_f491_4f6c_dd1dL).nextLong());
     }
 
-    /** Each of 0 to {@code bound} - 1 equally likely. */
+    /** Returns a uniform value from 0 to {@code bound} - 1. */
     int below(int bound) {
         return random.nextInt(bound);
     }
 
-    /** True once in {@code n} times. */
+    /** Returns true with probability 1 / {@code n}. */
     boolean oneIn(int n) {
         return random.nextInt(n) == 0;
     }
 
-    /** One from {@code min} to {@code max}. */
+    /** Returns a uniform value from {@code min} to {@code max}, inclusive. */
     int between(int min, int max) {
         return min + random.nextInt(max - min + 1);
     }

@@ -3,14 +3,14 @@ package io.latchkey.zab.sim;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.tree.DataTree;
 
-/** What one journal record does to the durable state. */
+/** The effect of one journal record on the durable state. */
 interface SimRecord {
     void persist(SimDisk disk);
 
-    /** What it reads as if a part of it never got to the disk, and nobody looks at its checksum. */
+    /** Persists the record as it would be read if it were torn and its checksum ignored. */
     default void persistTorn(SimDisk disk) {}
 
-    /** Of a proposal. */
+    /** Appends a proposal. */
     record Append(Proposal proposal) implements SimRecord {
         @Override
         public void persist(SimDisk disk) {
@@ -25,7 +25,7 @@ interface SimRecord {
         }
     }
 
-    /** Of a snapshot that was taken from the leader. */
+    /** Installs a snapshot that was received from the leader. */
     record Install(long zxid, DataTree snapshot, Runnable before) implements SimRecord {
         @Override
         public void persist(SimDisk disk) {

@@ -7,55 +7,55 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A node whose journal has lost proposals: before it starts it asks the others, by the rules of the real server, those
- * too that ask themselves. Nobody is out of reach for it who is there.
+ * Repairs a server whose journal has lost proposals. Before it starts, it fetches them with the production logic from
+ * its peers, including those that are repairing themselves. Every running peer is reachable.
  */
 final class SimRepair {
     private static final int ROUND_MAX_MS = 60;
 
     private final Simulation sim;
     private final SimNode node;
-    private final SimRandom dice;
-    private boolean asking;
+    private final SimRandom random;
+    private boolean fetching;
 
     SimRepair(Simulation sim, SimNode node) {
         this.sim = sim;
         this.node = node;
-        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOSSES, node.index());
+        random = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOSSES, node.index());
     }
 
-    /** True if the node can't start yet; it will when it can. */
+    /** Returns true if the server cannot start yet. It then starts when the repair is complete. */
     boolean delaysStart() {
         if (node.disk().losses().isEmpty()) {
             return false;
         }
-        if (!asking) {
-            asking = true;
-            askLater();
+        if (!fetching) {
+            fetching = true;
+            fetchLater();
         }
         return true;
     }
 
-    private void askLater() {
-        sim.clock().after(dice.between(1, ROUND_MAX_MS), this::ask);
+    private void fetchLater() {
+        sim.clock().after(random.between(1, ROUND_MAX_MS), this::fetch);
     }
 
-    private void ask() {
+    private void fetch() {
         SimLostRecords losses = node.disk().losses();
         ProposalFetchRound round = new ProposalFetchRound(losses.zxids());
         for (SimNode peer : sim.nodes()) {
-            if (peer != node && (peer.isUp() || peer.repair().asking)) {
-                round.ask(peer.id(), peer.repair().has(), peer.isServing());
+            if (peer != node && (peer.isUp() || peer.repair().fetching)) {
+                round.ask(peer.id(), peer.repair().availableProposals(), peer.isServing());
             }
         }
         if (node.disk().queue().isFull() || (!round.isDone() && !round.isNeedless())) {
-            askLater();
+            fetchLater();
             return;
         }
-        asking = false;
+        fetching = false;
         if (round.isDone()) {
             sim.rareStates().sawIf(!losses.isEmpty(), RareState.LOSS_MENDED);
-            losses.regain(round.found());
+            losses.restore(round.found());
         } else {
             sim.rareStates().saw(RareState.DISK_SET_ASIDE);
             node.replaceDisk();
@@ -65,10 +65,10 @@ final class SimRepair {
         }
     }
 
-    /** What this node can give to others. */
-    private List<Proposal> has() {
+    /** Returns the proposals that this server can supply to others. */
+    private List<Proposal> availableProposals() {
         if (!node.isUp()) {
-            return node.disk().losses().left();
+            return node.disk().losses().surviving();
         }
         History history = node.zab().history();
         Stream<Proposal> older = node.disk().log().stream().filter(p -> p.zxid() <= history.floor());

@@ -17,59 +17,62 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of a disk down to its sectors, in real records, beside what the disk is believed to hold: recovery must
- * find just that.
+ * A sector-level journal with real records, kept alongside the disk's expected state. Recovery must find exactly that
+ * state.
  */
 final class SimSectors {
-    /** What a start finds. */
+    /** The condition of a disk at startup. */
     enum Found {
         SOUND,
         DAMAGED,
-        /** A later version of the program wrote it. */
+        /** A newer version wrote it. */
         TOO_NEW
     }
 
-    /** A snapshot in its byte form. */
+    /** A serialized snapshot. */
     private record Written(byte[] bytes, long digest) {}
 
-    private static final long OF_ALL = -1;
+    private static final long SHARED_STREAM = -1;
     private static final int SNAPSHOTS_MAX = 6;
     private static final int SECTOR_BYTES = 512;
-    private static final int SMALL_SECTOR_BYTES = 64; // to records here what 512 are to those of the world
+    private static final int SMALL_SECTOR_BYTES = 64; // scaled down to the simulator's small records
 
-    private final SimRandom dice;
-    private final JournalBytes.Mistake mistake;
+    private final SimRandom random;
+    private final JournalBytes.Mistake mutation;
     private final int sectorBytes;
     private final int segmentBytes;
     private final boolean keepsSnapshots;
     private final TreeMap<Long, Written> snapshots = new TreeMap<>();
     private JournalBytes journal;
 
-    private SimSectors(SimRandom dice, JournalBytes.Mistake mistake, boolean keepsSnapshots) {
+    private SimSectors(SimRandom random, JournalBytes.Mistake mutation, boolean keepsSnapshots) {
         this.keepsSnapshots = keepsSnapshots;
-        this.dice = dice;
-        this.mistake = mistake;
-        sectorBytes = dice.oneIn(2) ? SECTOR_BYTES : SMALL_SECTOR_BYTES;
-        segmentBytes = dice.between(1, 8) << 10;
-        journal = new JournalBytes(mistake, sectorBytes, segmentBytes);
+        this.random = random;
+        this.mutation = mutation;
+        sectorBytes = random.oneIn(2) ? SECTOR_BYTES : SMALL_SECTOR_BYTES;
+        segmentBytes = random.between(1, 8) << 10;
+        journal = new JournalBytes(mutation, sectorBytes, segmentBytes);
     }
 
-    /** The sectors of a node's disk, in a part of the runs; of those with a mistake, only if it is one in here. */
+    /**
+     * Returns the sectors of a server's disk in some of the runs, and otherwise null. A run with a planted bug has them
+     * only if the bug is at this level.
+     */
     static @Nullable SimSectors of(Simulation sim, int node) {
-        JournalBytes.Mistake mistake = sim.mistake().journalMistake();
-        boolean other = sim.mistake() != Mutation.NONE && mistake == JournalBytes.Mistake.NONE;
+        JournalBytes.Mistake mutation = sim.mutation().journalMistake();
+        boolean other = sim.mutation() != Mutation.NONE && mutation == JournalBytes.Mistake.NONE;
         long seed = sim.setup().seed();
         boolean mixed = sim.versions().areMixed();
         return mixed
                         || (!other
-                                && SimRandom.of(seed, SimRandom.Of.SECTORS, OF_ALL)
+                                && SimRandom.of(seed, SimRandom.Of.SECTORS, SHARED_STREAM)
                                         .oneIn(4))
-                ? new SimSectors(SimRandom.of(seed, SimRandom.Of.SECTORS, node), mistake, mixed)
+                ? new SimSectors(SimRandom.of(seed, SimRandom.Of.SECTORS, node), mutation, mixed)
                 : null;
     }
 
     void replace() {
-        journal = new JournalBytes(mistake, sectorBytes, segmentBytes);
+        journal = new JournalBytes(mutation, sectorBytes, segmentBytes);
         snapshots.clear();
     }
 
@@ -81,35 +84,35 @@ final class SimSectors {
         journal.force();
     }
 
-    void purge(long needless) {
-        journal.purge(needless);
+    void purge(long purgeUpTo) {
+        journal.purge(purgeUpTo);
     }
 
-    boolean damage(long zxid) {
-        return journal.damage(zxid, dice::below);
+    boolean corrupt(long zxid) {
+        return journal.damage(zxid, random::below);
     }
 
-    boolean isDamaged() {
+    boolean isCorrupt() {
         return journal.isDamaged();
     }
 
     JournalBytes.Left crash() {
-        return journal.crash(dice::below);
+        return journal.crash(random::below);
     }
 
-    /** How long the directory takes to have a new name durably. */
+    /** Returns the time until a rename is durable. */
     int nameMs() {
-        return dice.between(1, 20);
+        return random.between(1, 20);
     }
 
     boolean keepsName() {
-        return dice.oneIn(2);
+        return random.oneIn(2);
     }
 
     /**
-     * Recovery, and the first write of a new life, if what there is can be read.
+     * Recovers and, if the contents are readable, performs the first write of the new run.
      *
-     * @param expected what the disk is believed to hold
+     * @param expected the state that the disk should hold
      * @param program the version that starts
      */
     Found open(DurableState expected, long snapshot, Program program) {
@@ -133,7 +136,7 @@ final class SimSectors {
         }
     }
 
-    /** Only where versions are mixed: otherwise the format of snapshots is no matter. */
+    /** Only in mixed-version runs, because the snapshot format is otherwise irrelevant. */
     void putSnapshot(long zxid, DataTree tree, int format) {
         if (!keepsSnapshots) {
             return;
@@ -165,7 +168,7 @@ final class SimSectors {
         return true;
     }
 
-    /** The log may reach back further: segments go as a whole. */
+    /** The recovered log may start earlier, because only whole segments are purged. */
     private void check(DurableState expected, DurableState found) {
         boolean sameEpochs = expected.acceptedEpoch() == found.acceptedEpoch()
                 && expected.currentEpoch() == found.currentEpoch()

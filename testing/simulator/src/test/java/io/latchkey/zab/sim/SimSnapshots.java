@@ -3,23 +3,23 @@ package io.latchkey.zab.sim;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.DataTree;
 
-/** The snapshots that one node writes beside the running traffic, and what it lets go of afterwards. */
+/** The snapshots that one server writes concurrently with its traffic, and the purging that follows. */
 final class SimSnapshots {
     private static final int WRITE_MS_MAX = 100;
 
     private final Simulation sim;
     private final SimNode node;
-    private final SimRandom dice;
+    private final SimRandom random;
     private boolean writing;
-    private long covering; // a durable snapshot, as long as what it covers is still there
+    private long covering; // a durable snapshot's zxid, until the proposals that it covers are purged
 
-    SimSnapshots(Simulation sim, SimNode node, SimRandom dice) {
+    SimSnapshots(Simulation sim, SimNode node, SimRandom random) {
         this.sim = sim;
         this.node = node;
-        this.dice = dice;
+        this.random = random;
     }
 
-    /** Starts to write one of the tree as it is now. */
+    /** Starts writing a snapshot of the current tree. */
     void take() {
         DataTree tree = node.tree();
         boolean isAhead = tree.zxid() > node.disk().last(); // of its own journal
@@ -27,12 +27,12 @@ final class SimSnapshots {
             return;
         }
         writing = true;
-        node.after(dice.between(1, WRITE_MS_MAX), () -> {
+        node.after(random.between(1, WRITE_MS_MAX), () -> {
             if (node.disk().queue().isFull()) {
                 writing = false;
-                return; // the server goes on without
+                return; // the server continues without the snapshot
             }
-            long label = sim.mistake().labelsSnapshot(node, tree.zxid());
+            long label = sim.mutation().labelsSnapshot(node, tree.zxid());
             node.disk().nameSnapshot(label, tree, () -> onDurable(tree.zxid()));
         });
     }
@@ -45,7 +45,7 @@ final class SimSnapshots {
         });
     }
 
-    /** Only while it serves: before, others may need what it has to mend their journals. */
+    /** Purges only while serving. Before that, peers may need the proposals to repair their journals. */
     void purge() {
         if (covering != Zxid.NONE && node.isServing()) {
             node.zab().onSnapshotTaken(covering);

@@ -1,6 +1,6 @@
 package io.latchkey.zab.sim;
 
-/** What happened in a run, or in many. */
+/** The statistics of one or more runs. */
 final class SimStats {
     long seeds;
     long steps;
@@ -13,8 +13,8 @@ final class SimStats {
     long requests;
     long reads;
     long expiries;
-    long grants; // of locks
-    long handOvers; // of locks, to those who had waited
+    long grants; // lock grants
+    long handoffs; // grants to clients that had waited
 
     void add(SimStats other) {
         seeds += other.seeds;
@@ -29,6 +29,6 @@ final class SimStats {
         reads += other.reads;
         expiries += other.expiries;
         grants += other.grants;
-        handOvers += other.handOvers;
+        handoffs += other.handoffs;
     }
 }

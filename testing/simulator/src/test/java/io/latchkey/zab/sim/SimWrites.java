@@ -6,7 +6,7 @@ import io.latchkey.zab.sim.Mutation.WriteKind;
 import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.tree.DataTree;
 
-/** What the core of one node has written, on its way to the disk. */
+/** Passes the writes of one server's core to its disk. */
 final class SimWrites {
     private final Simulation sim;
     private final SimNode node;
@@ -54,14 +54,14 @@ final class SimWrites {
     }
 
     private void write(long ticket, WriteKind kind, SimRecord record, JournalRecord entry) {
-        Mutation mistake = sim.mistake();
-        SimRecord written = mistake.writes(node, kind) ? record : d -> {};
-        if (mistake.overtakes(node, kind)) {
+        Mutation mutation = sim.mutation();
+        SimRecord written = mutation.writes(node, kind) ? record : d -> {};
+        if (mutation.overtakes(node, kind)) {
             node.disk().queue().writeFirst(ticket, kind, written, entry, node);
         } else {
             node.disk().queue().write(ticket, kind, written, entry, node);
         }
-        if (mistake.claimsDurable(node, kind)) {
+        if (mutation.claimsDurable(node, kind)) {
             node.after(0, () -> node.onDurable(ticket));
         }
     }

@@ -8,10 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run: an ensemble, its clients, and faults; then the final checks, without faults, in which everything must come
- * good.
- */
+/** One run: a cluster, its clients and the faults, followed by a fault-free phase in which everything must recover. */
 final class Simulation {
     private static final int ID_STEP = 28;
 
@@ -20,7 +17,7 @@ final class Simulation {
     private final Versions versions;
     private final FaultAtlas atlas = new FaultAtlas(this);
     private final SimClock clock = new SimClock();
-    private final Mutation mistake;
+    private final Mutation mutation;
     private final List<SimNode> nodes = new ArrayList<>();
     private final @Nullable SimNode[] nodesById = new SimNode[Member.ID_MAX + 1];
     private final SimNetwork network;
@@ -35,59 +32,59 @@ final class Simulation {
     private final SimStats stats = new SimStats();
     private final RareStates rareStates = new RareStates();
     private final Coverage coverage;
-    private int asked;
+    private int operations;
 
-    Simulation(Setup setup, Mutation mistake, boolean covers) {
-        this(Plan.of(setup), mistake, covers);
+    Simulation(Setup setup, Mutation mutation, boolean tracksCoverage) {
+        this(Plan.of(setup), mutation, tracksCoverage);
     }
 
-    Simulation(Plan plan, Mutation mistake, boolean covers) {
-        this(plan, mistake, covers, false);
+    Simulation(Plan plan, Mutation mutation, boolean tracksCoverage) {
+        this(plan, mutation, tracksCoverage, false);
     }
 
-    /** With the limits that servers have unless told otherwise, not with short ones. */
+    /** Creates a run with the servers' default limits instead of the shortened ones. */
     static Simulation asShipped(Setup setup) {
         return new Simulation(Plan.of(setup), Mutation.NONE, false, true);
     }
 
-    private Simulation(Plan plan, Mutation mistake, boolean covers, boolean asShipped) {
+    private Simulation(Plan plan, Mutation mutation, boolean tracksCoverage, boolean asShipped) {
         this.plan = plan;
-        this.mistake = mistake;
+        this.mutation = mutation;
         limits = Limits.of(setup().seed());
         versions = new Versions(this);
-        SimRandom dice = SimRandom.of(setup().seed(), SimRandom.Of.SHAPE, 0);
+        SimRandom random = SimRandom.of(setup().seed(), SimRandom.Of.SHAPE, 0);
         int size = setup().size() + plan.spares();
-        coverage = new Coverage(covers);
+        coverage = new Coverage(tracksCoverage);
         clientHistory = new ClientHistory(this);
         lockHistory = new LockHistory(this);
         keyVersions = new KeyVersions(new Verdict(clock));
         int[] ids = new int[size];
         for (int i = 0; i < size; i++) {
-            ids[i] = 1 + i * ID_STEP + dice.below(ID_STEP);
+            ids[i] = 1 + i * ID_STEP + random.below(ID_STEP);
         }
         initialConfig = config(ids);
-        int historyKeep = dice.oneIn(2) ? 0 : dice.below(setup().profile().historyKeepMax());
-        long epochTxnsMax = dice.oneIn(8) ? dice.between(5, 300) : Zxid.COUNTER_MAX;
+        int historyKeep = random.oneIn(2) ? 0 : random.below(setup().profile().historyKeepMax());
+        long epochTxnsMax = random.oneIn(8) ? random.between(5, 300) : Zxid.COUNTER_MAX;
         long epochStart = !asShipped && epochTxnsMax % 2 == 0 && epochTxnsMax < 256 ? Zxid.LATE_START : 0;
         checkers = new Checkers(this, size, epochStart);
         long diffBytesMax = historyKeep % 4 == 3 ? 1_000 : Long.MAX_VALUE;
         for (int i = 0; i < size; i++) {
-            ZabConfig hasty = new ZabConfig(
+            ZabConfig shortTimeouts = new ZabConfig(
                     ids[i], initialConfig, 3, 30, 80, 25, historyKeep, diffBytesMax, epochTxnsMax, epochStart);
-            SimNode node = new SimNode(this, i, asShipped ? ZabConfig.of(ids[i], initialConfig) : hasty);
+            SimNode node = new SimNode(this, i, asShipped ? ZabConfig.of(ids[i], initialConfig) : shortTimeouts);
             nodes.add(node);
             nodesById[ids[i]] = node;
         }
         network = new SimNetwork(clock, setup().seed(), rareStates, nodes.toArray(SimNetwork.End[]::new));
-        if (!asShipped && dice.oneIn(4)) {
-            network.setDelays(dice.between(1, 200), dice.between(1, 300));
+        if (!asShipped && random.oneIn(4)) {
+            network.setDelays(random.between(1, 200), random.between(1, 300));
         }
         plan.clients().forEach(number -> clientList.add(new SimClient(this, number)));
         plan.lockers().forEach(number -> lockers.add(new SimLocker(this, number)));
         workloads = lockers.isEmpty() ? List.of() : Workload.of(this);
     }
 
-    /** Of the first servers; what is left over are spares. */
+    /** Returns the initial configuration. The remaining servers are spares. */
     private QuorumConfig config(int[] ids) {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < setup().size(); i++) {
@@ -96,7 +93,9 @@ final class Simulation {
         return QuorumConfig.of(members);
     }
 
-    /** @throws SimFailure if a checker finds something; any other error counts as found too */
+    /**
+     * @throws SimFailure if a checker detects a violation; any other error is also a failure
+     */
     SimStats run() {
         start();
         FaultInjector injector = new FaultInjector(this);
@@ -113,7 +112,7 @@ final class Simulation {
         return stats;
     }
 
-    /** Servers and clients begin, and there are no faults. */
+    /** Starts the servers and clients, without faults. */
     void start() {
         LoggedErrors.take(); // Discards what a failed run on this thread has left.
         nodes.forEach(SimNode::start);
@@ -122,10 +121,10 @@ final class Simulation {
         workloads.forEach(Workload::start);
     }
 
-    private void scheduleSnapshots(SimRandom dice, int everyMs) {
-        clock.after(dice.between(1, 2 * everyMs), () -> {
-            dice.of(nodes).snapshots().take();
-            scheduleSnapshots(dice, everyMs);
+    private void scheduleSnapshots(SimRandom random, int everyMs) {
+        clock.after(random.between(1, 2 * everyMs), () -> {
+            random.of(nodes).snapshots().take();
+            scheduleSnapshots(random, everyMs);
         });
     }
 
@@ -157,20 +156,20 @@ final class Simulation {
         return keyVersions;
     }
 
-    /** Whether a client may ask for one more operation. */
-    boolean mayAsk() {
-        return asked < plan.operationsMax();
+    /** Returns whether a client may request another operation. */
+    boolean mayRequest() {
+        return operations < plan.operationsMax();
     }
 
     void countOperation() {
-        asked++;
+        operations++;
     }
 
     ClientHistory clients() {
         return clientHistory;
     }
 
-    /** Equal for two runs that did the same. */
+    /** Returns a hash that is equal for two identical runs. */
     long trace() {
         return clock.trace() * 31 + checkers.deliveries().size();
     }
@@ -179,8 +178,8 @@ final class Simulation {
         return clock;
     }
 
-    Mutation mistake() {
-        return mistake;
+    Mutation mutation() {
+        return mutation;
     }
 
     List<SimNode> nodes() {
@@ -211,7 +210,7 @@ final class Simulation {
         return stats;
     }
 
-    /** What every server is started with. */
+    /** Returns the configuration with which every server is started. */
     QuorumConfig initialConfig() {
         return initialConfig;
     }

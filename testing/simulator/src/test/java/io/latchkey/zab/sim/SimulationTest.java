@@ -7,11 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Hundreds of simulated ensembles of three and five in every build; long runs are bin/latchkey-sim's. */
+/** Simulates hundreds of three- and five-server clusters in every build. Use bin/latchkey-sim for longer runs. */
 class SimulationTest {
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
-    void no_checker_finds_anything_with_three_nodes(FaultProfile profile) {
+    void three_server_runs_have_no_violation(FaultProfile profile) {
         for (long seed = 1; seed <= 15; seed++) {
             run(new Setup(seed, 3, profile));
         }
@@ -19,7 +19,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
-    void no_checker_finds_anything_with_five_nodes(FaultProfile profile) {
+    void five_server_runs_have_no_violation(FaultProfile profile) {
         for (long seed = 1; seed <= 10; seed++) {
             run(new Setup(seed, 5, profile));
         }
@@ -27,15 +27,18 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
-    void the_same_setup_gives_the_same_run(FaultProfile profile) {
+    void same_setup_produces_the_same_trace(FaultProfile profile) {
         Setup setup = new Setup(7, 3, profile);
         assertThat(run(setup).trace()).as("%s", setup).isEqualTo(run(setup).trace());
         assertThat(run(setup.withSeed(8)).trace()).isNotEqualTo(run(setup).trace());
     }
 
-    /** A leader took what had answered its epoch of before, late and by the same link, for a promise of the new one. */
+    /**
+     * Regression: a leader mistook a late response for its earlier epoch, on the same link, for a promise of the new
+     * one.
+     */
     @Test
-    void a_promise_of_an_earlier_epoch_does_not_count() {
+    void late_promise_for_an_earlier_epoch_is_not_counted() {
         run(new Plan(
                 new Setup(6L, 3, 0, FaultProfile.STALE),
                 4702,
@@ -53,11 +56,11 @@ class SimulationTest {
     }
 
     /**
-     * A leader woke up when the faults were over, came to what an operator had asked for, and waited for a voter that
-     * stayed away.
+     * Regression: a leader resumed after the fault phase, started a pending reconfiguration, and waited for a voter
+     * that stayed down.
      */
     @Test
-    void what_an_operator_asked_for_is_not_begun_in_calm() {
+    void pending_reconfiguration_does_not_start_after_the_fault_phase() {
         run(new Plan(
                 new Setup(1000194L, 1, 0, FaultProfile.MIXED),
                 4562,
@@ -70,7 +73,7 @@ class SimulationTest {
     }
 
     @Test
-    void a_run_does_what_it_is_for() {
+    void runs_exercise_commits_crashes_truncations_snapshots_and_expiries() {
         SimStats total = new SimStats();
         for (long seed = 1; seed <= 8; seed++) {
             total.add(run(Setup.of(seed)).stats());

@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** A tree to the bytes that travel, and back. */
+/** Converts between a tree and the bytes of a transferred snapshot. */
 final class Snapshots {
     private record Bytes(byte[] bytes) implements SnapshotHandle {}
 

@@ -44,7 +44,7 @@ interface SourceMutation {
             List<PlannedFault> faults = new ArrayList<>();
             for (int i = step - 1; i < plan.plannedFaults().size(); i += step) {
                 PlannedFault planned = plan.plannedFaults().get(i);
-                faults.add(new PlannedFault(planned.atMs(), kinds[i % kinds.length], planned.dice()));
+                faults.add(new PlannedFault(planned.atMs(), kinds[i % kinds.length], planned.seed()));
             }
             return plan.withFaults(faults);
         }
@@ -57,7 +57,7 @@ interface SourceMutation {
 
     String name();
 
-    String what();
+    String description();
 
     /** Returns a seed that is known to detect the bug. */
     int foundAt();

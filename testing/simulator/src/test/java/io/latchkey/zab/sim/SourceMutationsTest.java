@@ -24,7 +24,7 @@ class SourceMutationsTest {
         Kill kill = MutatedClassLoader.with(bug).hunt(bug.runs(), bug.foundAt(), SEEDS_MAX);
 
         assertThat(kill)
-                .as("%s (%s), from seed %d", bug, bug.what(), bug.foundAt())
+                .as("%s (%s), from seed %d", bug, bug.description(), bug.foundAt())
                 .isNotNull();
         assertThat(Finding.of(bug.runs().plan(kill.seed()), () -> Mutation.NONE))
                 .as("seed %d without %s", kill.seed(), bug)

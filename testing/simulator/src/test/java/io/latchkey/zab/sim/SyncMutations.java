@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Mistakes in synchronization: TRUNC, DIFF, SNAP, and what follows. */
+/** Planted bugs in synchronization: TRUNC, DIFF, SNAP and the messages that follow. */
 final class SyncMutations {
     private SyncMutations() {}
 
@@ -112,19 +112,19 @@ final class SyncMutations {
     }
 
     static final class BondsIgnored extends Mutation {
-        private final Map<Integer, Long> present = new HashMap<>(); // of each node, its newest bond
+        private final Map<Integer, Long> currentSessions = new HashMap<>(); // the newest, by server
 
         @Override
         Message onSend(SimNode node, int to, Message m) {
             if (m instanceof Message.FollowerInfo info) {
-                present.put(node.id(), info.followerSession());
+                currentSessions.put(node.id(), info.followerSession());
             }
             return m;
         }
 
         @Override
         Message onReceive(SimNode node, int from, Message m) {
-            long session = present.getOrDefault(node.id(), 0L);
+            long session = currentSessions.getOrDefault(node.id(), 0L);
             if (m instanceof Message.Propose p) {
                 return new Message.Propose(session, p.proposal());
             } else if (m instanceof Message.Commit c) {
@@ -145,7 +145,7 @@ final class SyncMutations {
                 return m;
             }
             long last = node.zab().history().last();
-            long named = node.sim().node(from).zab().history().last(); // whatever this node has
+            long named = node.sim().node(from).zab().history().last(); // regardless of this server's history
             return new Message.Trunc(t.followerSession(), node.disk().holds(named) ? Math.min(named, last) : last);
         }
     }

@@ -8,22 +8,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two applications and two semaphores. One takes both and ends its session: one transaction with an event for each. The
- * other waits for both, and often loses its connection between the two events. Nobody else touches these semaphores, so
- * that nothing but the second event can wake it up. In a part of the seeds.
+ * Two applications and two semaphores, in some of the seeds. One acquires both and closes its session, which is one
+ * transaction with an event for each. The other waits for both, and often loses its connection between the two events.
+ * No other client uses these semaphores, so only the second event can wake the waiter.
  */
 final class TwoSemaphores implements Workload {
     private static final String ROOT = SimLocker.ROOT + "/two";
     private static final List<String> SEMAPHORES = List.of("x", "y");
     private static final int EVERY = 15; // seeds
-    private static final int PLACE = 7; // among them
-    private static final int NUMBER = 1_000; // makes its random choices differ from those of other clients
+    private static final int SEED_OFFSET = 7; // within each cycle
+    private static final int NUMBER = 1_000; // selects a random stream that no other client uses
     private static final int READER = 30_000;
     private static final int EVENTS_PER_LOSS = 2;
-    private static final int PERMITS = 2; // one stays with who waits, so that nobody tidies an empty semaphore away
+    private static final int PERMITS = 2; // the waiter keeps one, so that an empty semaphore is never reaped
 
     private final Simulation sim;
-    private final SimRandom dice;
+    private final SimRandom random;
     private final ClientProcess holder;
     private final ClientProcess waiter;
     private @Nullable LockClient waiting;
@@ -32,15 +32,15 @@ final class TwoSemaphores implements Workload {
 
     private TwoSemaphores(Simulation sim) {
         this.sim = sim;
-        dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOCKS, NUMBER);
-        holder = new ClientProcess(sim, dice, READER);
-        waiter = new ClientProcess(sim, dice, READER + 1);
+        random = SimRandom.of(sim.setup().seed(), SimRandom.Of.LOCKS, NUMBER);
+        holder = new ClientProcess(sim, random, READER);
+        waiter = new ClientProcess(sim, random, READER + 1);
         waiter.loseConnectionAfterEvents(EVENTS_PER_LOSS);
     }
 
-    /** Those that take part in a run in which locks are taken: one pair or none. */
+    /** Returns the workload for a run with locks: one pair of applications, or none. */
     static List<TwoSemaphores> of(Simulation sim) {
-        return sim.setup().seed() % EVERY == PLACE ? List.of(new TwoSemaphores(sim)) : List.of();
+        return sim.setup().seed() % EVERY == SEED_OFFSET ? List.of(new TwoSemaphores(sim)) : List.of();
     }
 
     @Override
@@ -52,7 +52,7 @@ final class TwoSemaphores implements Workload {
     public void start() {
         waiter.arrive(() -> connect(waiter, opened -> {
             waiting = opened;
-            take(waiter, opened, 0, () -> holder.arrive(this::begin));
+            acquire(waiter, opened, 0, () -> holder.arrive(this::begin));
         }));
     }
 
@@ -68,9 +68,9 @@ final class TwoSemaphores implements Workload {
         }
         connect(
                 holder,
-                opened -> take(holder, opened, 0, () -> {
+                opened -> acquire(holder, opened, 0, () -> {
                     waiter.arrive(this::waitForBoth);
-                    holder.later(dice.between(20, 300), opened::close);
+                    holder.later(random.between(20, 300), opened::close);
                 }));
     }
 
@@ -81,31 +81,31 @@ final class TwoSemaphores implements Workload {
         }
         int[] missing = {SEMAPHORES.size()};
         for (String name : SEMAPHORES) {
-            take(
+            acquire(
                     waiter,
                     open,
                     name,
                     lease -> waiter.await(lease.releaseAsync(), (done, failure) -> {
                         if (--missing[0] == 0) {
-                            holder.later(dice.between(1, 100), this::begin);
+                            holder.later(random.between(1, 100), this::begin);
                         }
                     }));
         }
     }
 
-    private void take(ClientProcess process, LockClient client, int from, Runnable then) {
+    private void acquire(ClientProcess process, LockClient client, int from, Runnable then) {
         if (from == SEMAPHORES.size()) {
             then.run();
         } else {
-            take(process, client, SEMAPHORES.get(from), lease -> take(process, client, from + 1, then));
+            acquire(process, client, SEMAPHORES.get(from), lease -> acquire(process, client, from + 1, then));
         }
     }
 
-    private void take(ClientProcess process, LockClient client, String name, Consumer<LockLease> then) {
+    private void acquire(ClientProcess process, LockClient client, String name, Consumer<LockLease> then) {
         process.await(
                 client.semaphore(name, PERMITS).acquireAsync(1, AcquireOptions.waitForever()), (lease, failure) -> {
                     if (lease == null) {
-                        take(process, client, name, then); // its session has ended
+                        acquire(process, client, name, then); // its session has ended
                     } else {
                         then.accept(lease);
                     }
@@ -120,7 +120,7 @@ final class TwoSemaphores implements Workload {
         }
     }
 
-    /** They end what they have begun, and begin no more. */
+    /** Completes the current round and starts no more. */
     @Override
     public void finish() {
         working = false;

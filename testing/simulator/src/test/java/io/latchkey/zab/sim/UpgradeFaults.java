@@ -3,37 +3,37 @@ package io.latchkey.zab.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What operators do about versions of the program, one server at a time. */
+/** Rolling upgrades and rollbacks, one server at a time. */
 final class UpgradeFaults {
     private UpgradeFaults() {}
 
-    /** When it is done, in a run that is drawn for it. */
+    /** Schedules these faults, if the run is selected for them. */
     static List<PlannedFault> plannedFaults(long seed, int faultMs) {
-        SimRandom dice = SimRandom.of(seed, SimRandom.Of.UPGRADES, 0);
+        SimRandom random = SimRandom.of(seed, SimRandom.Of.UPGRADES, 0);
         List<PlannedFault> plannedFaults = new ArrayList<>();
         if (Versions.isDrawn(SimRandom.of(seed, SimRandom.Of.VERSIONS, 0))) {
-            int everyMs = dice.between(100, 1_500);
-            for (int at = dice.between(1, 2 * everyMs); at < faultMs; at += dice.between(1, 2 * everyMs)) {
-                Fault fault = dice.oneIn(4) ? Fault.ROLL_BACK : Fault.UPGRADE;
-                plannedFaults.add(new PlannedFault(at, fault, dice.below(Integer.MAX_VALUE)));
+            int everyMs = random.between(100, 1_500);
+            for (int at = random.between(1, 2 * everyMs); at < faultMs; at += random.between(1, 2 * everyMs)) {
+                Fault fault = random.oneIn(4) ? Fault.ROLL_BACK : Fault.UPGRADE;
+                plannedFaults.add(new PlannedFault(at, fault, random.below(Integer.MAX_VALUE)));
             }
         }
         return plannedFaults;
     }
 
-    /** To the next version; at times one is left out. */
+    /** Upgrades to the next version, occasionally skipping one. */
     static void upgrade(FaultInjection s) {
         if (s.sim().versions().areMixed()) {
-            change(s, s.any(), s.dice().oneIn(4) ? 2 : 1);
+            change(s, s.any(), s.random().oneIn(4) ? 2 : 1);
         }
     }
 
-    /** To the version before, which may not read what the later one wrote; then back. */
+    /** Rolls back to the previous version, which may not read the newer data, and later upgrades again. */
     static void rollBack(FaultInjection s) {
         if (s.sim().versions().areMixed()) {
             SimNode node = s.any();
             change(s, node, -1);
-            s.later(2 * s.whileMs(), () -> change(s, node, 1));
+            s.later(2 * s.durationMs(), () -> change(s, node, 1));
         }
     }
 
@@ -45,6 +45,6 @@ final class UpgradeFaults {
             node.crash();
         }
         node.setProgram(next.compareTo(last) > 0 ? last : next);
-        s.restart(node, s.whileMs());
+        s.restart(node, s.durationMs());
     }
 }

@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Says which checker found what, and when in simulated time. */
+/** Reports a violation with its checker and the virtual time. */
 public final class Verdict {
     private final LongSupplier nowMs;
 
@@ -23,16 +23,16 @@ public final class Verdict {
         }
     }
 
-    void that(boolean holds, String checker, String what) {
+    void that(boolean holds, String checker, String description) {
         if (!holds) {
-            throw new SimFailure(checker, what + " at " + nowMs.getAsLong() + " ms");
+            throw new SimFailure(checker, description + " at " + nowMs.getAsLong() + " ms");
         }
     }
 
-    /** What to say is put together only when it has to be said: that would be half of the work otherwise. */
-    void that(boolean holds, String checker, Supplier<String> what) {
+    /** Builds the message lazily, because building it for every check would take half of the run time. */
+    void that(boolean holds, String checker, Supplier<String> description) {
         if (!holds) {
-            that(false, checker, what.get());
+            that(false, checker, description.get());
         }
     }
 }

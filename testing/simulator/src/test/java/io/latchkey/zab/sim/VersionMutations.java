@@ -1,12 +1,12 @@
 package io.latchkey.zab.sim;
 
-/** Mistakes between versions of the program. */
+/** Planted bugs in version negotiation. */
 final class VersionMutations {
     private VersionMutations() {}
 
     static final class NewestSpoken extends Mutation {
         @Override
-        boolean speaksNewestVersion() {
+        boolean alwaysUsesNewestVersion() {
             return true;
         }
     }

@@ -4,7 +4,7 @@ import io.latchkey.zab.core.Message;
 import io.latchkey.zab.runtime.peers.PeerFrames;
 import java.util.List;
 
-/** The versions of the program that the nodes run: all the same, or, in a part of the runs, mixed by upgrades. */
+/** The versions that the servers run: all the same, or mixed by upgrades in some of the runs. */
 final class Versions {
     private final Simulation sim;
     private final boolean mixed;
@@ -13,28 +13,28 @@ final class Versions {
 
     Versions(Simulation sim) {
         this.sim = sim;
-        SimRandom dice = SimRandom.of(sim.setup().seed(), SimRandom.Of.VERSIONS, 0);
-        boolean drawn = isDrawn(dice);
-        mixed = drawn && (sim.mistake() == Mutation.NONE || sim.mistake().speaksNewestVersion());
-        first = mixed ? dice.of(List.of(Program.BEFORE, Program.PRESENT, Program.NEXT)) : Program.PRESENT;
-        last = mixed ? first.plus(dice.between(1, 2)) : Program.PRESENT;
+        SimRandom random = SimRandom.of(sim.setup().seed(), SimRandom.Of.VERSIONS, 0);
+        boolean drawn = isDrawn(random);
+        mixed = drawn && (sim.mutation() == Mutation.NONE || sim.mutation().alwaysUsesNewestVersion());
+        first = mixed ? random.of(List.of(Program.BEFORE, Program.PRESENT, Program.NEXT)) : Program.PRESENT;
+        last = mixed ? first.plus(random.between(1, 2)) : Program.PRESENT;
     }
 
-    /** Whether there are upgrades in a run with these random choices: drawn first of all. */
-    static boolean isDrawn(SimRandom dice) {
-        return dice.oneIn(16);
+    /** Returns whether the run has upgrades. This must be the first value drawn from the stream. */
+    static boolean isDrawn(SimRandom random) {
+        return random.oneIn(16);
     }
 
     boolean areMixed() {
         return mixed;
     }
 
-    /** What all begin with. */
+    /** Returns the initial version of all servers. */
     Program first() {
         return first;
     }
 
-    /** What all are to have in the end. */
+    /** Returns the target version of all servers. */
     Program last() {
         return last;
     }
@@ -47,11 +47,11 @@ final class Versions {
     /** Returns the frame in the version that the sender uses for this receiver. */
     byte[] sent(SimNode from, SimNode to, byte[] frame) {
         Program sender = from.program();
-        boolean newest = sim.mistake().speaksNewestVersion();
+        boolean newest = sim.mutation().alwaysUsesNewestVersion();
         return PeerFrames.withVersion(frame, newest ? sender.peerMax() : sender.versionWith(to.program()));
     }
 
-    /** Checks that the receiver supports the frame's version, and returns the frame in the present version. */
+    /** Checks that the receiver supports the frame's version, and returns the frame in the current version. */
     byte[] received(SimNode to, byte[] frame) {
         if (frame[0] > to.program().peerMax()) {
             throw new SimFailure("Versions", to + " received a frame of the unsupported version " + frame[0]);
@@ -65,10 +65,10 @@ final class Versions {
         }
     }
 
-    /** The faults are over: who is down, or is not understood by the others, gets the last version. */
+    /** After the fault phase, upgrades every server that is down or incompatible to the target version. */
     void onFaultsEnd() {
         for (SimNode node : sim.nodes()) {
-            if (mixed && (!node.isUp() || !node.program().speaksWith(last))) {
+            if (mixed && (!node.isUp() || !node.program().isCompatibleWith(last))) {
                 node.crashIfUp();
                 node.setProgram(last);
             }

@@ -1,6 +1,6 @@
 package io.latchkey.zab.sim;
 
-/** What one node takes for the time of day: up to two days wrong, and stepped at times. */
+/** One server's wall clock, which is off by up to two days and is occasionally stepped. */
 final class WallClock {
     private static final int OFFSET_MAX_MS = 2 * 86_400_000;
 
@@ -8,16 +8,16 @@ final class WallClock {
     private final long offsetMs;
     private long steppedMs;
 
-    WallClock(SimClock clock, SimRandom dice) {
+    WallClock(SimClock clock, SimRandom random) {
         this.clock = clock;
-        offsetMs = 4L * OFFSET_MAX_MS + dice.below(OFFSET_MAX_MS);
+        offsetMs = 4L * OFFSET_MAX_MS + random.below(OFFSET_MAX_MS);
     }
 
     long nowMs() {
         return clock.nowMs() + offsetMs + steppedMs;
     }
 
-    /** How far it was stepped, all in all. */
+    /** Returns the sum of all steps. */
     long steppedMs() {
         return steppedMs;
     }

@@ -6,17 +6,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * ZooKeeper's known bugs of disks, as far as one can see them without real ones; what those have to do is in the
- * storage package's tests.
+ * Known ZooKeeper disk bugs, as far as they can be reproduced without real disks. The storage package tests the rest.
  *
  * <ul>
- *   <li>22, ZOOKEEPER-4882: rejoins after a failed fsync. Here: the first failure is the last
- *   <li>23, ZOOKEEPER-1621, 2332, 4813: empty or headless last log. Here: legal at the tail, damage in the middle
- *   <li>24, power cut soon after the first start. Here: starts unaided
- *   <li>25, ZOOKEEPER-2325, 3056: snapshots missing. Here: refuse only a proven gap, repair
+ *   <li>22, ZOOKEEPER-4882: rejoins after a failed fsync. Here: the first failure is fatal
+ *   <li>23, ZOOKEEPER-1621, 2332, 4813: empty or headerless last log. Here: legal at the tail, corrupt in the middle
+ *   <li>24, power loss soon after the first start. Here: starts without manual repair
+ *   <li>25, ZOOKEEPER-2325, 3056: snapshots missing. Here: reject only a proven gap, and repair
  *   <li>26, bit flip in the middle of a log. Here: never truncate acked transactions
- *   <li>27, an empty node votes. Here: joins without a vote
- *   <li>28, ZOOKEEPER-2247: a leader that can't write keeps leading. Here: give up at once
+ *   <li>27, an empty server votes. Here: joins without a vote
+ *   <li>28, ZOOKEEPER-2247: a leader that cannot write keeps leading. Here: it stops immediately
  * </ul>
  */
 class ZooKeeperDiskBugsTest {
@@ -35,20 +34,20 @@ class ZooKeeperDiskBugsTest {
         scenario.run(900);
     }
 
-    private static void damage(Scenario scenario) {
+    private static void corruptFollowers(Scenario scenario) {
         for (int i = 0; i < 4; i++) {
             SimNode node = scenario.followers().get(i % 2);
-            boolean damaged = scenario.sim().atlas().mayLose(node)
-                    && node.disk().damage(SimRandom.of(scenario.sim().setup().seed(), SimRandom.Of.FAULT, i));
-            if (damaged) {
-                scenario.away(node, 100);
+            boolean corrupted = scenario.sim().atlas().mayLose(node)
+                    && node.disk().corrupt(SimRandom.of(scenario.sim().setup().seed(), SimRandom.Of.FAULT, i));
+            if (corrupted) {
+                scenario.restartAfter(node, 100);
             }
             scenario.run(1_200);
         }
     }
 
     @Test
-    void w22_the_first_failed_sync_is_the_last() {
+    void w22_failed_fsync_is_fatal() {
         holds(
                 scenario -> {
                     for (int i = 0; i < 4; i++) {
@@ -62,24 +61,24 @@ class ZooKeeperDiskBugsTest {
     }
 
     @Test
-    void w23_a_torn_tail_is_left_out() {
+    void w23_torn_tail_is_discarded() {
         holds(ZooKeeperDiskBugsTest::powerCuts, Mutations.CHECKSUMS_IGNORED, "Integrity");
     }
 
     @Test
-    void w24_an_ensemble_starts_unaided_after_a_power_cut_right_after_its_first_start() {
+    void w24_cluster_recovers_from_power_loss_soon_after_its_first_start() {
         holds(ZooKeeperDiskBugsTest::powerCuts, Mutations.TAIL_DROPPED, "AckedIsDurable", "HistoryBeforeEpoch");
     }
 
     @Test
-    void w25_a_server_without_a_usable_snapshot_gets_one_from_the_others() {
+    void w25_server_without_a_usable_snapshot_resyncs_from_its_peers() {
         holds(
                 scenario -> {
                     for (int i = 0; i < 4; i++) {
                         SimNode node = scenario.followers().get(i % 2);
                         node.snapshots().take();
                         scenario.run(150);
-                        damage(scenario);
+                        corruptFollowers(scenario);
                     }
                 },
                 Mutations.DAMAGE_TAKEN_FOR_TORN,
@@ -87,19 +86,19 @@ class ZooKeeperDiskBugsTest {
     }
 
     @Test
-    void w26_damage_in_the_middle_is_no_torn_tail() {
-        holds(ZooKeeperDiskBugsTest::damage, Mutations.DAMAGE_TAKEN_FOR_TORN, "AckedIsDurable");
+    void w26_corruption_in_the_middle_of_the_log_is_not_treated_as_a_torn_tail() {
+        holds(ZooKeeperDiskBugsTest::corruptFollowers, Mutations.DAMAGE_TAKEN_FOR_TORN, "AckedIsDurable");
     }
 
     @Test
-    void w27_an_empty_disk_does_not_vote() {
+    void w27_server_with_an_empty_disk_does_not_vote() {
         holds(
                 scenario -> {
                     SimNode a = scenario.leader();
                     SimNode b = scenario.followers().get(0);
                     SimNode c = scenario.followers().get(1);
                     c.crashIfUp();
-                    scenario.run(500); // a and b go on
+                    scenario.run(500); // a and b keep committing
                     b.crashIfUp();
                     b.replaceDisk();
                     a.crashIfUp();
@@ -116,7 +115,7 @@ class ZooKeeperDiskBugsTest {
     }
 
     @Test
-    void w28_a_leader_that_cannot_write_leads_no_more() {
+    void w28_leader_stops_after_a_failed_fsync() {
         holds(
                 scenario -> {
                     for (int i = 0; i < 4; i++) {
@@ -131,7 +130,7 @@ class ZooKeeperDiskBugsTest {
     }
 
     @Test
-    void w28_nor_does_one_whose_disk_is_full() {
+    void w28_leader_stops_when_its_disk_is_full() {
         holds(
                 scenario -> {
                     SimNode leader = scenario.leader();

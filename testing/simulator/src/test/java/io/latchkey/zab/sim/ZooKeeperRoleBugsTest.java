@@ -6,11 +6,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * ZooKeeper's known bugs of roles, epochs and elections.
+ * Known ZooKeeper bugs in roles, epochs and elections.
  *
  * <ul>
- *   <li>17, ZOOKEEPER-4712, 4541: an old role keeps writing. Here: one journal order; what an ended role meant to say
- *       is dropped
+ *   <li>17, ZOOKEEPER-4712, 4541: an old role keeps writing. Here: one journal order; an ended role's pending messages
+ *       are dropped
  *   <li>18, ZOOKEEPER-2307, 4269, 2354: epoch files older than the log. Here: one journal; promise durable before
  *       ACKEPOCH
  *   <li>19, ZOOKEEPER-2959: observers counted. Here: only voters count
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * </ul>
  */
 class ZooKeeperRoleBugsTest {
-    /** A follower leaves and comes back while its disk is at it, and then loses power. */
+    /** A follower disconnects and rejoins while its disk is still writing, and then loses power. */
     private static void leaveWhileWriting(Scenario scenario) {
         for (int i = 0; i < 8; i++) {
             SimNode follower = scenario.followers().get(i % 2);
@@ -45,7 +45,7 @@ class ZooKeeperRoleBugsTest {
 
     private static void newLeaders(Scenario scenario) {
         for (int i = 0; i < 4; i++) {
-            scenario.away(scenario.leader(), 300);
+            scenario.restartAfter(scenario.leader(), 300);
             scenario.run(600);
             scenario.powerCut(scenario.nodes());
             scenario.run(600);
@@ -53,7 +53,7 @@ class ZooKeeperRoleBugsTest {
     }
 
     @Test
-    void w17_an_old_role_writes_nothing_any_more() {
+    void w17_writes_of_an_ended_role_do_not_land_after_those_of_the_next() {
         holds(
                 ZooKeeperRoleBugsTest::leaveWhileWriting,
                 Mutations.OLD_ROLE_KEEPS_WRITING,
@@ -62,7 +62,7 @@ class ZooKeeperRoleBugsTest {
     }
 
     @Test
-    void w17_nor_is_it_listened_to() {
+    void w17_messages_of_an_old_follower_session_are_ignored() {
         holds(
                 ZooKeeperRoleBugsTest::stalledLeader,
                 Mutations.BOND_NUMBERS_IGNORED,
@@ -71,12 +71,12 @@ class ZooKeeperRoleBugsTest {
     }
 
     @Test
-    void w18_a_promise_is_on_disk_before_it_is_given() {
+    void w18_epoch_promise_is_durable_before_it_is_sent() {
         holds(ZooKeeperRoleBugsTest::newLeaders, Mutations.PROMISE_BEFORE_SYNC, "AckedIsDurable");
     }
 
     @Test
-    void w19_observers_are_not_counted() {
+    void w19_observers_do_not_count_toward_a_quorum() {
         holds(
                 new Setup(1, 5, 2, FaultProfile.MIXED),
                 ZooKeeperRoleBugsTest::newLeaders,
@@ -85,7 +85,7 @@ class ZooKeeperRoleBugsTest {
     }
 
     @Test
-    void w20_five_servers_agree_on_a_leader_whoever_is_missing() {
+    void w20_five_servers_elect_a_leader_with_two_of_them_down() {
         holds(
                 new Setup(1, 5, FaultProfile.MIXED),
                 scenario -> {
@@ -106,7 +106,7 @@ class ZooKeeperRoleBugsTest {
     }
 
     @Test
-    void w21_a_full_counter_brings_a_new_epoch() {
+    void w21_exhausted_zxid_counter_starts_a_new_epoch() {
         long seed = LongStream.range(1, 1_000)
                 .filter(s -> new Simulation(new Setup(s, 3, FaultProfile.MIXED), Mutation.NONE, false)
                                 .nodes()

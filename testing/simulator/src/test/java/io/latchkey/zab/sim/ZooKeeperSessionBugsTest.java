@@ -6,16 +6,16 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * ZooKeeper's known bugs of sessions, ephemerals and snapshots.
+ * Known ZooKeeper bugs in sessions, ephemerals and snapshots.
  *
  * <ul>
  *   <li>29, ZOOKEEPER-3144: session table and tree of different zxids. Here: one value
  *   <li>30, ZOOKEEPER-3145: replay of closeSession differs. Here: the transaction lists what it deletes
  *   <li>31, ZOOKEEPER-3127: half a multi in a snapshot. Here: atomic
  *   <li>32, ZOOKEEPER-2355, 4837: ephemerals that stay. Here: trees are never ahead of the history
- *   <li>33, sessions at a change of leaders. Here: full timeout, leader only, in ticks
- *   <li>34, ephemeral created behind closeSession. Here: fails
- *   <li>35, sequence past 2^31 - 1. Here: 64 bits inside (PreparerStatTest, with 2147483647 and on)
+ *   <li>33, sessions at a leader change. Here: full timeout, leader only, in ticks
+ *   <li>34, ephemeral created after closeSession. Here: fails
+ *   <li>35, sequence past 2^31 - 1. Here: 64 bits inside (PreparerStatTest, with 2147483647 and higher)
  *   <li>36, ZOOKEEPER-3496: transaction too large to read back. Here: limit before proposing (ChronicleJournalTest,
  *       ThreeServersTest)
  * </ul>
@@ -36,7 +36,7 @@ class ZooKeeperSessionBugsTest {
         public void accept(Scenario scenario) {
             for (int i = 0; i < 6; i++) {
                 scenario.run(900);
-                scenario.away(scenario.leader(), 300);
+                scenario.restartAfter(scenario.leader(), 300);
             }
         }
     }
@@ -59,22 +59,22 @@ class ZooKeeperSessionBugsTest {
     }
 
     @Test
-    void w29_a_snapshot_is_of_one_zxid_sessions_included() {
+    void w29_snapshot_has_tree_and_sessions_at_one_zxid() {
         holds(ZooKeeperSessionBugsTest::recoverFromSnapshots, Mutations.SNAPSHOT_MISLABELLED, "PrefixConsistency");
     }
 
     @Test
-    void w30_a_close_deletes_what_it_says_wherever_it_is_applied() {
+    void w30_close_session_deletes_its_listed_ephemerals_on_every_replica() {
         holds(scenario -> scenario.run(8_000), Mutations.CLOSE_LEAVES_EPHEMERALS, "still has ephemerals", "digest");
     }
 
     @Test
-    void w31_a_multi_is_applied_whole() {
+    void w31_multi_is_applied_atomically() {
         holds(ZooKeeperSessionBugsTest::recoverFromSnapshots, Mutations.HALF_A_MULTI, "digest");
     }
 
     @Test
-    void w32_no_tree_is_ahead_of_what_is_committed() {
+    void w32_tree_is_never_ahead_of_the_commit_point() {
         holds(
                 scenario -> {
                     for (int i = 0; i < 3; i++) {
@@ -90,17 +90,17 @@ class ZooKeeperSessionBugsTest {
     }
 
     @Test
-    void w33_a_new_leader_gives_every_session_its_full_timeout() {
+    void w33_new_leader_gives_every_session_a_full_timeout() {
         holds(NewLeaders.class, ServerMutations.OLD_SESSION_DEADLINES, "SessionExpiry");
     }
 
     @Test
-    void w33_sessions_do_not_expire_by_the_time_of_day() {
+    void w33_wall_clock_jumps_do_not_expire_sessions() {
         holds(ClockJumps.class, ServerMutations.EXPIRY_BY_WALL_CLOCK, "SessionExpiry");
     }
 
     @Test
-    void w34_nothing_is_created_behind_the_close_of_its_session() {
+    void w34_create_after_session_close_is_rejected() {
         holds(
                 NoFaults.class,
                 ServerMutations.CREATE_AFTER_CLOSE,

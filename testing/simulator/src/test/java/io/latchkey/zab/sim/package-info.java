@@ -1,4 +1,6 @@
-/** A whole ensemble with its clients, network and disks in one thread: one seed, one run, the same every time. */
+/**
+ * Simulates a whole cluster with its clients, network and disks on one thread. Each seed gives one reproducible run.
+ */
 @NullMarked
 package io.latchkey.zab.sim;
 
