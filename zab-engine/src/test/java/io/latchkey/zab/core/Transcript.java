@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replays a scenario against one server. A scenario is text: lines that start with {@code >} are what happens to the
- * server, the lines below each are all that it does then, and {@code !} is the invariant that stops it.
+ * Replays a scenario against one server. In a scenario, a line that starts with {@code >} is an input, the lines after
+ * it are all of its effects, and {@code !} marks the invariant that stops the server. In messages, {@code bond} is the
+ * number of the follower session.
  *
  * <pre>
  * server 1 of 1,2,3                                    (see ConfigText) then, all optional, in this order:
  *     disk 77                                            the label of its disk, 0 if not given
- *     epochs accepted 1 current 1                        what its disk holds
+ *     epochs accepted 1 current 1                        the state on its disk
  *     snapshot 1:4  floor 1:2  log 1:3 1:4 1:5
  *     keep 10                                            ZabConfig.historyKeep
  *     epochTxnsMax 100  epochStart 4294967040
