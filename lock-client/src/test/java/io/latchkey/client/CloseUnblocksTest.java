@@ -100,7 +100,7 @@ class CloseUnblocksTest extends ClientTestBase {
     }
 
     @Test
-    void every_interruptible_method_has_a_call() {
+    void blocking_calls_under_test_cover_every_interruptible_method() {
         Stream<Class<?>> recipes = Stream.of(
                 DLock.class,
                 DReadWriteLock.class,

@@ -124,7 +124,7 @@ class CuratorRecipesTest extends ClientTestBase {
     }
 
     @Test
-    void candidates_share_the_queue_with_the_entries_of_released_clients() throws Exception {
+    void latch_queues_behind_an_entry_in_the_format_of_older_client_versions() throws Exception {
         String released = curator.create()
                 .creatingParentsIfNeeded()
                 .withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
@@ -144,7 +144,7 @@ class CuratorRecipesTest extends ClientTestBase {
     }
 
     @Test
-    void a_leader_selector_shares_the_queue() throws Exception {
+    void curator_leader_selector_and_latches_lead_in_fifo_order() throws Exception {
         LockClient client = bench.direct();
         Candidate first = start(client, "first");
         until("the first leads", first.leads());

@@ -274,7 +274,7 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
-    void member_counted_before_its_timeout_has_entered() throws Exception {
+    void enter_succeeds_at_its_timeout_if_the_barrier_opened_without_a_watch_event() throws Exception {
         LockClient client = bench.behindProxy();
         LockClient other = bench.direct(); // connect now: the first member waits only a few seconds
         bench.proxy.swallowEvents();

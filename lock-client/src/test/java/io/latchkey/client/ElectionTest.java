@@ -221,7 +221,7 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void leadership_passes_on_when_the_stop_timeout_elapses() throws Exception {
+    void leadership_is_released_when_the_stop_timeout_elapses() throws Exception {
         LeaderElection election = bench.direct().election("captain").withStopTimeout(Duration.ofMillis(50));
         SlowToStop listener = new SlowToStop();
         election.join(listener, THREADS);
@@ -523,7 +523,7 @@ class ElectionTest extends ClientTestBase {
     }
 
     @Test
-    void a_latch_reports_why_it_cannot_join() throws Exception {
+    void latch_reports_no_auth_and_leads_once_permission_is_granted() throws Exception {
         ACL readOnly = new ACL(ZooDefs.Perms.READ | ZooDefs.Perms.ADMIN, ZooDefs.Ids.ANYONE_ID_UNSAFE);
         ZooKeeper owner = bench.zooKeeper();
         owner.create("/elections", null, Collections.singletonList(readOnly), CreateMode.PERSISTENT);
@@ -626,7 +626,7 @@ class ElectionTest extends ClientTestBase {
         get(election.campaign()).close();
         until("it may stand again", () -> election.state() == LeaderElection.State.IDLE);
         bench.proxy.dropNextReplyTo(makesEntry());
-        bench.proxy.refuse(); // nor is it asked for again before it is not wanted any more
+        bench.proxy.refuse(); // prevents a retry before the campaign is cancelled
         CompletableFuture<Leadership> campaign = election.campaign().toCompletableFuture();
         until("the answer is lost", bench.proxy::dropped);
         assertThat(campaign.cancel(false)).isTrue();

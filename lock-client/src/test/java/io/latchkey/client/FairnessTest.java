@@ -57,7 +57,7 @@ class FairnessTest extends ClientTestBase {
     private void runHandoffs(int handoffsEach) throws Exception {
         Relay relay = new Relay(3);
         for (int i = 0; i < 3; i++) {
-            relay.pass(bench.direct().lock("baton"), handoffsEach);
+            relay.acquireRepeatedly(bench.direct().lock("baton"), handoffsEach);
         }
         until("all have had their turns", () -> relay.done.getCount() == 0);
         assertThat(relay.overlaps).hasValue(0);
@@ -75,7 +75,7 @@ class FairnessTest extends ClientTestBase {
             this.done = new CountDownLatch(runners);
         }
 
-        void pass(DLock lock, int left) {
+        void acquireRepeatedly(DLock lock, int left) {
             if (left == 0) {
                 done.countDown();
                 return;
@@ -87,7 +87,7 @@ class FairnessTest extends ClientTestBase {
                 tokens.add(lease.token().zxid());
                 inside.decrementAndGet();
                 lease.close();
-                pass(lock, left - 1);
+                acquireRepeatedly(lock, left - 1);
             });
         }
     }

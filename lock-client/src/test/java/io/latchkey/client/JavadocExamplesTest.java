@@ -28,7 +28,7 @@ class JavadocExamplesTest {
             """;
 
     @Test
-    void the_examples_compile(@TempDir Path output) throws Exception {
+    void javadoc_examples_compile(@TempDir Path output) throws Exception {
         assertThat(JavadocExamples.errors(
                         IMPORTS,
                         type -> CONTEXT + (type.startsWith("Config") ? "ConfigClient" : "LockClient") + " client;",

@@ -121,7 +121,7 @@ class LockViewTest extends ClientTestBase {
     }
 
     @Test
-    void a_short_wait_outlasts_an_outage_like_a_zero_wait() throws Exception {
+    void minimal_timeout_through_outages_acquires_after_reconnect() throws Exception {
         LockClient client = bench.behindProxy();
         bench.proxy.refuse();
         bench.proxy.cut();

@@ -137,7 +137,7 @@ class ReadWriteLockTest extends ClientTestBase {
     }
 
     @Test
-    void downgrade_requires_the_only_valid_write_lease_of_the_same_lock() throws Exception {
+    void downgrade_rejects_read_foreign_reentered_and_invalid_leases() throws Exception {
         LockClient client = bench.direct();
         DReadWriteLock lock = client.readWriteLock("door");
         LockLease reader = lock.readLock().acquire();

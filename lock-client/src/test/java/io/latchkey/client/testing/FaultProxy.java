@@ -59,7 +59,7 @@ public final class FaultProxy implements AutoCloseable {
     private final AtomicInteger rejectionCode = new AtomicInteger(UNIMPLEMENTED);
     private final AtomicInteger holdRequest = new AtomicInteger(NOTHING);
     private boolean blackholed;
-    private volatile boolean refusing;
+    private volatile boolean refusingConnections;
     private volatile boolean hidingExtension;
     private volatile boolean swallowing;
     private final AtomicBoolean cutsAfterEvent = new AtomicBoolean();
@@ -168,12 +168,12 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Closes every new connection immediately. */
     public void refuse() {
-        refusing = true;
+        refusingConnections = true;
     }
 
     /** Resumes forwarding, and cancels a hold whose request has not arrived yet. */
     public void heal() {
-        refusing = false;
+        refusingConnections = false;
         guard.lock();
         try {
             holdRequest.set(NOTHING);
@@ -232,7 +232,7 @@ public final class FaultProxy implements AutoCloseable {
             throw e;
         }
         pairs.add(pair);
-        if (refusing) { // checked after registration, so that refuse() and then cut() leave no connection
+        if (refusingConnections) { // checked after registration, so that refuse() and then cut() leave no connection
             pair.close();
         } else {
             pair.start(alreadyRead);

@@ -69,8 +69,8 @@ final class EffectsText implements Effects {
     }
 
     @Override
-    public void sendSnapshot(int to, long bond) {
-        lines.add("to " + to + ": snapshot bond " + bond);
+    public void sendSnapshot(int to, long followerSession) {
+        lines.add("to " + to + ": snapshot bond " + followerSession);
     }
 
     @Override

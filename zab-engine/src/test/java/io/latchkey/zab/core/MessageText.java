@@ -64,7 +64,7 @@ final class MessageText implements Message.Receiver {
     }
 
     private static AckEpoch ackEpoch(TranscriptTokens w) {
-        long bond = w.number("bond");
+        long followerSession = w.number("bond");
         long current = w.number("current");
         long committed = w.zxid("committed");
         List<Long> ends = new ArrayList<>();
@@ -75,7 +75,7 @@ final class MessageText implements Message.Receiver {
         if (promised) {
             w.next();
         }
-        return new AckEpoch(bond, current, ends, committed, promised);
+        return new AckEpoch(followerSession, current, ends, committed, promised);
     }
 
     private static String zxid(long zxid) {

@@ -130,7 +130,7 @@ class QuorumTest {
     }
 
     @Test
-    void membership_change_applies_to_later_acks() {
+    void commit_needs_both_quorums_after_a_change_to_a_joint_configuration() {
         CommitTracker tracker = new CommitTracker(three);
         tracker.ack(2, 0, 5);
         tracker.ack(7, 0, 5);

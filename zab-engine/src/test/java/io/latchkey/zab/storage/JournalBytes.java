@@ -38,14 +38,14 @@ public final class JournalBytes {
     public record Left(int survivors, boolean hole, boolean headless) {}
 
     /** A source of random numbers from 0 to the bound, exclusive. */
-    public interface Dice {
+    public interface RandomSource {
         int below(int bound);
     }
 
     /** A record that was written but not fsynced. */
     private record Unsynced(SegmentBytes segment, int start, int end) {}
 
-    private final Mistake mistake;
+    private final Mistake bug;
     private final int sectorBytes;
     private final int segmentBytes;
     private final List<SegmentBytes> segments = new ArrayList<>();
@@ -60,8 +60,8 @@ public final class JournalBytes {
      * @param sectorBytes the unit that a power loss keeps or discards atomically
      * @param segmentBytes the size of a segment, unless its only record is larger
      */
-    public JournalBytes(Mistake mistake, int sectorBytes, int segmentBytes) {
-        this.mistake = mistake;
+    public JournalBytes(Mistake bug, int sectorBytes, int segmentBytes) {
+        this.bug = bug;
         this.sectorBytes = sectorBytes;
         this.segmentBytes = segmentBytes;
     }
@@ -96,7 +96,7 @@ public final class JournalBytes {
         segments.removeIf(segment -> segment.number() > recovered.lastNumber);
         if (!segments.isEmpty()) {
             lastSegment().cut(recovered.lastPosition, recovered.lastRecords);
-            if (mistake != Mistake.RECOVERED_UNSYNCED) {
+            if (bug != Mistake.RECOVERED_UNSYNCED) {
                 lastSegment().force(); // it may be only in the page cache
             }
         }
@@ -104,14 +104,14 @@ public final class JournalBytes {
         epochs = recovered.fold.epochs();
         unsynced.clear();
         started.clear();
-        begin(format, recovered.lastRecords);
+        startSegment(format, recovered.lastRecords);
         if (snapshot > last) {
             write(new JournalRecord.Install(snapshot), format);
             force();
         }
     }
 
-    private void begin(int format, int previousRecords) {
+    private void startSegment(int format, int previousRecords) {
         int number =
                 segments.isEmpty() ? SegmentFiles.FIRST_NUMBER : lastSegment().number() + 1;
         byte[] remains = spare == null ? new byte[0] : spare.remainsFor(number);
@@ -128,10 +128,10 @@ public final class JournalBytes {
         SegmentBytes segment = lastSegment();
         int bytes = JournalCodec.bytes(record);
         if (!segment.hasRoomFor(bytes)) {
-            if (mistake != Mistake.ROLLS_UNSYNCED) {
+            if (bug != Mistake.ROLLS_UNSYNCED) {
                 segment.seal();
             }
-            begin(format, segment.records());
+            startSegment(format, segment.records());
             segment = lastSegment();
             started.add(segment);
         }
@@ -170,13 +170,13 @@ public final class JournalBytes {
     // Power loss and corruption.
 
     /** Simulates a power loss during or after the unsynced writes. */
-    public Left crash(Dice dice) {
-        int written = written(dice);
-        loseFrom(written, dice);
-        if (mistake == Mistake.NAMES_NOT_SYNCED && segments.size() > 1 && dice.below(2) == 0) {
+    public Left crash(RandomSource random) {
+        int written = written(random);
+        loseFrom(written, random);
+        if (bug == Mistake.NAMES_NOT_SYNCED && segments.size() > 1 && random.below(2) == 0) {
             segments.remove(segments.size() - 1);
         }
-        segments.forEach(segment -> segment.tear(sectorBytes, dice));
+        segments.forEach(segment -> segment.tear(sectorBytes, random));
         int survivors = 0;
         while (survivors < written && survives(unsynced.get(survivors))) {
             survivors++;
@@ -190,9 +190,9 @@ public final class JournalBytes {
     }
 
     /** Chooses how many records were written before the crash: usually all, with a bias toward a segment's start. */
-    private int written(Dice dice) {
+    private int written(RandomSource random) {
         int all = unsynced.size();
-        if (!started.isEmpty() && dice.below(2) == 0) {
+        if (!started.isEmpty() && random.below(2) == 0) {
             for (int i = 0; i < all; i++) {
                 if (unsynced.get(i).segment() == started.get(0)) {
                     return i;
@@ -200,7 +200,7 @@ public final class JournalBytes {
             }
         }
         int sealed = sealed();
-        return dice.below(3) == 0 ? sealed + dice.below(all - sealed + 1) : all;
+        return random.below(3) == 0 ? sealed + random.below(all - sealed + 1) : all;
     }
 
     /** Returns the number of unsynced records that are durable because their segment has a durable successor. */
@@ -219,7 +219,7 @@ public final class JournalBytes {
     }
 
     /** Discards the records that were not written. A segment roll for them may have stopped at any step. */
-    private void loseFrom(int written, Dice dice) {
+    private void loseFrom(int written, RandomSource random) {
         if (written == unsynced.size()) {
             return;
         }
@@ -237,7 +237,7 @@ public final class JournalBytes {
             lastSegment().unseal(); // the roll had not started
             return;
         }
-        switch (dice.below(4)) {
+        switch (random.below(4)) {
             case 0 -> lastSegment().unseal();
             case 1 -> {} // the file has no name yet
             case 2 -> {
@@ -252,13 +252,13 @@ public final class JournalBytes {
      * Flips a bit in a durable record, but only if that is distinguishable from a torn write: a later record or
      * segment, which no power loss can discard, must prove that the record was durable.
      */
-    public boolean damage(long zxid, Dice dice) {
+    public boolean damage(long zxid, RandomSource random) {
         for (int i = 0; i < segments.size(); i++) {
             SegmentBytes segment = segments.get(i);
             SegmentBytes next = i + 1 < segments.size() ? segments.get(i + 1) : null;
             boolean corrupted = next != null && started.contains(next)
-                    ? segment.corrupt(zxid, segment.beforeSeal(), false, dice)
-                    : segment.corrupt(zxid, segment.durable(), next != null && next.hasHeader(), dice);
+                    ? segment.corrupt(zxid, segment.beforeSeal(), false, random)
+                    : segment.corrupt(zxid, segment.durable(), next != null && next.hasHeader(), random);
             if (corrupted) {
                 return true;
             }
@@ -294,7 +294,7 @@ public final class JournalBytes {
                 recovered.fold = new JournalReplayer(header.base(), header.epochs());
             }
             SegmentHeader next = i + 1 < headers.size() ? headers.get(i + 1) : null;
-            SegmentBytes.Scan scan = segment.scan(newestFormat, mistake);
+            SegmentBytes.Scan scan = segment.scan(newestFormat, bug);
             int count = next == null ? Integer.MAX_VALUE : next.previousRecords();
             while (scan.records() < count) {
                 ByteBuffer record = scan.next();

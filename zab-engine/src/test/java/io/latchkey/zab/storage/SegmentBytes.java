@@ -156,13 +156,13 @@ final class SegmentBytes {
     }
 
     /** Keeps or discards each unsynced sector independently. */
-    void tear(int sectorBytes, JournalBytes.Dice dice) {
+    void tear(int sectorBytes, JournalBytes.RandomSource random) {
         if (durable >= written) {
             return;
         }
-        int lostOfTen = LOST_OF_TEN[dice.below(LOST_OF_TEN.length)];
+        int lostOfTen = LOST_OF_TEN[random.below(LOST_OF_TEN.length)];
         for (int sector = durable / sectorBytes; sector * sectorBytes < written; sector++) {
-            if (dice.below(10) < lostOfTen) {
+            if (random.below(10) < lostOfTen) {
                 int from = Math.max(durable, sector * sectorBytes);
                 int to = Math.min(bytes.length, (sector + 1) * sectorBytes);
                 restore(durable, from, to);
@@ -204,7 +204,7 @@ final class SegmentBytes {
     /**
      * @param certainEnd the length that no power loss can discard
      */
-    boolean corrupt(long zxid, int certainEnd, boolean hasSuccessor, JournalBytes.Dice dice) {
+    boolean corrupt(long zxid, int certainEnd, boolean hasSuccessor, JournalBytes.RandomSource random) {
         int position = 0;
         for (int ordinal = 0; position < certainEnd; ordinal++) {
             int length = lengthAt(bytes, position);
@@ -215,7 +215,7 @@ final class SegmentBytes {
                             instanceof JournalRecord.Append append
                     && append.proposal().zxid() == zxid;
             if (found && (hasSuccessor || isProved(next, certainEnd, ordinal))) {
-                bytes[position + PREFIX_BYTES + dice.below(length)] ^= (byte) (1 << dice.below(8));
+                bytes[position + PREFIX_BYTES + random.below(length)] ^= (byte) (1 << random.below(8));
                 corrupted = true;
                 return true;
             }
@@ -236,8 +236,8 @@ final class SegmentBytes {
         return false;
     }
 
-    Scan scan(int newestFormat, JournalBytes.Mistake mistake) {
-        return new Scan(newestFormat, mistake);
+    Scan scan(int newestFormat, JournalBytes.Mistake bug) {
+        return new Scan(newestFormat, bug);
     }
 
     private static int aligned(int position) {
@@ -247,14 +247,14 @@ final class SegmentBytes {
     /** Mirrors {@link SegmentScan}. */
     final class Scan {
         private final int newestFormat;
-        private final JournalBytes.Mistake mistake;
+        private final JournalBytes.Mistake bug;
         private int position;
         private int records;
         private long found; // the mark
 
-        Scan(int newestFormat, JournalBytes.Mistake mistake) {
+        Scan(int newestFormat, JournalBytes.Mistake bug) {
             this.newestFormat = newestFormat;
-            this.mistake = mistake;
+            this.bug = bug;
         }
 
         int position() {
@@ -268,7 +268,7 @@ final class SegmentBytes {
         @Nullable
         ByteBuffer next() throws IOException {
             ByteBuffer record = intactAt(position);
-            if (record == null && mistake == JournalBytes.Mistake.HOLES_SKIPPED) {
+            if (record == null && bug == JournalBytes.Mistake.HOLES_SKIPPED) {
                 for (int at = position + 4; record == null && at < bytes.length - JournalCodec.HEADER_BYTES; at += 4) {
                     record = intactAt(at);
                     position = record == null ? position : at;
@@ -305,7 +305,7 @@ final class SegmentBytes {
 
         private boolean isMarked(int document) {
             return records == 0
-                    || mistake == JournalBytes.Mistake.MARKS_IGNORED
+                    || bug == JournalBytes.Mistake.MARKS_IGNORED
                     || (document >= 0
                             && ByteBuffer.wrap(bytes)
                                             .order(ByteOrder.LITTLE_ENDIAN)

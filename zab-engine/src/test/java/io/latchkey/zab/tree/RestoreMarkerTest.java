@@ -24,7 +24,7 @@ class RestoreMarkerTest {
     private static final int STEPS = 250;
 
     /** A step that an implementation could omit. */
-    private enum Mistake {
+    private enum PlantedBug {
         NONE,
         /** The tree is not marked as having replaced another. */
         NOT_MARKED,
@@ -45,7 +45,7 @@ class RestoreMarkerTest {
     private static final class Ensemble {
         private final Preparer preparer = new Preparer(List.of());
         private final Random random;
-        private final Mistake mistake;
+        private final PlantedBug bug;
         private final List<Saved> saved = new ArrayList<>();
         private final List<Copy> copies = new ArrayList<>();
         private Map<Long, Integer> transactions = new TreeMap<>();
@@ -59,9 +59,9 @@ class RestoreMarkerTest {
         private int numbers;
         private long nowMs;
 
-        Ensemble(long seed, Mistake mistake) {
+        Ensemble(long seed, PlantedBug bug) {
             this.random = new Random(seed);
-            this.mistake = mistake;
+            this.bug = bug;
         }
 
         void step() {
@@ -101,7 +101,7 @@ class RestoreMarkerTest {
                 tree = DataTree.empty();
                 epoch = 1 + random.nextInt(5);
                 write(new Request.Sync());
-                tree = mistake == Mistake.NOT_MARKED ? tree : RestoreMarker.of(tree);
+                tree = bug == PlantedBug.NOT_MARKED ? tree : RestoreMarker.of(tree);
                 epoch += RestoreMarker.EPOCHS_AHEAD;
             } else {
                 epoch = Zxid.epoch(old.tree().zxid()) + RestoreMarker.EPOCHS_AHEAD;
@@ -113,12 +113,12 @@ class RestoreMarkerTest {
                 restored = old;
                 tree = new RestoredTreeFactory(List.of()).of(old.tree(), Zxid.of(epoch, 1), List.of());
             }
-            epoch = 1 + (mistake == Mistake.TIMELESS ? epoch : RestoreMarker.epoch(epoch, nowMs));
-            if (mistake == Mistake.NOT_MARKED && RestoreMarker.isPresentIn(tree)) {
+            epoch = 1 + (bug == PlantedBug.TIMELESS ? epoch : RestoreMarker.epoch(epoch, nowMs));
+            if (bug == PlantedBug.NOT_MARKED && RestoreMarker.isPresentIn(tree)) {
                 write(new Request.Delete("/latchkey/" + RestoreMarker.NAME, Request.ANY_VERSION));
             }
             Request first = RestoreMarker.firstRequest(tree);
-            if (first != null && mistake != Mistake.NOTHING_FIRST) {
+            if (first != null && bug != PlantedBug.NOTHING_FIRST) {
                 write(first);
                 assertThat(RestoreMarker.firstRequest(tree)).isNull();
             }
@@ -140,8 +140,8 @@ class RestoreMarkerTest {
         }
     }
 
-    private static void run(long seed, Mistake mistake) {
-        Ensemble ensemble = new Ensemble(seed, mistake);
+    private static void run(long seed, PlantedBug bug) {
+        Ensemble ensemble = new Ensemble(seed, bug);
         for (int i = 0; i < STEPS; i++) {
             ensemble.step();
             ensemble.check();
@@ -152,7 +152,7 @@ class RestoreMarkerTest {
     void cached_copy_from_a_discarded_history_is_always_detected() {
         for (long seed = 0; seed < SCHEDULES; seed++) {
             try {
-                run(seed, Mistake.NONE);
+                run(seed, PlantedBug.NONE);
             } catch (AssertionError e) {
                 throw new AssertionError("schedule " + seed + ": " + e.getMessage(), e);
             }
@@ -161,11 +161,11 @@ class RestoreMarkerTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void planted_bugs_are_detected(Mistake mistake) {
+    void planted_bugs_are_detected(PlantedBug bug) {
         int detected = 0;
         for (long seed = 0; seed < SCHEDULES && detected == 0; seed++) {
             try {
-                run(seed, mistake);
+                run(seed, bug);
             } catch (AssertionError e) {
                 detected++;
             }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The cells of the coverage matrix that are unreachable, with the reasons. All others must be reached. */
 final class CoverageRules {
-    private record Rule(Predicate<CoverageCell> covers, String why) {}
+    private record Rule(Predicate<CoverageCell> covers, String reason) {}
 
     /** The messages that a leader sends only after the follower has acknowledged its epoch. */
     private static final Set<String> AFTER_THE_PROMISE =
@@ -52,7 +52,7 @@ final class CoverageRules {
     static @Nullable String unreachableReason(CoverageCell cell) {
         for (Rule rule : RULES) {
             if (rule.covers.test(cell)) {
-                return rule.why;
+                return rule.reason;
             }
         }
         return null;

@@ -53,8 +53,8 @@ final class EpochMutations {
     static final class LeaderPromiseBeforeSync extends Mutation {
         @Override
         boolean claimsDurable(SimNode node, WriteKind kind) {
-            boolean ofEpoch = kind == WriteKind.PROMISE || kind == WriteKind.ENTER_EPOCH;
-            return ofEpoch && node.zab().role() == Role.LEADING;
+            boolean isEpochWrite = kind == WriteKind.PROMISE || kind == WriteKind.ENTER_EPOCH;
+            return isEpochWrite && node.zab().role() == Role.LEADING;
         }
     }
 

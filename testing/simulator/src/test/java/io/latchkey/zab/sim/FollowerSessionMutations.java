@@ -18,13 +18,13 @@ final class FollowerSessionMutations {
      * number that only the leader sees.
      */
     static final class TakenTwice extends Mutation {
-        private static final long GIVEN_MIN = 1L << 40;
+        private static final long SUBSTITUTED_MIN = 1L << 40;
 
-        private record Renumbering(long asked, long given) {}
+        private record Renumbering(long original, long substituted) {}
 
         private final Map<Integer, Map<Integer, Renumbering>> renumberings = new HashMap<>(); // by leader and follower
-        private final Map<Long, Long> asked = new HashMap<>(); // by the substituted number
-        private long given = GIVEN_MIN;
+        private final Map<Long, Long> original = new HashMap<>(); // by the substituted number
+        private long substituted = SUBSTITUTED_MIN;
 
         @Override
         void onRoleChanged(SimNode node) {
@@ -41,24 +41,26 @@ final class FollowerSessionMutations {
             Map<Integer, Renumbering> byFollower = renumberings.computeIfAbsent(node.id(), id -> new HashMap<>());
             Renumbering renumbering = byFollower.get(from);
             if (m instanceof Message.FollowerInfo info) {
-                if (renumbering == null || renumbering.asked() != info.followerSession()) {
-                    renumbering = new Renumbering(info.followerSession(), ++given);
+                if (renumbering == null || renumbering.original() != info.followerSession()) {
+                    renumbering = new Renumbering(info.followerSession(), ++substituted);
                     byFollower.put(from, renumbering);
-                    asked.put(renumbering.given(), renumbering.asked());
+                    original.put(renumbering.substituted(), renumbering.original());
                 }
-                return new Message.FollowerInfo(renumbering.given(), info.acceptedEpoch(), info.disk());
+                return new Message.FollowerInfo(renumbering.substituted(), info.acceptedEpoch(), info.disk());
             }
-            if (m instanceof Message.AckEpoch a && renumbering != null && renumbering.asked() == a.followerSession()) {
+            if (m instanceof Message.AckEpoch a
+                    && renumbering != null
+                    && renumbering.original() == a.followerSession()) {
                 return new Message.AckEpoch(
-                        renumbering.given(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
+                        renumbering.substituted(), a.currentEpoch(), a.epochEnds(), a.committed(), a.promised());
             } else if (m instanceof Message.Ack a
                     && renumbering != null
-                    && renumbering.asked() == a.followerSession()) {
-                return new Message.Ack(renumbering.given(), a.zxid());
+                    && renumbering.original() == a.followerSession()) {
+                return new Message.Ack(renumbering.substituted(), a.zxid());
             } else if (m instanceof Message.Ping p
                     && renumbering != null
-                    && renumbering.asked() == p.followerSession()) {
-                return new Message.Ping(renumbering.given(), p.round());
+                    && renumbering.original() == p.followerSession()) {
+                return new Message.Ping(renumbering.substituted(), p.round());
             }
             return m;
         }
@@ -66,31 +68,31 @@ final class FollowerSessionMutations {
         @Override
         Message onSend(SimNode node, int to, Message m) {
             if (m instanceof Message.LeaderInfo i) {
-                return new Message.LeaderInfo(asked(i.followerSession()), i.newEpoch());
+                return new Message.LeaderInfo(original(i.followerSession()), i.newEpoch());
             } else if (m instanceof Message.Trunc t) {
-                return new Message.Trunc(asked(t.followerSession()), t.keepTo());
+                return new Message.Trunc(original(t.followerSession()), t.keepTo());
             } else if (m instanceof Message.Snap s) {
-                return new Message.Snap(asked(s.followerSession()), s.zxid(), s.image(), s.config());
+                return new Message.Snap(original(s.followerSession()), s.zxid(), s.image(), s.config());
             } else if (m instanceof Message.NewLeader n) {
-                return new Message.NewLeader(asked(n.followerSession()), n.epoch());
+                return new Message.NewLeader(original(n.followerSession()), n.epoch());
             } else if (m instanceof Message.UpToDate u) {
-                return new Message.UpToDate(asked(u.followerSession()), u.committed());
+                return new Message.UpToDate(original(u.followerSession()), u.committed());
             } else if (m instanceof Message.Propose p) {
-                return new Message.Propose(asked(p.followerSession()), p.proposal());
+                return new Message.Propose(original(p.followerSession()), p.proposal());
             } else if (m instanceof Message.Commit c) {
-                return new Message.Commit(asked(c.followerSession()), c.zxid());
+                return new Message.Commit(original(c.followerSession()), c.zxid());
             } else if (m instanceof Message.CommitIfDurable c) {
-                return new Message.CommitIfDurable(asked(c.followerSession()), c.zxid());
+                return new Message.CommitIfDurable(original(c.followerSession()), c.zxid());
             } else if (m instanceof Message.Abdicate a) {
-                return new Message.Abdicate(asked(a.followerSession()), a.successor());
+                return new Message.Abdicate(original(a.followerSession()), a.successor());
             } else if (m instanceof Message.Ping p) {
-                return new Message.Ping(asked(p.followerSession()), p.round());
+                return new Message.Ping(original(p.followerSession()), p.round());
             }
             return m;
         }
 
-        private long asked(long session) {
-            return asked.getOrDefault(session, session);
+        private long original(long session) {
+            return original.getOrDefault(session, session);
         }
     }
 

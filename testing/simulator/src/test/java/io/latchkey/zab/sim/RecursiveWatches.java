@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * Checks the recursive watches of a client's session. The client must receive each change at or under a root before it
- * sees later state, and no more often than the change happened. The watches move with the session to the next server,
+ * sees later state, and at most as often as the change happened. The watches move with the session to the next server,
  * but changes during the disconnection are not reported.
  */
 final class RecursiveWatches {

@@ -46,11 +46,11 @@ final class SimLinks implements PeerTransport, LinkReader.Handler {
 
     /** Returns false if the link has already been replaced. */
     boolean down(SimNode peer, long link) {
-        boolean present = links.linkNumber(peer.id()) == link;
-        if (present) {
+        boolean current = links.linkNumber(peer.id()) == link;
+        if (current) {
             links.onLinkDown(peer.id());
         }
-        return present;
+        return current;
     }
 
     /** Queues a message of the core until the next flush. */

@@ -20,7 +20,7 @@ class SourceMutationsTest {
 
     @ParameterizedTest
     @MethodSource("mutations")
-    void a_checker_detects_the_bug(SourceMutation bug) {
+    void planted_source_bug_is_detected_by_a_checker(SourceMutation bug) {
         Kill kill = MutatedClassLoader.with(bug).hunt(bug.runs(), bug.foundAt(), SEEDS_MAX);
 
         assertThat(kill)

@@ -18,7 +18,7 @@ final class ZxidMap<V> {
         return values.get(zxid * ODD);
     }
 
-    /** What was there before, or null. */
+    /** Returns the previous value, or null. */
     @Nullable
     V put(long zxid, V value) {
         return values.put(zxid * ODD, value);

@@ -134,7 +134,7 @@ class TurnOwnerTest {
     }
 
     @Test
-    void turns_are_not_lent_while_the_server_is_not_serving() throws InterruptedException {
+    void engine_thread_runs_all_turns_while_the_server_is_not_serving() throws InterruptedException {
         inbox.rejectSubmissions();
         inbox.durable(1, replyTo.owner());
         assertThat(deferredTurns).isEmpty();
@@ -185,7 +185,7 @@ class TurnOwnerTest {
             loop.join();
         }
         while (done.get() < 3 * MANY && engineThread.isAlive()) {
-            Thread.onSpinWait(); // no more input arrives, so a lost wake-up hangs here
+            Thread.onSpinWait(); // no further input arrives, so a lost wake-up hangs here
         }
         busy.close();
         engineThread.join();

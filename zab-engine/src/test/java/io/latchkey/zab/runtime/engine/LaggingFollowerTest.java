@@ -18,15 +18,15 @@ class LaggingFollowerTest {
     private static final int PENDING = 5_000;
 
     private static EngineConfig withDefaultHistory(EngineConfig config) {
-        ZabConfig given = config.zab();
-        ZabConfig defaults = ZabConfig.of(given.self(), given.quorum());
+        ZabConfig base = config.zab();
+        ZabConfig defaults = ZabConfig.of(base.self(), base.quorum());
         ZabConfig zab = new ZabConfig(
-                given.self(),
-                given.quorum(),
-                given.electionQuietTicks(),
-                given.discoveryLimitTicks(),
-                given.initLimitTicks(),
-                given.syncLimitTicks(),
+                base.self(),
+                base.quorum(),
+                base.electionQuietTicks(),
+                base.discoveryLimitTicks(),
+                base.initLimitTicks(),
+                base.syncLimitTicks(),
                 defaults.historyKeep(),
                 defaults.diffBytesMax(),
                 defaults.epochTxnsMax(),

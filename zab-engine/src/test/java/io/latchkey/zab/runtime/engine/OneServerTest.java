@@ -107,7 +107,7 @@ class OneServerTest {
     }
 
     @Test
-    void unsubscribed_subscriber_receives_no_more_commits() {
+    void subscriber_receives_no_commits_after_unsubscribe() {
         start();
         Recorder subscriber = new Recorder();
         server.subscribe(subscriber);

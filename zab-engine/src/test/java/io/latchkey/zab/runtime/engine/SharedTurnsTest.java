@@ -38,7 +38,7 @@ class SharedTurnsTest {
         ensemble.close();
     }
 
-    private static Submission ofSession(long attachment, Request request) {
+    private static Submission sessionSubmission(long attachment, Request request) {
         return new Submission(SESSION, attachment, Caller.SERVER, null, request);
     }
 
@@ -67,10 +67,11 @@ class SharedTurnsTest {
         for (int i = 0; i < 10; i++) {
             Request open = new Request.OpenSession(SESSION, new byte[16], 30_000);
             long attachment = client.request(follower.server(), open).zxid();
-            Recorder.await(client.submit(follower.server(), ofSession(attachment, manyEphemerals(i))));
+            Recorder.await(client.submit(follower.server(), sessionSubmission(attachment, manyEphemerals(i))));
             Request close = new Request.CloseSession(SESSION);
             CompletableFuture<Committed> before = client.submit(follower.server(), Submission.ofServer(SYNC));
-            CompletableFuture<Committed> closed = client.submit(follower.server(), ofSession(attachment, close));
+            CompletableFuture<Committed> closed =
+                    client.submit(follower.server(), sessionSubmission(attachment, close));
             CompletableFuture<Committed> after = client.submit(follower.server(), Submission.ofServer(SYNC));
             assertThat(Recorder.await(before).zxid())
                     .isLessThan(Recorder.await(closed).zxid());

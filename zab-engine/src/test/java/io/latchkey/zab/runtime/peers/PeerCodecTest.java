@@ -73,13 +73,13 @@ class PeerCodecTest {
         }
 
         @Override
-        public ReceivedSnapshot onEnd(long bond) {
+        public ReceivedSnapshot onEnd(long followerSession) {
             throw new FormatException("there is none");
         }
 
         @Override
-        public void onResumeFrom(int peer, long bond, long chunks) {
-            all.add("from " + bond + " " + chunks);
+        public void onResumeFrom(int peer, long followerSession, long chunks) {
+            all.add("from " + followerSession + " " + chunks);
         }
 
         @Override
@@ -88,8 +88,8 @@ class PeerCodecTest {
         }
 
         @Override
-        public void onAck(int peer, long bond) {
-            all.add("taken " + bond);
+        public void onAck(int peer, long followerSession) {
+            all.add("taken " + followerSession);
         }
 
         @Override

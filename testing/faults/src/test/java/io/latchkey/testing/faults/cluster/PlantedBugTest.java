@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugTest {
     @ParameterizedTest
     @EnumSource
-    void the_edit_applies_to_the_current_source(PlantedBug bug) throws IOException {
+    void planted_bug_edit_applies_to_the_current_source(PlantedBug bug) throws IOException {
         SourceEdit edit = bug.edit(Repository.ROOT);
         assertThat(Files.readString(edit.file())).containsOnlyOnce(edit.correct());
     }
