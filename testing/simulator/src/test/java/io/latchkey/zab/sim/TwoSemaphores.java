@@ -120,7 +120,7 @@ final class TwoSemaphores implements Workload {
         }
     }
 
-    /** Completes the current round and starts no more. */
+    /** Completes the current round without starting another. */
     @Override
     public void finish() {
         working = false;

@@ -4,7 +4,7 @@ import io.latchkey.zab.core.Message;
 import io.latchkey.zab.runtime.peers.PeerFrames;
 import java.util.List;
 
-/** The versions that the servers run: all the same, or mixed by upgrades in some of the runs. */
+/** The versions that the servers run: identical, or mixed by upgrades in some of the runs. */
 final class Versions {
     private final Simulation sim;
     private final boolean mixed;
