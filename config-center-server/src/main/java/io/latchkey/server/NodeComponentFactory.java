@@ -15,6 +15,7 @@ import io.latchkey.server.config.UndoRetention;
 import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.http.support.AdminKey;
+import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.membership.ClusterCapacity;
@@ -286,7 +287,8 @@ final class NodeComponentFactory {
     }
 
     /** Returns the line to log once all ports are open. */
-    String summary(int clientPort, int clientTlsPort, int httpPort, int nacosPort) {
+    String summary(int clientPort, int clientTlsPort, int httpPort, int adapterPort) {
+        CompatConfig.Port adapters = config.http().compat().port();
         SortedSet<Integer> ids = new TreeSet<>(config.servers().keySet());
         ServerConfig.ClientPort port = config.protection().clients();
         return "server " + config.id() + " of " + ids + " is accepting clients "
@@ -299,10 +301,11 @@ final class NodeComponentFactory {
                         ? ", HTTP disabled"
                         : ", HTTP API and admin UI at " + (config.protection().http() == null ? "http://" : "https://")
                                 + PeerAddress.format(config.http().address(), httpPort))
-                + (nacosPort == 0
+                + (adapters == null || adapterPort == 0
                         ? ""
-                        : ", Nacos clients at "
-                                + PeerAddress.format(config.http().address(), nacosPort)) + ", data in "
+                        : ", " + adapters.clients() + " at "
+                                + PeerAddress.format(config.http().address(), adapterPort))
+                + ", data in "
                 + config.dataDir();
     }
 

@@ -13,6 +13,7 @@ import io.latchkey.server.delivery.DeliveryGossip;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.http.HealthPort;
 import io.latchkey.server.http.HttpApi;
+import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpUsage;
@@ -150,7 +151,7 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(serving -> startHttp(serving).onSuccess(ignored -> startBackgroundTasks(serving)))
                 .onSuccess(ignored -> portsOpen = true)
                 .onSuccess(ignored ->
-                        log.info("{}", components.summary(clientPort(), clientTlsPort(), httpPort(), nacosPort())))
+                        log.info("{}", components.summary(clientPort(), clientTlsPort(), httpPort(), adapterPort())))
                 .recover(problem -> stop().eventually(
                                 () -> warm) // Otherwise the warm-up would complete on a closed Vert.x instance.
                         .transform(ignored -> Future.failedFuture(problem)));
@@ -450,11 +451,12 @@ public final class NodeVerticle extends VerticleBase {
             return Future.succeededFuture();
         }
         String address = config.http().address();
-        return problem instanceof PortUnavailableException
+        CompatConfig.Port port = config.http().compat().port();
+        return problem instanceof PortUnavailableException && port != null
                 ? cannotListen(
-                        "Nacos clients",
-                        PeerAddress.format(address, config.http().compat().nacosPort()),
-                        "--http-nacos-grpc-port",
+                        port.clients(),
+                        PeerAddress.format(address, port.number()),
+                        Settings.require(port.setting()).flag(),
                         problem)
                 : cannotListen("HTTP", PeerAddress.format(address, config.http().port()), "--http-port", problem);
     }
@@ -496,8 +498,8 @@ public final class NodeVerticle extends VerticleBase {
         return http == null ? 0 : http.port();
     }
 
-    /** Returns the bound gRPC port for Nacos clients, or 0 if there is none. */
-    public int nacosPort() {
-        return http == null ? 0 : http.nacosPort();
+    /** Returns the bound port of the adapters, or 0 if there is none. */
+    public int adapterPort() {
+        return http == null ? 0 : http.adapterPort();
     }
 }

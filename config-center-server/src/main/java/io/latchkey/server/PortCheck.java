@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.Settings;
 import java.io.IOException;
@@ -33,7 +34,14 @@ final class PortCheck {
         if (config.settings().get(Settings.HTTP_ENABLED) && !config.httpOptional()) {
             String address = config.http().address();
             probe("HTTP", address, config.http().port(), "--http-port");
-            probe("Nacos clients", address, config.http().compat().nacosPort(), "--http-nacos-grpc-port");
+            CompatConfig.Port port = config.http().compat().port();
+            if (port != null) {
+                probe(
+                        port.clients(),
+                        address,
+                        port.number(),
+                        Settings.require(port.setting()).flag());
+            }
         }
     }
 

@@ -3,9 +3,7 @@ package io.latchkey.server;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.http.support.AdminKey;
-import io.latchkey.server.http.support.ApolloKey;
 import io.latchkey.server.http.support.CompatConfig;
-import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.server.http.support.RemoteClusters;
@@ -29,7 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -41,11 +39,6 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
     /** Additional event loops would only wait for the engine. */
     private static final int DEFAULT_EVENT_LOOPS_MAX = 8;
 
-    /** The offset that Nacos clients add to their configured port. */
-    private static final int NACOS_GRPC_PORT_OFFSET = 1_000;
-
-    private static final int PORT_MAX = 65_535;
-
     /** By default, one in this many HTTP connections stays available for requests that do not wait. */
     private static final int RESERVED_CONNECTIONS_DIVISOR = 16;
 
@@ -54,11 +47,11 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
         checkSessionTimeouts();
         checkHttpAddress();
         AdminKey adminKey = adminKey();
-        CompatConfig centers = otherCenters();
+        CompatConfig adapters = adapters();
         RemoteClusters clusters = otherClusters();
         PeerConfig peers = new PeerConfigReader(settings).read(id);
         ServerConfig.SecurityConfig protection = new TlsConfigReader(settings).read();
-        checkPorts(centers, peers, protection.clients());
+        checkPorts(adapters, peers, protection.clients());
         if (!settings.problems().isEmpty()) {
             throw new ConfigException(settings.problems());
         }
@@ -67,7 +60,7 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
                 given,
                 servers(id),
                 clients(id),
-                http(adminKey, centers, clusters),
+                http(adminKey, adapters, clusters),
                 given.zooKeeperFile() && given.isDefault(Settings.HTTP_PORT),
                 peers,
                 protection);
@@ -155,7 +148,7 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
                 settings.get(Settings.HTTP_ENABLED) ? scheme + settings.get(Settings.HTTP_PORT) : "none");
     }
 
-    private HttpConfig http(@Nullable AdminKey adminKey, CompatConfig centers, RemoteClusters clusters) {
+    private HttpConfig http(@Nullable AdminKey adminKey, CompatConfig adapters, RemoteClusters clusters) {
         HttpConfig.Lifetimes lasting = new HttpConfig.Lifetimes(
                 settings.get(Settings.HTTP_STRICT_SECONDS),
                 settings.get(Settings.HTTP_SIGN_IN_IDLE_MS),
@@ -178,7 +171,7 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
                 null,
                 lasting,
                 TrustedProxies.of(settings.get(Settings.HTTP_PROXIES)),
-                centers,
+                adapters,
                 clusters);
     }
 
@@ -241,36 +234,18 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
         return new AdminKey(key);
     }
 
-    private CompatConfig otherCenters() {
-        Set<CompatProtocol> served = settings.get(Settings.HTTP_CLIENTS_OF);
-        String key = settings.secret(Settings.HTTP_APOLLO_KEY, Settings.HTTP_APOLLO_KEY_FILE);
-        return new CompatConfig(
-                served,
-                key == null ? null : new ApolloKey(SettingsValidator.stripBom(key)),
-                served.contains(CompatProtocol.NACOS) ? nacosPort(settings.get(Settings.HTTP_PORT)) : 0);
-    }
-
-    private int nacosPort(int httpPort) {
-        Integer given = settings.find(Settings.HTTP_NACOS_GRPC_PORT);
-        if (given != null) {
-            return given;
-        } else if (httpPort == 0) {
-            return 0;
-        } else if (httpPort + NACOS_GRPC_PORT_OFFSET > PORT_MAX) {
-            settings.addProblem(
-                    Settings.HTTP_PORT,
-                    "Nacos clients connect to the HTTP port plus " + NACOS_GRPC_PORT_OFFSET
-                            + ", which exceeds 65535; choose a lower port, or set http.nacosGrpcPort");
-            return 0;
-        }
-        return httpPort + NACOS_GRPC_PORT_OFFSET;
+    private CompatConfig adapters() {
+        return ServiceLoader.load(CompatAdapterProvider.class, ServerConfig.class.getClassLoader())
+                .findFirst()
+                .map(provider -> provider.configure(settings))
+                .orElse(CompatConfig.NONE);
     }
 
     /**
      * @param peers null if the server has no peer port
      * @param tls the TLS client port, or null
      */
-    private void checkPorts(CompatConfig centers, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
+    private void checkPorts(CompatConfig adapters, @Nullable PeerConfig peers, ServerConfig.@Nullable ClientPort tls) {
         if (settings.find(Settings.CLIENT_PORT) == null && settings.find(Settings.CLIENT_TLS_PORT) == null) {
             settings.addProblem(
                     Settings.CLIENT_PORT, "the plaintext client port is disabled, so client.tlsPort must be set");
@@ -280,7 +255,10 @@ record ServerConfigReader(SettingsValidator settings, MemoryBudget memory) {
         if (settings.get(Settings.HTTP_ENABLED)) {
             String address = settings.get(Settings.HTTP_ADDRESS);
             add(open, Settings.HTTP_PORT, address, settings.get(Settings.HTTP_PORT));
-            add(open, Settings.HTTP_NACOS_GRPC_PORT, address, centers.nacosPort());
+            CompatConfig.Port port = adapters.port();
+            if (port != null) {
+                add(open, Settings.require(port.setting()), address, port.number());
+            }
         }
         add(open, Settings.HTTP_HEALTH_PORT, "0.0.0.0", settings.find(Settings.HTTP_HEALTH_PORT));
         if (peers != null) {

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problems collects one line per problem; lines never contain secrets
  */
-record SettingsValidator(ResolvedSettings settings, List<String> problems) {
+public record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     private static final int SECRET_CHARS_MIN = 16;
 
-    <T> T get(Setting<T> setting) {
+    public <T> T get(Setting<T> setting) {
         return settings.get(setting);
     }
 
-    <T> @Nullable T find(Setting<T> setting) {
+    public <T> @Nullable T find(Setting<T> setting) {
         return settings.find(setting);
     }
 
@@ -33,7 +33,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     }
 
     /** @param what the problem with the setting, or its conflict with another setting */
-    void addProblem(Setting<?> setting, String what) {
+    public void addProblem(Setting<?> setting, String what) {
         problems.add(sourceOf(setting) + ": " + what);
     }
 
@@ -42,8 +42,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
      * unset or unreadable. A byte-order mark is preserved, because a cluster secret must not change during a rolling
      * upgrade.
      */
-    @Nullable
-    String secret(Setting<String> itself, Setting<Path> inFile) {
+    public @Nullable String secret(Setting<String> itself, Setting<Path> inFile) {
         String secret = find(itself);
         Path file = find(inFile);
         if (file == null) {
@@ -61,7 +60,7 @@ record SettingsValidator(ResolvedSettings settings, List<String> problems) {
     }
 
     /** Strips the byte-order mark that some editors prepend. */
-    static String stripBom(String text) {
+    public static String stripBom(String text) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 

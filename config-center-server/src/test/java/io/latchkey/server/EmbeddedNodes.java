@@ -147,7 +147,7 @@ public final class EmbeddedNodes implements AutoCloseable {
     }
 
     int nacosPort(int id) {
-        return nodes.get(id).verticle().nacosPort();
+        return nodes.get(id).verticle().adapterPort();
     }
 
     ZooKeeper connect(int id) throws Exception {

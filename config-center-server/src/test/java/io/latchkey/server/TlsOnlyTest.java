@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import static io.latchkey.server.settings.Settings.HTTP_CLIENTS_OF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -97,10 +96,6 @@ class TlsOnlyTest {
         assertRejected(
                 Map.of(Settings.CLIENT_TLS_PORT, "8080", Settings.HTTP_PORT, "8080"), "port 8080", "must differ");
         assertRejected(Map.of(Settings.CLIENT_TLS_PORT, "8081", Settings.HTTP_HEALTH_PORT, "8081"), "must differ");
-        assertRejected(
-                Map.of(Settings.CLIENT_TLS_PORT, "9080", Settings.HTTP_PORT, "8080", HTTP_CLIENTS_OF, "nacos"),
-                "http.nacosGrpcPort",
-                "port 9080");
         String peers = "1=127.0.0.1:2888,2=127.0.0.1:2889";
         assertRejected(
                 Map.of(Settings.CLIENT_TLS_PORT, "2888", Settings.PEERS_SERVERS, peers), "port 2888", "must differ");

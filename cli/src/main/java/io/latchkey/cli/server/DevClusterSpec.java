@@ -1,8 +1,8 @@
 package io.latchkey.cli.server;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.server.KeyFileGenerator;
-import io.latchkey.server.http.support.CompatProtocol;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

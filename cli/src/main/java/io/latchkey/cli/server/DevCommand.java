@@ -3,7 +3,7 @@ package io.latchkey.cli.server;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Table;
-import io.latchkey.server.http.support.CompatProtocol;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.latchkey.cli.server;
 
 import io.latchkey.cli.support.PortDiscovery;
-import io.latchkey.server.http.support.CompatProtocol;
+import io.latchkey.compat.CompatProtocol;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.StringJoiner;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
+import io.latchkey.compat.AdapterSettings;
 import io.latchkey.server.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ class ApolloAccessKeyCommandTest {
         String key = Files.writeString(dir.resolve("key"), KEY).toString();
         try (EmbeddedServer server = new EmbeddedServer(
                 dir.resolve("data"),
-                Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_APOLLO_KEY, "the same on all servers"))) {
+                Map.of(Settings.HTTP_ADMIN_KEY, KEY, AdapterSettings.APOLLO_KEY, "the same on all servers"))) {
             server.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
             String secret =
                     server.done("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);

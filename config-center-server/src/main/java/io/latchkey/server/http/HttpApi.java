@@ -11,6 +11,7 @@ import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.support.CompatAdapter;
+import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.ConnectionGate;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
@@ -68,6 +69,7 @@ public final class HttpApi {
         ledger.httpBodies.setLimit(config.limits().memoryBytes());
         long configured = (long) config.limits().connectionsMax() * MemoryBudget.httpClientBytes(config.tls() != null);
         ledger.httpClients.setLimit(Math.max(ledger.httpClients.limit(), configured));
+        CompatConfig.Port adapterPort = config.compat().port();
         return vertx.executeBlocking(() -> new HttpContext(
                         config,
                         dependencies,
@@ -81,9 +83,9 @@ public final class HttpApi {
                                 ledger.watches,
                                 charge -> charge.releaseLater(vertx),
                                 System::nanoTime),
-                        CompatAdapter.of(config.compat().served(), dependencies),
+                        config.compat().adapters().apply(dependencies),
                         new SharedPort(vertx, config.port()),
-                        new SharedPort(vertx, config.compat().nacosPort())))
+                        new SharedPort(vertx, adapterPort == null ? 0 : adapterPort.number())))
                 .compose(shared -> deploy(vertx, shared));
     }
 
@@ -110,10 +112,11 @@ public final class HttpApi {
                 accepted.pipeline().addFirst(new TlsDetectionHandler(tls, strangers));
                 return true;
             }));
-            if (shared.nacosPort().boundPort() != 0) {
+            CompatConfig.Port adapterPort = config.compat().port();
+            if (adapterPort != null) {
                 connections.guard(
-                        shared.nacosPort().boundPort(),
-                        new ConnectionGate("http.nacosGrpcPort", true, config, server, hasDescriptors));
+                        shared.adapterPort().boundPort(),
+                        new ConnectionGate(adapterPort.setting(), true, config, server, hasDescriptors));
             }
         }
     }
@@ -132,9 +135,9 @@ public final class HttpApi {
         return shared.port().boundPort();
     }
 
-    /** Returns the gRPC port for Nacos clients, or 0 if it is disabled. */
-    public int nacosPort() {
-        return shared.nacosPort().boundPort();
+    /** Returns the bound port of the adapters, or 0 if there is none. */
+    public int adapterPort() {
+        return shared.adapterPort().boundPort();
     }
 
     /** Ends event streams, closes connections and releases the port. */
@@ -256,7 +259,7 @@ public final class HttpApi {
                     shared.keys(),
                     new AccessStore(),
                     new AccessWriter(attached));
-            CompatAdapter others = shared.adapters().create(vertx, loop, shared.nacosPort());
+            CompatAdapter others = shared.adapters().create(vertx, loop, shared.adapterPort());
             adapters = others;
             HttpServerOptions options = new HttpServerOptions()
                     .setMaxInitialLineLength(FIRST_LINE_BYTES_MAX)

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param exposedZxid the highest zxid exposed to any client
  * @param adapters the adapters for clients of other configuration centers
  * @param port the HTTP port
- * @param nacosPort see {@link io.latchkey.server.http.support.CompatConfig}
+ * @param adapterPort see {@link io.latchkey.server.http.support.CompatConfig#port}
  */
 record HttpContext(
         HttpConfig config,
@@ -31,4 +31,4 @@ record HttpContext(
         HttpSubscribers subscribers,
         AdapterFactory adapters,
         SharedPort port,
-        SharedPort nacosPort) {}
+        SharedPort adapterPort) {}

@@ -14,7 +14,7 @@ public final class EffectiveYaml {
         String section = "";
         for (Setting<?> setting : Settings.ALL) {
             int dot = setting.name().indexOf('.');
-            String inSection = dot < 0 ? "" : setting.name().substring(0, dot);
+            String inSection = setting.section();
             if (!inSection.equals(section)) {
                 out.append(inSection).append(":\n");
                 section = inSection;

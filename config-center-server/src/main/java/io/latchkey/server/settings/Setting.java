@@ -13,6 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 public record Setting<T>(
         String name, SettingType<T> kind, @Nullable String defaultValue, String help, boolean secret) {
+    /**
+     * Creates a secret that must be long enough to resist brute force, even against recorded traffic. It is the
+     * alternative to the setting with the same name and the suffix {@code File}.
+     */
+    public static Setting<String> literalSecret(String name, String what) {
+        String help = what + " as a literal value, instead of " + name + "File";
+        return new Setting<>(name, SettingType.text(16, 1_024), null, help, true);
+    }
+
+    /** Returns the section in a file, which is empty for a top-level setting. */
+    String section() {
+        return name.substring(0, Math.max(0, name.indexOf('.')));
+    }
+
     public String flag() {
         return "--" + words("-");
     }

@@ -1,7 +1,6 @@
 package io.latchkey.server.settings;
 
 import io.latchkey.server.audit.AuditRetentionClass;
-import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.TrustedProxies;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
@@ -10,7 +9,6 @@ import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowsNone whether the word {@link #NONE} is also valid
  * @param range the range of an integer setting, otherwise null
  */
-record SettingType<T>(
+public record SettingType<T>(
         String expected,
         Form form,
         Function<String, T> parser,
@@ -52,7 +50,7 @@ record SettingType<T>(
     }
 
     /** An inclusive range. */
-    record Range(long min, long max) {
+    public record Range(long min, long max) {
         /**
          * Returns the nearest valid value to an integer of any length, or null if the text is in range or not an
          * integer.
@@ -69,7 +67,7 @@ record SettingType<T>(
     }
 
     /** The YAML form of a value. */
-    enum Form {
+    public enum Form {
         PLAIN,
         QUOTED,
         LIST,
@@ -108,7 +106,7 @@ record SettingType<T>(
                 whole.expected, Form.PLAIN, text -> Math.toIntExact(whole.parse(text)), false, whole.range);
     }
 
-    static SettingType<Integer> port() {
+    public static SettingType<Integer> port() {
         return intRange(0, 65_535);
     }
 
@@ -201,7 +199,7 @@ record SettingType<T>(
         });
     }
 
-    static SettingType<Path> path() {
+    public static SettingType<Path> path() {
         return new SettingType<>("a file or directory path", Form.QUOTED, text -> {
             if (text.isEmpty()) {
                 throw new IllegalArgumentException();
@@ -238,21 +236,20 @@ record SettingType<T>(
                 });
     }
 
-    static SettingType<Set<CompatProtocol>> centers() {
-        return new SettingType<>("a list of " + CompatProtocol.allNames(), Form.LIST, text -> {
-            Set<CompatProtocol> centers = EnumSet.noneOf(CompatProtocol.class);
-            if (!text.isBlank()) {
-                parts(text).forEach(word -> centers.add(center(word)));
-            }
-            return Set.copyOf(centers);
-        });
-    }
-
-    private static CompatProtocol center(String word) {
-        return Arrays.stream(CompatProtocol.values())
-                .filter(center -> center.externalName().equals(word))
-                .findFirst()
-                .orElseThrow(() -> new InvalidPartException("\"" + word + "\" is not one of them"));
+    /** A possibly empty list of these values, each written as its name. */
+    public static <E> SettingType<Set<E>> subsetOf(List<E> values, Function<E, String> name) {
+        String names = values.stream().map(name).collect(Collectors.joining(", "));
+        return new SettingType<>(
+                "a list of " + names,
+                Form.LIST,
+                text -> (text.isBlank() ? List.<String>of() : parts(text))
+                        .stream()
+                                .map(word -> values.stream()
+                                        .filter(value -> name.apply(value).equals(word))
+                                        .findFirst()
+                                        .orElseThrow(
+                                                () -> new InvalidPartException("\"" + word + "\" is not one of them")))
+                                .collect(Collectors.toUnmodifiableSet()));
     }
 
     /** Overrides of the audit log limits in {@link #AUDIT_LIMITS}. */

@@ -1,7 +1,6 @@
 package io.latchkey.server.settings;
 
 import io.latchkey.server.audit.AuditRetentionClass;
-import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -220,21 +220,6 @@ public final class Settings {
             "",
             "IP addresses or CIDR ranges of proxies whose X-Forwarded-For and X-Forwarded-Proto headers are"
                     + " trusted");
-    /** All valid values of {@link #HTTP_CLIENTS_OF}. */
-    public static final String ALL_CENTERS = CompatProtocol.allNames();
-
-    public static final Setting<Set<CompatProtocol>> HTTP_CLIENTS_OF = setting(
-            "http.clientsOf", SettingType.centers(), "", "other configuration centers whose clients are also served");
-    public static final Setting<Path> HTTP_APOLLO_KEY_FILE = path(
-            "http.apolloKeyFile",
-            "file containing the master secret from which Apollo access keys are derived; must be the same on"
-                    + " all servers");
-    public static final Setting<String> HTTP_APOLLO_KEY = secret("http.apolloKey", "the master secret");
-    public static final Setting<Integer> HTTP_NACOS_GRPC_PORT = setting(
-            "http.nacosGrpcPort",
-            SettingType.port(),
-            "gRPC port for Nacos 2.x and later clients, if enabled in http.clientsOf; 0 picks a free port."
-                    + " Defaults to http.port + 1000, where clients expect it");
     public static final Setting<SortedMap<String, URI>> HTTP_OTHER_CLUSTERS = setting(
             "http.otherClusters",
             SettingType.addresses(),
@@ -445,7 +430,7 @@ public final class Settings {
     public static final Setting<Boolean> ENGINE_IO_URING =
             flag("engine.ioUring", true, "use io_uring for sockets and small journal writes where Linux permits it");
 
-    public static final List<Setting<?>> ALL = List.copyOf(DECLARED);
+    public static final List<Setting<?>> ALL = withProvided();
 
     /** The settings for one of this server's certificates and its password. */
     public record Certificate(
@@ -455,6 +440,21 @@ public final class Settings {
     public record Authority(Setting<Path> file, Setting<Path> passwordFile, Setting<String> password) {}
 
     private Settings() {}
+
+    /** Adds the settings of other modules, each at the end of its section. */
+    private static List<Setting<?>> withProvided() {
+        List<Setting<?>> all = new ArrayList<>(DECLARED);
+        for (SettingsProvider provider : ServiceLoader.load(SettingsProvider.class, Settings.class.getClassLoader())) {
+            for (Setting<?> setting : provider.settings()) {
+                int position = all.size();
+                while (position > 0 && !all.get(position - 1).section().equals(setting.section())) {
+                    position--;
+                }
+                all.add(position == 0 ? all.size() : position, setting);
+            }
+        }
+        return List.copyOf(all);
+    }
 
     private static Certificate certificate(String port, String help) {
         return new Certificate(
@@ -490,9 +490,8 @@ public final class Settings {
         return secret(name, SettingType.text(0, 1_024), "the password as a literal value, instead of " + name + "File");
     }
 
-    /** Declares a secret that must be long enough to resist brute force, even against recorded traffic. */
     private static Setting<String> secret(String name, String what) {
-        return secret(name, SettingType.text(16, 1_024), what + " as a literal value, instead of " + name + "File");
+        return declare(Setting.literalSecret(name, what));
     }
 
     private static Setting<String> secret(String name, SettingType<String> kind, String help) {
@@ -510,6 +509,15 @@ public final class Settings {
 
     private static <T> Setting<T> declare(Setting<T> setting) {
         DECLARED.add(setting);
+        return setting;
+    }
+
+    /** @throws IllegalArgumentException if there is no such setting */
+    public static Setting<?> require(String name) {
+        Setting<?> setting = byName(name);
+        if (setting == null) {
+            throw new IllegalArgumentException("unknown setting " + name);
+        }
         return setting;
     }
 

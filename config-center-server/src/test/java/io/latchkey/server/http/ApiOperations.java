@@ -6,7 +6,6 @@ import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.config.EventRoutes;
-import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -15,8 +14,6 @@ import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authz.AccessStore;
 import io.vertx.core.buffer.Buffer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,12 +37,12 @@ public final class ApiOperations {
                     config, standalone.parts, view, reads, new KeyIndex(), new AccessStore(), new AccessWriter(view));
             List<Endpoint> all = new ArrayList<>(ApiRouter.endpoints(
                     loop, new EventRoutes(hub, new DeliveryTable(() -> 0).anonymous()), null, Buffer.buffer()));
-            all.addAll(CompatAdapter.of(config.compat().served(), standalone.parts)
+            all.addAll(config.compat()
+                    .adapters()
+                    .apply(standalone.parts)
                     .create(standalone.vertx(), loop, new SharedPort(standalone.vertx(), 0))
                     .endpoints());
             return all;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

@@ -50,7 +50,7 @@ final class HttpTestServer extends HttpTestClient {
     }
 
     int nacosPort() {
-        return nodes.node(id).nacosPort();
+        return nodes.node(id).adapterPort();
     }
 
     @Override

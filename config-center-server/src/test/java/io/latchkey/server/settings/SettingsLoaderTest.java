@@ -198,9 +198,6 @@ class SettingsLoaderTest {
                 "http: {otherClusters: {staging: 'latchkey.example:8080'}} | must be an http:// or https:// URL",
                 "http: {otherClusters: {'a/b': 'https://a.example'}} | must start with a name of 1 to 40 letters",
                 "http: {otherClusters: {staging: 'http://a.example'}} | would be sent to staging in plaintext; use https://",
-                "http: {clientsOf: [spring-cloud-config, consul]} | \"consul\" is not one of them",
-                "http: {clientsOf: [nacos], port: 65000} | plus 1000, which exceeds 65535",
-                "{http: {clientsOf: [nacos]}, client: {port: 9080}} | http.nacosGrpcPort both use port 9080",
             })
     void invalid_yaml_is_rejected_with_a_specific_message(String text, String problem) throws Exception {
         assertThat(problemsOfYaml(text)).contains(problem);

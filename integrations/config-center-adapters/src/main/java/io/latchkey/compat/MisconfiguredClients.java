@@ -2,7 +2,6 @@ package io.latchkey.compat;
 
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.http.support.CompatAdapter;
-import io.latchkey.server.http.support.CompatProtocol;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.http.HttpServerRequest;

@@ -3,9 +3,9 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.compat.AdapterSettings;
 import io.latchkey.compat.nacos.GrpcConnection;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NacosClientFailoverTest {
     private static final Map<Setting<?>, String> FOR_NACOS =
-            Map.of(Settings.HTTP_CLIENTS_OF, "nacos", Settings.HTTP_NACOS_GRPC_PORT, "0");
+            Map.of(AdapterSettings.ENABLED, "nacos", AdapterSettings.NACOS_GRPC_PORT, "0");
 
     @TempDir
     private Path dir;
@@ -29,7 +29,7 @@ class NacosClientFailoverTest {
                 EmbeddedNodes servers = EmbeddedNodes.alone()) {
             String port = Integer.toString(taken.getLocalPort());
             Map<Setting<?>, String> settings =
-                    Map.of(Settings.HTTP_CLIENTS_OF, "nacos", Settings.HTTP_NACOS_GRPC_PORT, port);
+                    Map.of(AdapterSettings.ENABLED, "nacos", AdapterSettings.NACOS_GRPC_PORT, port);
             assertThatThrownBy(() -> servers.start(1, dir.resolve("node-1"), settings))
                     .hasMessageContaining("cannot listen for Nacos clients at 127.0.0.1:" + port
                             + ": address already in use; choose another port with --http-nacos-grpc-port");

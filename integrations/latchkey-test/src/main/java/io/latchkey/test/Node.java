@@ -1,5 +1,7 @@
 package io.latchkey.test;
 
+import io.latchkey.compat.AdapterSettings;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.NodeVerticle;
 import io.latchkey.server.ServerConfig;
@@ -70,8 +72,8 @@ final class Node {
         settings.put(Settings.HTTP_ADDRESS, HOST);
         settings.put(Settings.HTTP_PORT, "0");
         settings.put(Settings.HTTP_ADMIN_KEY_REQUIRED, "false");
-        settings.put(Settings.HTTP_APOLLO_KEY, "known to all, as it protects nothing");
-        settings.put(Settings.HTTP_CLIENTS_OF, Settings.ALL_CENTERS);
+        settings.put(AdapterSettings.APOLLO_KEY, "known to all, as it protects nothing");
+        settings.put(AdapterSettings.ENABLED, CompatProtocol.allNames());
         settings.put(Settings.ENGINE_TICK_MS, millis(setup.tick().toMillis()));
         settings.put(Settings.HTTP_PASSWORD_ROUNDS, "10000"); // Tests need no brute-force protection.
         Setup.Certificate certificate = setup.certificate();
@@ -135,7 +137,7 @@ final class Node {
 
     /** Returns the port for Nacos gRPC clients, or 0 while stopped. */
     int nacosPort() {
-        return port(NodeVerticle::nacosPort);
+        return port(NodeVerticle::adapterPort);
     }
 
     /** Returns null while stopped. */

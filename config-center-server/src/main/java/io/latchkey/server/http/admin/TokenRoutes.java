@@ -6,9 +6,9 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.ApolloKey;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
+import io.latchkey.server.http.support.DerivedToken;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -26,6 +26,7 @@ import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.server.security.authz.User;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,11 +37,10 @@ import org.jspecify.annotations.Nullable;
 /** Access token endpoints. Users create their own tokens; administrators list and revoke all tokens. */
 public record TokenRoutes(HttpLoopContext loop) {
     private static final String TOKENS = "/api/v1/access/tokens";
-    private static final String APOLLO = "apollo";
     private static final String UNUSED_DAYS = "unusedDays";
     private static final String MAKER_GONE = "makerGone";
     private static final Set<String> FIELDS =
-            Set.of("name", "roles", RequestedLifetime.FIELD, RequestedLifetime.NEVER, "personal", APOLLO);
+            Set.of("name", "roles", RequestedLifetime.FIELD, RequestedLifetime.NEVER, "personal");
 
     public List<Endpoint> endpoints() {
         return List.of(
@@ -110,7 +110,10 @@ public record TokenRoutes(HttpLoopContext loop) {
 
     /** Creates a token. Its secret appears only in this response and cannot be retrieved later. */
     private void create(ApiRequest request) {
-        JsonObject body = request.json(FIELDS);
+        List<DerivedToken> kinds = loop.config().compat().tokenKinds();
+        Set<String> fields = new HashSet<>(FIELDS);
+        kinds.forEach(kind -> fields.add(kind.kind()));
+        JsonObject body = request.json(fields);
         String name = BodyFields.text(body, "name");
         if (!User.isValidName(name)) {
             throw ProblemException.badName("invalid token name '" + name + "': " + User.NAME_RULE);
@@ -120,7 +123,13 @@ public record TokenRoutes(HttpLoopContext loop) {
         if (personal && caller.who().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("a personal access token can be created only by a signed-in user");
         }
-        ApolloKey apollo = BodyFields.isTrue(body, APOLLO) ? apolloKey(personal) : null;
+        DerivedToken derived = kinds.stream()
+                .filter(kind -> BodyFields.isTrue(body, kind.kind()))
+                .findFirst()
+                .orElse(null);
+        if (derived != null) {
+            derived.requireAvailable(personal);
+        }
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
         TokenLifetimePolicy lives = loop.config().tokenLives();
         RequestedLifetime life = RequestedLifetime.fromRequest(body, lives, personal);
@@ -138,7 +147,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                             text.id(),
                             name,
                             personal ? caller.who().name() : "",
-                            apollo == null ? TokenFormat.hash(text.text()) : ApolloKey.MARK,
+                            derived == null ? TokenFormat.hash(text.text()) : derived.kind(),
                             roles,
                             caller.who().toString(),
                             source,
@@ -154,21 +163,8 @@ public record TokenRoutes(HttpLoopContext loop) {
                             Map.of(),
                             json(made, lives.effectiveExpiryMs(made, policy))
                                     .put("limited", RequestedLifetime.isLimited(policy, made))
-                                    .put("token", apollo == null ? text.text() : apollo.secret(text.id())));
+                                    .put("token", derived == null ? text.text() : derived.secret(text.id())));
                 }));
-    }
-
-    /** Returns the key that derives the signing secrets of Apollo clients. */
-    private ApolloKey apolloKey(boolean personal) {
-        ApolloKey key = loop.config().compat().apolloKey();
-        if (key == null || personal) {
-            throw ProblemException.conflict(
-                    personal
-                            ? "an Apollo access key cannot be a personal token; create it as an application token"
-                            : "Apollo access keys are not enabled; set http.apolloKeyFile to the same key on all servers and"
-                                    + " restart them");
-        }
-        return key;
     }
 
     /**

@@ -1,24 +1,27 @@
 package io.latchkey.server.http.support;
 
-import java.util.Set;
+import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other configuration centers whose clients this server serves.
+ * What the adapters for clients of other configuration centers add to a server.
  *
- * @param apolloKey derives the secrets of Apollo clients; if null, they cannot authenticate
- * @param nacosPort the port for Nacos clients of version 2 or later, or 0 for any free port
+ * @param adapters is called once for each HTTP server
+ * @param port a port that the adapters open in addition to the HTTP port, or null
+ * @param tokenKinds the kinds of access tokens that these clients need
  */
 public record CompatConfig(
-        Set<CompatProtocol> served, @Nullable ApolloKey apolloKey, int nacosPort) {
-    public static final CompatConfig NONE = new CompatConfig(Set.of(), null);
+        Function<HttpDependencies, AdapterFactory> adapters,
+        @Nullable Port port,
+        List<DerivedToken> tokenKinds) {
+    public static final CompatConfig NONE =
+            new CompatConfig(dependencies -> (vertx, loop, port) -> List::of, null, List.of());
 
-    /** Uses any free port for clients that need a dedicated one. */
-    public CompatConfig(Set<CompatProtocol> served, @Nullable ApolloKey apolloKey) {
-        this(served, apolloKey, 0);
-    }
-
-    public CompatConfig {
-        served = Set.copyOf(served);
-    }
+    /**
+     * @param clients the clients that connect to the port, as a noun phrase for operators
+     * @param setting the name of the setting that changes the port
+     * @param number 0 for any free port
+     */
+    public record Port(String clients, String setting, int number) {}
 }

@@ -11,7 +11,6 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
-import io.latchkey.server.http.support.ApolloKey;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.Endpoint;

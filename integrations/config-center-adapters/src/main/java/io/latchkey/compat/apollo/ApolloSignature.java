@@ -1,7 +1,5 @@
 package io.latchkey.compat.apollo;
 
-
-import io.latchkey.server.http.support.ApolloKey;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;

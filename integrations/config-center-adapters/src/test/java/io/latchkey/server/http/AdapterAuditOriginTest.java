@@ -3,8 +3,8 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.compat.AdapterSettings;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -21,7 +21,7 @@ class AdapterAuditOriginTest extends AuthenticatedServerTestBase {
 
     @Override
     Map<Setting<?>, String> settings() {
-        return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
+        return Map.of(AdapterSettings.ENABLED, "nacos");
     }
 
     /** Returns the interface, the user agent and the legacy {@code door} field of the newest record. */

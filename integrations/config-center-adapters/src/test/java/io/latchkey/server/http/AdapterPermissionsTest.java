@@ -3,9 +3,10 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.compat.AdapterSettings;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.compat.nacos.GrpcConnection;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     @Override
     Map<Setting<?>, String> settings() {
-        return Map.of(Settings.HTTP_CLIENTS_OF, Settings.ALL_CENTERS, Settings.HTTP_APOLLO_KEY, KEY);
+        return Map.of(AdapterSettings.ENABLED, CompatProtocol.allNames(), AdapterSettings.APOLLO_KEY, KEY);
     }
 
     @ParameterizedTest

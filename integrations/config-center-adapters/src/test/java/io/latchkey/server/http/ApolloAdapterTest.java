@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.settings.Settings;
+import io.latchkey.compat.AdapterSettings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -22,7 +22,7 @@ class ApolloAdapterTest {
 
     @BeforeAll
     static void start() {
-        server = new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, "apollo"));
+        server = new HttpTestServer(Map.of(AdapterSettings.ENABLED, "apollo"));
     }
 
     @AfterAll

@@ -3,8 +3,9 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.compat.AdapterSettings;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -27,7 +28,8 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
 
     @Override
     Map<Setting<?>, String> settings() {
-        return Map.of(Settings.HTTP_CLIENTS_OF, Settings.ALL_CENTERS, Settings.HTTP_APOLLO_KEY, "all servers have it");
+        return Map.of(
+                AdapterSettings.ENABLED, CompatProtocol.allNames(), AdapterSettings.APOLLO_KEY, "all servers have it");
     }
 
     private JsonObject secret(String application, String... rules) {

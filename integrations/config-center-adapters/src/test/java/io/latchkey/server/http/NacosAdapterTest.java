@@ -2,8 +2,8 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.compat.AdapterSettings;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLDecoder;
@@ -28,7 +28,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
 
     @Override
     Map<Setting<?>, String> settings() {
-        return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
+        return Map.of(AdapterSettings.ENABLED, "nacos");
     }
 
     private static String md5(String value) throws Exception {

@@ -5,9 +5,9 @@ import static io.latchkey.compat.nacos.GrpcConnection.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.compat.AdapterSettings;
 import io.latchkey.compat.nacos.GrpcConnection;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.server.settings.Settings;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +26,7 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
 
     @Override
     Map<Setting<?>, String> settings() {
-        return Map.of(Settings.HTTP_CLIENTS_OF, "nacos");
+        return Map.of(AdapterSettings.ENABLED, "nacos");
     }
 
     /** Opens a connection for a new user whose role has these rules. */

@@ -2,9 +2,9 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.compat.AdapterSettings;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.compat.nacos.GrpcConnection;
-import io.latchkey.server.http.support.CompatProtocol;
-import io.latchkey.server.settings.Settings;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -176,7 +176,7 @@ class RealServersTest {
     }
 
     private static HttpTestServer serve(CompatProtocol protocol) {
-        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, protocol.externalName()));
+        return new HttpTestServer(Map.of(AdapterSettings.ENABLED, protocol.externalName()));
     }
 
     /** @param prefix the path under which Latchkey serves the protocol */

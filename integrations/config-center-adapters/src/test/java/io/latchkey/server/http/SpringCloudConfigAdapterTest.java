@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.settings.Settings;
+import io.latchkey.compat.AdapterSettings;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ class SpringCloudConfigAdapterTest {
     }
 
     private static HttpTestServer startServer() {
-        return new HttpTestServer(Map.of(Settings.HTTP_CLIENTS_OF, "spring-cloud-config"));
+        return new HttpTestServer(Map.of(AdapterSettings.ENABLED, "spring-cloud-config"));
     }
 
     @AfterAll

@@ -2,6 +2,8 @@ package io.latchkey.testing.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.compat.AdapterSettings;
+import io.latchkey.compat.CompatProtocol;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.NodeProcess;
@@ -87,8 +89,8 @@ final class ModelServer implements AutoCloseable {
                 Settings.DATA_DIR, "memory",
                 Settings.CLIENT_PORT, "0",
                 Settings.HTTP_PORT, "0",
-                Settings.HTTP_NACOS_GRPC_PORT, "0",
-                Settings.HTTP_CLIENTS_OF, Settings.ALL_CENTERS,
+                AdapterSettings.NACOS_GRPC_PORT, "0",
+                AdapterSettings.ENABLED, CompatProtocol.allNames(),
                 Settings.HTTP_ADMIN_KEY, ADMIN_KEY,
                 Settings.HTTP_PASSWORD_ROUNDS, "10000",
                 Settings.ENGINE_EVENT_LOOPS, "1",

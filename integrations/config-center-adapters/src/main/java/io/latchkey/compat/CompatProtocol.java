@@ -1,4 +1,4 @@
-package io.latchkey.server.http.support;
+package io.latchkey.compat;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

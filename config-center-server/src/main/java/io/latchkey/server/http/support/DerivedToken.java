@@ -1,0 +1,16 @@
+package io.latchkey.server.http.support;
+
+/** A kind of access token whose secret is derived from its ID, for protocols that cannot be verified with a hash. */
+public interface DerivedToken {
+    /**
+     * Returns the Boolean request field that selects this kind. It is also stored instead of the hash. No text has that
+     * hash, so the token cannot be used in any other way.
+     */
+    String kind();
+
+    /** @throws ProblemException if this server cannot create such a token */
+    void requireAvailable(boolean personal);
+
+    /** Returns a token's secret, which is stable and identical on all servers. */
+    String secret(String tokenId);
+}
