@@ -43,7 +43,7 @@ client:
   # Cluster names that ZooKeeper's ensemble authentication scheme accepts, separated by commas.
   #ensembleNames: production
   # Allow clients to create TTL znodes.
-  #timesToLive: true
+  #ttlEnabled: true
   # Reject writes that exceed a hard quota. Exceeding a soft quota is only logged.
   #enforceQuota: false
   # Serve reads to read-only clients while this server has no leader.
@@ -66,11 +66,11 @@ client:
   #tlsPasswordFile: /etc/latchkey/server.password
   # Client certificate authentication (none, want or need), with the trusted CA certificates and their CRLs.
   #tlsClientAuth: none
-  #tlsAuthority: /etc/latchkey/clients.crt
-  #tlsAuthorityPasswordFile: /etc/latchkey/clients.password
-  #tlsRevoked: /etc/latchkey/clients.crl
+  #tlsCa: /etc/latchkey/clients.crt
+  #tlsCaPasswordFile: /etc/latchkey/clients.password
+  #tlsCrl: /etc/latchkey/clients.crl
   # Also reject a certificate if its CA has no CRL or the CRL is out of date.
-  #tlsRevokedStrict: false
+  #tlsCrlStrict: false
   # Certificate field that contains the user name: commonName, dnsName or email. With none, certificates do not
   # authenticate users.
   #tlsUser: commonName
@@ -99,9 +99,9 @@ http:
   #tlsKey: /etc/latchkey/server.key
   #tlsPasswordFile: /etc/latchkey/server.password
   # CA certificates and CRLs for authenticating clients by certificate.
-  #tlsAuthority: /etc/latchkey/clients.crt
-  #tlsAuthorityPasswordFile: /etc/latchkey/clients.password
-  #tlsRevoked: /etc/latchkey/clients.crl
+  #tlsCa: /etc/latchkey/clients.crt
+  #tlsCaPasswordFile: /etc/latchkey/clients.password
+  #tlsCrl: /etc/latchkey/clients.crl
   # Allow plaintext HTTP on a non-loopback address, which exposes passwords and values on the network.
   #insecure: false
   # HSTS max-age in seconds, which applies to every port of the host. 0 clears the policy in browsers.
@@ -110,10 +110,10 @@ http:
   #proxies: [10.0.0.5, 192.168.0.0/16]
   # Other clusters that the admin UI can compare with, and the CA certificate for verifying them.
   #otherClusters: {staging: "https://latchkey.staging.example:8080"}
-  #otherClustersAuthority: /etc/latchkey/ca.crt
+  #otherClustersCa: /etc/latchkey/ca.crt
   # CA certificates for verifying webhook receivers, in addition to the JVM truststore.
-  #webhookAuthority: /etc/latchkey/company-ca.crt
-  #webhookAuthorityPasswordFile: /etc/latchkey/company-ca.password
+  #webhookCa: /etc/latchkey/company-ca.crt
+  #webhookCaPasswordFile: /etc/latchkey/company-ca.password
   # HTTP proxy for webhook requests, its credentials, and the domains to connect to directly.
   #webhookProxy: proxy.example:3128
   #webhookProxyUser: latchkey
@@ -122,7 +122,7 @@ http:
   # Send host names to the proxy instead of checked IP addresses. The proxy must then block link-local addresses.
   #webhookProxyResolves: false
   # Other configuration centers whose clients are also served. Nacos 2 and later clients use gRPC on port + 1000.
-  #clientsOf: [nacos, apollo, spring-cloud-config]
+  #adapters: [nacos, apollo, spring-cloud-config]
   #nacosGrpcPort: 9080
   # Master key from which Apollo access key secrets are derived. Must be the same on all servers.
   #apolloKeyFile: /etc/latchkey/apollo.key
@@ -136,7 +136,7 @@ http:
   #auditFile: /var/log/latchkey/audit.json
   # Syslog collector that receives the audit log over TLS.
   #auditSyslog: siem.example:6514
-  #auditSyslogAuthority: /etc/latchkey/ca.crt
+  #auditSyslogCa: /etc/latchkey/ca.crt
   # Client certificate, if the collector requires one.
   #auditSyslogCertificate: /etc/latchkey/server.crt
   #auditSyslogKey: /etc/latchkey/server.key
@@ -159,8 +159,8 @@ http:
   # Personal tokens of an SSO user expire after this many days without an SSO sign-in.
   #oidcTokenDays: 7
   # CA certificate of the identity provider, if it is not in the JVM truststore.
-  #oidcAuthority: /etc/latchkey/company-ca.crt
-  #oidcAuthorityPasswordFile: /etc/latchkey/company-ca.password
+  #oidcCa: /etc/latchkey/company-ca.crt
+  #oidcCaPasswordFile: /etc/latchkey/company-ca.password
 
 #bootstrap:
 #  # If no user exists, the server creates this administrator and revokes anonymous access before it accepts clients.
@@ -197,10 +197,10 @@ http:
 #  tlsCertificate: /etc/latchkey/server.crt
 #  tlsKey: /etc/latchkey/server.key
 #  tlsPasswordFile: /etc/latchkey/server.password
-#  tlsAuthority: /etc/latchkey/cluster-ca.crt
-#  tlsAuthorityPasswordFile: /etc/latchkey/cluster-ca.password
+#  tlsCa: /etc/latchkey/cluster-ca.crt
+#  tlsCaPasswordFile: /etc/latchkey/cluster-ca.password
 #  # CRL of that CA, in PEM or DER format.
-#  tlsRevoked: /etc/latchkey/cluster-ca.crl
+#  tlsCrl: /etc/latchkey/cluster-ca.crl
 #  # Maximum size of a peer frame, and maximum unsent data before a peer is disconnected, in bytes.
 #  frameBytesMax: 16777216
 #  unsentBytesMax: 268435456

@@ -13,6 +13,8 @@ export interface ClientOptions {
   /** Time without a heartbeat after which the servers release this client's locks. Default: 10,000. */
   sessionTimeout?: number;
   /** How long to retry before failing with `UnavailableError`. Default: 10,000; `Infinity` retries indefinitely. */
+  retryTimeout?: number;
+  /** @deprecated Use `retryTimeout`. */
   patience?: number;
   /** Instance name, shown for locks and in the delivery status. Default: `pid@host`. */
   owner?: string;
@@ -99,7 +101,7 @@ export class Lock {
   readonly name: string;
   /**
    * Waits until the lock is granted. Rejects with `UnavailableError` if no server responds within the timeout or the
-   * client's `patience`. To stop waiting, use `timeout` or `signal`: `Promise.race` does not cancel the wait.
+   * client's `retryTimeout`. To stop waiting, use `timeout` or `signal`: `Promise.race` does not cancel the wait.
    */
   acquire(options?: AcquireOptions): Promise<Lease>;
   /** Like `acquire`, but resolves to null if another client still holds the lock after the given time. Default: 0. */

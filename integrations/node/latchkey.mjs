@@ -497,7 +497,8 @@ class Context {
 
   /** @param {import("./latchkey.d.mts").ClientOptions} options */
   constructor(servers, options) {
-    const { sessionTimeout = 10_000, patience = 10_000, labels = {}, logger = console } = options;
+    const { sessionTimeout = 10_000, labels = {}, logger = console } = options;
+    const { patience = 10_000, retryTimeout = patience } = options;
     if (!(sessionTimeout > 0 && Number.isFinite(sessionTimeout))) {
       throw new TypeError(`sessionTimeout must be a positive number of milliseconds, but is ${sessionTimeout}`);
     }
@@ -510,7 +511,7 @@ class Context {
     this.logger = logger;
     this.cluster = new Cluster(servers, options, (message) => this.log("warn", message));
     this.sessionTimeout = Math.round(sessionTimeout);
-    this.patience = milliseconds("patience", patience);
+    this.retryTimeout = milliseconds("retryTimeout", retryTimeout);
     this.owner = options.owner ?? `${process.pid}@${hostname()}`;
     this.application = options.application ?? this.owner;
     this.labels = { ...labels };
@@ -562,7 +563,7 @@ class Context {
   }
 
   call(request, signal) {
-    const until = now() + this.patience;
+    const until = now() + this.retryTimeout;
     return this.cancellable(signal, async (stop) => (await this.cluster.call(request, until, stop)).response);
   }
 }
@@ -845,7 +846,7 @@ function acquire(context, Kind, name, path, shared, wait, callerSignal) {
   return context.cancellable(callerSignal, async (signal) => {
     for (;;) {
       // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
-      const until = Math.min(now() + context.patience, Math.max(end, start + RESPONSE_GRACE));
+      const until = Math.min(now() + context.retryTimeout, Math.max(end, start + RESPONSE_GRACE));
       const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout } };
       const { response, sent } = await context.cluster.call(request, until, signal);
       const lease = new Kind(context, name, response.lease, sent);

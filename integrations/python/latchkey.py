@@ -673,7 +673,7 @@ class Client:
     cert_file, key_file, key_password: PEM client certificate and private key for mutual TLS. The key can be in
         cert_file. Default: $LATCHKEY_CERT and $LATCHKEY_KEY
     session_timeout: time without a heartbeat after which the servers release this client's locks
-    patience: how long to retry before raising UnavailableError; math.inf retries indefinitely
+    retry_timeout: how long to retry before raising UnavailableError; math.inf retries indefinitely
     owner: instance name, shown for locks and in the delivery status. Default: pid@host
     application: application name in the delivery status. Default: the instance name
     labels: labels by which gray releases can select this instance, such as {"zone": "a"}
@@ -691,12 +691,13 @@ class Client:
         key_file: Optional[str] = None,
         key_password: Optional[str] = None,
         session_timeout: float = 10,
-        patience: float = 10,
+        retry_timeout: float = 10,
         owner: Optional[str] = None,
         application: Optional[str] = None,
         labels: Optional[Mapping[str, str]] = None,
         cipher_key_file: Union[str, os.PathLike[str], None] = None,
         cipher_key: Optional[str] = None,
+        patience: Optional[float] = None,  # Deprecated name of retry_timeout.
     ) -> None:
         servers = servers or os.environ.get("LATCHKEY_API")
         if not servers and os.environ.get("LATCHKEY_SERVER"):
@@ -706,7 +707,7 @@ class Client:
         if not 0 < session_timeout < math.inf:
             raise ValueError(f"session_timeout must be positive and finite, but is {session_timeout}")
         self.session_timeout = session_timeout
-        self.patience = _seconds("patience", patience)
+        self.retry_timeout = _seconds("retry_timeout", retry_timeout if patience is None else patience)
         self._owner = owner
         self._application = application
         self._labels = dict(labels or {})
@@ -740,6 +741,15 @@ class Client:
                 self._cipher = _load_cipher(os.environ.get(names[0]) or None, os.environ.get(names[1]) or None, names)
             except (ValueError, ImportError) as e:
                 self._cipher_error = e  # the variable can be meant for another program, so locks must still work
+
+    @property
+    def patience(self) -> float:
+        """Deprecated name of `retry_timeout`."""
+        return self.retry_timeout
+
+    @patience.setter
+    def patience(self, seconds: float) -> None:
+        self.retry_timeout = seconds
 
     @property
     def token(self) -> Optional[str]:
@@ -818,7 +828,7 @@ class Client:
         _close_all([each for each in list(_open) if each._client is self], "the client was closed", failure)
 
     def _call(self, request: _Request, cancelled: _Cancelled) -> Any:
-        return self._cluster.call(request, time.monotonic() + self.patience, lambda: self._closed or cancelled())[0]
+        return self._cluster.call(request, time.monotonic() + self.retry_timeout, lambda: self._closed or cancelled())[0]
 
     def _checked_cipher(self) -> Optional[_Cipher]:
         if self._cipher_error:
@@ -1063,7 +1073,7 @@ def _acquire(
     end = start + wait
     while True:
         # Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
-        until = min(time.monotonic() + client.patience, max(end, start + _RESPONSE_GRACE))
+        until = min(time.monotonic() + client.retry_timeout, max(end, start + _RESPONSE_GRACE))
         request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)})
         response, sent = client._cluster.call(request, until, stopped)
         lease = kind(client, name, str(response["lease"]), sent)
@@ -1106,7 +1116,7 @@ class Lock:
         """Blocks until the lock is granted.
 
         Raises LockTimeoutError after `timeout`, CancelledError once `cancel` is set, and UnavailableError if no server
-        responds within `timeout` or the client's `patience`. An unresponsive server can add 3 s to the timeout.
+        responds within `timeout` or the client's `retry_timeout`. An unresponsive server can add 3 s to the timeout.
         """
         wait = self._timeout if timeout is None else timeout
         lease = self.try_acquire(wait, cancel=cancel)
@@ -1877,12 +1887,13 @@ class AsyncClient:
         key_file: Optional[str] = None,
         key_password: Optional[str] = None,
         session_timeout: float = 10,
-        patience: float = 10,
+        retry_timeout: float = 10,
         owner: Optional[str] = None,
         application: Optional[str] = None,
         labels: Optional[Mapping[str, str]] = None,
         cipher_key_file: Union[str, os.PathLike[str], None] = None,
         cipher_key: Optional[str] = None,
+        patience: Optional[float] = None,  # Deprecated name of retry_timeout.
     ) -> None:
         self._client = Client(
             servers,
@@ -1892,6 +1903,7 @@ class AsyncClient:
             key_file=key_file,
             key_password=key_password,
             session_timeout=session_timeout,
+            retry_timeout=retry_timeout,
             patience=patience,
             owner=owner,
             application=application,

@@ -39,7 +39,7 @@ function scenario(title, body) {
     const logged = [];
     const logger = { warn: (line) => logged.push(line), error: (line) => logged.push(line) };
     const connect = (url = API, options = {}) => {
-      const client = new latchkey.Client(url, { sessionTimeout: 30_000, patience: LONG, logger, ...options });
+      const client = new latchkey.Client(url, { sessionTimeout: 30_000, retryTimeout: LONG, logger, ...options });
       cleanups.unshift(() => client.close());
       return client;
     };
@@ -126,10 +126,16 @@ scenario("close cancels waits and releases locks", async ({ name, client, queued
 
 scenario("calls time out without a server", async ({ name, connect, proxy }) => {
   const checks = ["http://127.0.0.1:1", await proxy(() => SILENCE)].flatMap((url) => {
-    const client = new latchkey.Client(url, { patience: Infinity }); // never closed, so a leak would block the exit
+    const client = new latchkey.Client(url, { retryTimeout: Infinity }); // never closed, so a leak would block the exit
     return [client.lock(name).tryAcquire(100), client.view(name).ready(100), connect(url).election(name).campaign({ timeout: 100 })];
   });
   await Promise.all(checks.map((call) => assert.rejects(call, latchkey.UnavailableError)));
+});
+
+scenario("the deprecated option patience sets the retry timeout", async ({ name }) => {
+  assert.throws(() => new latchkey.Client("http://127.0.0.1:1", { patience: -1 }), /retryTimeout/);
+  const client = new latchkey.Client("http://127.0.0.1:1", { patience: 1 });
+  await assert.rejects(client.lock(name).acquire(), latchkey.UnavailableError);
 });
 
 scenario("a lock survives one unanswered heartbeat", async ({ name, connect, proxy }) => {
@@ -321,7 +327,7 @@ scenario("a crash rejects the gray values", async ({ name, publish }) => {
 
 scenario("a view is stale during an outage and recovers", async ({ name, connect, proxy, publish }) => {
   let response;
-  const view = await connect(await proxy(() => response), { patience: Infinity }).view(name).ready(LONG);
+  const view = await connect(await proxy(() => response), { retryTimeout: Infinity }).view(name).ready(LONG);
   response = status(503);
   await publish("key", "1"); // ends the long poll in flight
   await until(() => view.state === "STALE");
@@ -375,7 +381,7 @@ function encrypt(text) {
 function clientWithEnvironment(variables) {
   Object.assign(process.env, variables);
   try {
-    return new latchkey.Client(API, { sessionTimeout: 30_000, patience: LONG });
+    return new latchkey.Client(API, { sessionTimeout: 30_000, retryTimeout: LONG });
   } finally {
     for (const variable of Object.keys(variables)) delete process.env[variable];
   }

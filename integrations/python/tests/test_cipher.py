@@ -93,7 +93,7 @@ class CipherTest(Base):
         self.publish("db", json.dumps({"passwords": [encrypt('ti"ger')], "size": 1}))
 
         async def main() -> None:
-            async with latchkey.AsyncClient(API, patience=LONG, cipher_key=KEYS) as client:
+            async with latchkey.AsyncClient(API, retry_timeout=LONG, cipher_key=KEYS) as client:
                 view = await client.view(self.name).ready(LONG)
                 self.assertEqual(view.get_int("port"), 5432)
                 self.assertEqual(view.get_bytes("port"), port.encode())

@@ -90,7 +90,7 @@ class Base(unittest.TestCase):
         self.client = self.connect()
 
     def connect(self, url=API, **options):
-        client = latchkey.Client(url, **{"session_timeout": 30, "patience": LONG, **options})
+        client = latchkey.Client(url, **{"session_timeout": 30, "retry_timeout": LONG, **options})
         self.addCleanup(client.close)
         return client
 
@@ -149,7 +149,7 @@ class LockTest(Base):
             self.assertTrue(lease.valid())
 
         async def main():
-            async with latchkey.AsyncClient(API, session_timeout=30, patience=LONG) as client:
+            async with latchkey.AsyncClient(API, session_timeout=30, retry_timeout=LONG) as client:
                 lock = client.lock(self.name, timeout=LONG)
                 async with lock:
                     with self.assertRaisesRegex(RuntimeError, "not reentrant"):
@@ -172,10 +172,14 @@ class LockTest(Base):
 
     def test_calls_time_out_without_a_server(self):
         for url in NOWHERE, self.proxy(lambda request: SILENCE).url:
-            client = self.connect(url, patience=math.inf)
+            client = self.connect(url, retry_timeout=math.inf)
             self.assertRaises(latchkey.UnavailableError, client.lock(self.name).try_acquire, 0.1)
             self.assertRaises(latchkey.UnavailableError, client.view(self.name).ready, 0.1)
             until(lambda: not library_threads())
+
+    def test_deprecated_patience_sets_the_retry_timeout(self):
+        with latchkey.Client(NOWHERE, patience=0.25) as client:
+            self.assertEqual((client.retry_timeout, client.patience), (0.25, 0.25))
 
     def test_lock_survives_one_unanswered_heartbeat(self):
         heartbeats = []
@@ -221,7 +225,7 @@ class LockTest(Base):
 
     def test_a_cancelled_task_leaves_the_queue(self):
         async def main():
-            async with latchkey.AsyncClient(API, session_timeout=30, patience=LONG) as client:
+            async with latchkey.AsyncClient(API, session_timeout=30, retry_timeout=LONG) as client:
                 async with client.lock(self.name):
                     waiter = asyncio.ensure_future(client.lock(self.name).acquire())
                     await asyncio.get_running_loop().run_in_executor(None, until, lambda: self.queue_length() == 2)
@@ -236,7 +240,7 @@ class LockTest(Base):
 class ExitTest(Base):
     PROLOGUE = f"""
 import asyncio, latchkey, multiprocessing, os, signal, sys, time
-client = latchkey.Client({API!r}, owner=sys.argv[2], labels={{"zone": "a"}}, patience={LONG})
+client = latchkey.Client({API!r}, owner=sys.argv[2], labels={{"zone": "a"}}, retry_timeout={LONG})
 def start():
     return client.view(sys.argv[1]).ready({LONG})
 def worker(method, work):
@@ -452,7 +456,7 @@ class ConfigTest(Base):
 
     def test_a_view_is_stale_during_an_outage_and_recovers(self):
         proxy = self.proxy(lambda request: None)
-        view = self.connect(proxy.url, patience=math.inf).view(self.name).ready(LONG)
+        view = self.connect(proxy.url, retry_timeout=math.inf).view(self.name).ready(LONG)
         proxy.rule = lambda request: UNAVAILABLE
         self.publish("key", "1")  # ends the long poll in flight
         until(lambda: view.state == "STALE")
@@ -475,7 +479,7 @@ class ConfigTest(Base):
                 called.set()
                 await proceed.wait()
 
-            async with latchkey.AsyncClient(API, patience=LONG) as client:
+            async with latchkey.AsyncClient(API, retry_timeout=LONG) as client:
                 (await client.view(self.name).ready(LONG)).on_change(listener)
                 await client.publish(self.name + "/key", "1")
                 await called.wait()

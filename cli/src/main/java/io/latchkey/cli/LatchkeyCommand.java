@@ -89,7 +89,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Distributed lock service and configuration center, compatible with ZooKeeper clients.",
         footerHeading = "%nExamples:%n",
         footer = {
-            "  latchkey dev --nodes 3                       start three local servers",
+            "  latchkey dev --servers 3                     start three local servers",
             "  latchkey server --config latchkey.yaml       run one server in the foreground",
             "  latchkey put app/greeting hello              publish a configuration value",
             "  latchkey lock nightly-job -- ./backup.sh     run a command under a lock",

@@ -54,7 +54,7 @@ class LatchkeyCommandTest {
     void missing_command_prints_help_and_is_a_usage_error() {
         CliRun run = run();
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("latchkey dev --nodes 3", "server", "lock");
+        assertThat(run.err()).contains("latchkey dev --servers 3", "server", "lock");
         assertThat(run("--help").exitCode()).isZero();
         assertThat(run("--version").out()).startsWith("Latchkey ");
     }
@@ -174,7 +174,7 @@ class LatchkeyCommandTest {
         "leader transfer 2, latchkey leader transfer: unexpected argument '2'; specify the new leader with --to ID",
         "inspect show /data, latchkey inspect show: Missing required parameter: 'DIR'; the zxid comes",
         "ls -o yaml, latchkey ls: --output: must be one of table",
-        "dev --clients-of nacso, latchkey dev: --clients-of: must be one of spring-cloud-config",
+        "dev --adapters nacso, latchkey dev: --adapters: must be one of spring-cloud-config",
         "rollback a/b last, latchkey rollback: VERSION: 'last' is not an integer",
         "put a/b c --if-version v3, latchkey put: --if-version: 'v3' is not an integer"
     })
@@ -327,7 +327,7 @@ class LatchkeyCommandTest {
                             "latchkey dev: port " + port + " is already in use; choose another with --client-port\n");
         }
         assertThat(run("dev", "--nodes", "9").err())
-                .isEqualTo("latchkey dev: --nodes must be between 1 and 7, but is 9\n");
+                .isEqualTo("latchkey dev: --servers must be between 1 and 7, but is 9\n");
         assertThat(run("dev", "--client-port", "65535", "--nodes", "3").err()).contains("--client-port must be a port");
         assertThat(run("dev", "--client-port", "3000", "--http-port", "3001", "--nodes", "3")
                         .err())

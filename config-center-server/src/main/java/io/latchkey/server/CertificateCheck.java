@@ -44,7 +44,7 @@ public final class CertificateCheck {
         }
         KeyStoreSource receivers = config.protection().webhookAuthority();
         if (receivers != null) {
-            check.load("http.webhookAuthority", () -> ClientTls.jvmTrustAnd(receivers));
+            check.load("http.webhookCa", () -> ClientTls.jvmTrustAnd(receivers));
         }
         if (!check.problems.isEmpty()) {
             throw new ConfigException(check.problems);

@@ -50,7 +50,7 @@ record PeerConfigReader(SettingsValidator settings) {
                     .add(stranger
                             + " and is reachable from other hosts, so peer authentication is required. On all servers, set"
                             + " peers.cluster and either peers.secretFile or peers.tlsCertificate, peers.tlsKey and"
-                            + " peers.tlsAuthority. To disable this check, set peers.insecure to true");
+                            + " peers.tlsCa. To disable this check, set peers.insecure to true");
         }
         int frameBytesMax = settings.get(Settings.PEERS_FRAME_BYTES_MAX);
         long unsentBytesMax = settings.get(Settings.PEERS_UNSENT_BYTES_MAX);
@@ -110,7 +110,7 @@ record PeerConfigReader(SettingsValidator settings) {
         }
         if (certificate != null || authority != null || settings.find(key) != null) {
             settings.problems()
-                    .add("peer TLS requires peers.tlsCertificate, peers.tlsAuthority and, unless the certificate file"
+                    .add("peer TLS requires peers.tlsCertificate, peers.tlsCa and, unless the certificate file"
                             + " contains the private key, peers.tlsKey");
         }
         return null;

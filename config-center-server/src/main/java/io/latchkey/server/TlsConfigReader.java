@@ -86,7 +86,7 @@ record TlsConfigReader(SettingsValidator settings) {
     private ServerTls.Config httpPort(KeyStoreSource certificate) {
         KeyStoreSource authority = settings.authority(Settings.HTTP_TLS_AUTHORITY);
         ClientAuth auth = authority == null ? ClientAuth.NONE : ClientAuth.REQUEST;
-        Path revoked = crlFile(Settings.HTTP_TLS_REVOKED, authority, "http.tlsAuthority");
+        Path revoked = crlFile(Settings.HTTP_TLS_REVOKED, authority, "http.tlsCa");
         RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
         return new ServerTls.Config(certificate, authority, check, auth, userName());
     }
@@ -101,10 +101,10 @@ record TlsConfigReader(SettingsValidator settings) {
     }
 
     private @Nullable RevocationCheck clientsRevoked(@Nullable KeyStoreSource authority) {
-        Path lists = crlFile(Settings.CLIENT_TLS_REVOKED, authority, "client.tlsAuthority");
+        Path lists = crlFile(Settings.CLIENT_TLS_REVOKED, authority, "client.tlsCa");
         boolean strict = settings.get(Settings.CLIENT_TLS_REVOKED_STRICT);
         if (strict && lists == null) {
-            settings.addProblem(Settings.CLIENT_TLS_REVOKED_STRICT, "requires a CRL file in client.tlsRevoked");
+            settings.addProblem(Settings.CLIENT_TLS_REVOKED_STRICT, "requires a CRL file in client.tlsCrl");
         }
         return lists == null ? null : new RevocationCheck(lists, strict);
     }
@@ -197,7 +197,7 @@ record TlsConfigReader(SettingsValidator settings) {
         if (auth != ClientAuth.NONE && authority == null) {
             settings.addProblem(
                     Settings.CLIENT_TLS_CLIENT_AUTH,
-                    "verifying client certificates requires a CA certificate in client.tlsAuthority");
+                    "verifying client certificates requires a CA certificate in client.tlsCa");
             return null;
         }
         String address = settings.find(Settings.CLIENT_TLS_ADDRESS);

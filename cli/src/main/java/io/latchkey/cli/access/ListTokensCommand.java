@@ -19,12 +19,15 @@ import picocli.CommandLine.Option;
                         + " With filters, lists the tokens that match any of them.",
         footer = {
             "  latchkey tokens list",
-            "  latchkey tokens list --without-end --unused 90d --maker-gone",
+            "  latchkey tokens list --non-expiring --unused 90d --orphaned",
             "  latchkey tokens list -o json"
         })
 final class ListTokensCommand extends AdminCommand {
-    @Option(names = "--without-end", description = "Show tokens that never expire.")
-    private boolean withoutEnd;
+    @Option(names = "--non-expiring", description = "Show tokens that never expire.")
+    private boolean nonExpiring;
+
+    @Option(names = "--without-end", hidden = true)
+    private boolean deprecatedNonExpiring;
 
     @Option(
             names = "--unused",
@@ -34,11 +37,14 @@ final class ListTokensCommand extends AdminCommand {
     private @Nullable Duration unused;
 
     @Option(
-            names = "--maker-gone",
+            names = "--orphaned",
             description =
                     "Show tokens whose creator was deleted or disabled, or has not signed in with the identity provider"
                             + " for 90 days.")
-    private boolean makerGone;
+    private boolean orphaned;
+
+    @Option(names = "--maker-gone", hidden = true)
+    private boolean deprecatedOrphaned;
 
     @Override
     protected CommandResult execute() throws InterruptedException {
@@ -58,8 +64,8 @@ final class ListTokensCommand extends AdminCommand {
         if (unused != null && unused.toDays() < 1) {
             throw usageError("--unused must be at least 1d, because servers record only the day of the last use");
         }
-        String wishes = (withoutEnd ? "&neverExpires=true" : "")
-                + (makerGone ? "&makerGone=true" : "")
+        String wishes = (nonExpiring || deprecatedNonExpiring ? "&neverExpires=true" : "")
+                + (orphaned || deprecatedOrphaned ? "&makerGone=true" : "")
                 + (unused == null ? "" : "&unusedDays=" + unused.toDays());
         return wishes.replaceFirst("&", "?");
     }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey tokens create billing --role service --expires 90d > billing.token",
             "  latchkey get billing/rate --token-file billing.token",
             "  latchkey tokens list",
-            "  latchkey tokens list --without-end --unused 90d --maker-gone    candidates for revocation",
+            "  latchkey tokens list --non-expiring --unused 90d --orphaned     candidates for revocation",
             "  latchkey tokens revoke k3v9x2ab"
         })
 public final class TokensCommand extends CommandGroup {

@@ -99,8 +99,13 @@ public final class NamespaceCommand extends KeyCommand {
             description = "Delete a version this many days after it was replaced. 0: no age limit.")
     private @Nullable Integer revisionDays;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Maximum number of keys and folders. 0: unlimited.")
+    @Option(names = "--keys", paramLabel = "N", description = "Maximum number of keys and folders. 0: unlimited.")
     private @Nullable Integer nodes;
+
+    @Option(names = "--nodes", paramLabel = "N", hidden = true)
+    void setDeprecatedKeys(int keys) {
+        nodes = keys;
+    }
 
     @Option(
             names = "--bytes",

@@ -234,7 +234,7 @@ public final class ExportCommand extends ClientCommand {
                         ? new CliException(
                                 ExitCode.NOT_FOUND,
                                 "namespace '" + namespace
-                                        + "' not found, or Apollo support is disabled on the server (http.clientsOf: [apollo])")
+                                        + "' not found, or Apollo support is disabled on the server (http.adapters: [apollo])")
                         : e;
             }
             return items;

@@ -136,8 +136,7 @@ final class LockedProcessOptions {
                     + " use --token-file FILE, --user NAME or 'latchkey login'");
         }
         if (reason.contains(ApiClient.REFUSED)) {
-            return new CliException(
-                    ExitCode.UNAVAILABLE, reason + ApiClient.clientCertificateAdvice("client.tlsAuthority"));
+            return new CliException(ExitCode.UNAVAILABLE, reason + ApiClient.clientCertificateAdvice("client.tlsCa"));
         }
         String advice = reason.contains(NO_TLS)
                 ? ApiClient.trustAdvice(reason)

@@ -26,7 +26,7 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
      * @throws CliException with a message that names the flag to change
      */
     static DevClusterSpec of(int count, Path dataDir, int clientPort, int httpPort) {
-        check(count >= 1 && count <= NODES_MAX, "--nodes must be between 1 and " + NODES_MAX + ", but is " + count);
+        check(count >= 1 && count <= NODES_MAX, "--servers must be between 1 and " + NODES_MAX + ", but is " + count);
         checkPorts("--client-port", clientPort, count);
         checkPorts("--http-port", httpPort, count);
         check(
@@ -96,18 +96,18 @@ record DevClusterSpec(Path home, List<DevNode> nodes) {
     /**
      * Creates the directories and writes the configuration files.
      *
-     * @param clientsOf the other configuration centers whose clients are served
+     * @param adapters the other configuration centers whose clients are served
      * @throws CliException if this fails
      */
-    void prepare(Collection<CompatProtocol> clientsOf) {
+    void prepare(Collection<CompatProtocol> adapters) {
         try {
             Files.createDirectories(home);
-            if (clientsOf.contains(CompatProtocol.APOLLO) && Files.notExists(apolloKeyFile())) {
+            if (adapters.contains(CompatProtocol.APOLLO) && Files.notExists(apolloKeyFile())) {
                 KeyFileGenerator.write(apolloKeyFile(), "");
             }
             for (DevNode node : nodes) {
                 Files.createDirectories(node.home());
-                Files.writeString(node.configFile(), node.yaml(nodes, clientsOf, apolloKeyFile()));
+                Files.writeString(node.configFile(), node.yaml(nodes, adapters, apolloKeyFile()));
             }
             keepOutOfGit(home.resolveSibling(".gitignore"));
         } catch (IOException e) {

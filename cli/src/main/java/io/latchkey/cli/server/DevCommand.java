@@ -35,20 +35,21 @@ import picocli.CommandLine.TypeConversionException;
         description = "Run a local server or cluster for development.%nData is retained between runs.",
         sortOptions = false,
         footer = {
-            "  latchkey dev            one server, http://localhost:8080",
-            "  latchkey dev --nodes 3  three servers, for testing failover",
+            "  latchkey dev              one server, http://localhost:8080",
+            "  latchkey dev --servers 3  three servers, for testing failover",
             "  latchkey dev --client-port 2191 --http-port 8090",
-            "  latchkey dev --clients-of nacos,apollo",
+            "  latchkey dev --adapters nacos,apollo",
             "",
             "Ctrl-C stops all servers. " + ExitCode.HELP
         })
 public final class DevCommand extends ClientCommand {
-    @Option(
-            names = "--nodes",
-            paramLabel = "N",
-            defaultValue = "1",
-            description = "Number of servers, 1 to 7. Default: 1.")
-    private int nodes;
+    @Option(names = "--servers", paramLabel = "N", description = "Number of servers, 1 to 7. Default: 1.")
+    private int nodes = 1;
+
+    @Option(names = "--nodes", paramLabel = "N", hidden = true)
+    void setDeprecatedServers(int servers) {
+        nodes = servers;
+    }
 
     @Option(
             names = "--data-dir",
@@ -73,19 +74,24 @@ public final class DevCommand extends ClientCommand {
     private int httpPort;
 
     @Option(
-            names = "--clients-of",
+            names = "--adapters",
             paramLabel = "NAME",
             split = ",",
             converter = CenterConverter.class,
             description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
-    private List<CompatProtocol> clientsOf = List.of();
+    private List<CompatProtocol> adapters = List.of();
+
+    @Option(names = "--clients-of", paramLabel = "NAME", split = ",", converter = CenterConverter.class, hidden = true)
+    void setDeprecatedAdapters(List<CompatProtocol> protocols) {
+        adapters = protocols;
+    }
 
     @Override
     protected int run() throws InterruptedException {
         DevData data = DevData.of(context().workingDirectory(), home(), dataDir);
         List<String> unused = data.unused(nodes); // Check before the current directory is created.
         DevClusterSpec plan = DevClusterSpec.of(nodes, data.dir(), clientPort, httpPort);
-        plan.prepare(clientsOf);
+        plan.prepare(adapters);
         DevCluster ensemble = new DevCluster(plan);
         context().onShutdown().accept(ensemble::stop);
         printNote(nodes == 1 ? "starting 1 server ..." : "starting " + nodes + " servers ...");
@@ -130,7 +136,7 @@ public final class DevCommand extends ClientCommand {
         table.print(out);
         out.println("data: " + plan.home() + " (retained; delete it to start with empty data)");
         unused.forEach(other -> out.println("unused data: " + other));
-        clientsOf.stream()
+        adapters.stream()
                 .distinct()
                 .forEach(center -> out.println(center.externalName() + " clients: "
                         + setting(center, plan.nodes().get(0))));
@@ -152,7 +158,7 @@ public final class DevCommand extends ClientCommand {
         out.flush();
     }
 
-    /** Parses a configuration center's name, as in the setting {@code http.clientsOf}. */
+    /** Parses a configuration center's name, as in the setting {@code http.adapters}. */
     private static final class CenterConverter implements ITypeConverter<CompatProtocol> {
         @Override
         public CompatProtocol convert(String word) {
@@ -207,7 +213,7 @@ public final class DevCommand extends ClientCommand {
                 for (int n = 1; n <= DevClusterSpec.NODES_MAX; n++) {
                     Path home = DevClusterSpec.home(other, n);
                     if (Files.isDirectory(home) && !(other.equals(dir) && n == nodes)) {
-                        unused.add(home + "; to use it: latchkey dev" + (n == 1 ? "" : " --nodes " + n)
+                        unused.add(home + "; to use it: latchkey dev" + (n == 1 ? "" : " --servers " + n)
                                 + (other.equals(defaultDir) ? "" : " --data-dir " + other));
                     }
                 }

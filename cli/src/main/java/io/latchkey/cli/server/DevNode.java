@@ -34,7 +34,7 @@ record DevNode(int id, int clientPort, int httpPort, int peerPort, Path home) {
     }
 
     /** Returns the node's configuration file, which {@code latchkey server --config} also accepts. */
-    String yaml(Collection<DevNode> all, Collection<CompatProtocol> clientsOf, Path apolloKeyFile) {
+    String yaml(Collection<DevNode> all, Collection<CompatProtocol> adapters, Path apolloKeyFile) {
         StringJoiner lines = new StringJoiner("\n", "", "\n");
         lines.add("# Generated on every start of 'latchkey dev'; do not edit.");
         lines.add("id: " + id);
@@ -47,12 +47,9 @@ record DevNode(int id, int clientPort, int httpPort, int peerPort, Path home) {
         lines.add("http:");
         lines.add("  port: " + httpPort);
         lines.add("  adminKeyRequired: false");
-        lines.add("  clientsOf: "
-                + clientsOf.stream()
-                        .distinct()
-                        .map(CompatProtocol::externalName)
-                        .toList());
-        if (clientsOf.contains(CompatProtocol.APOLLO)) {
+        lines.add("  adapters: "
+                + adapters.stream().distinct().map(CompatProtocol::externalName).toList());
+        if (adapters.contains(CompatProtocol.APOLLO)) {
             lines.add("  apolloKeyFile: " + quoted(apolloKeyFile.toString()));
         }
         if (all.size() > 1) {

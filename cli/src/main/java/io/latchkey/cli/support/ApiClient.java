@@ -276,9 +276,7 @@ public final class ApiClient {
     /** Describes a failed TLS handshake. */
     static String untrusted(URI node, SSLHandshakeException failure) {
         String reason = "TLS handshake with " + node + " failed (" + TlsHandshakeDiagnostics.describe(failure) + ")";
-        return reason.contains(REFUSED)
-                ? reason + clientCertificateAdvice("http.tlsAuthority")
-                : reason + trustAdvice(reason);
+        return reason.contains(REFUSED) ? reason + clientCertificateAdvice("http.tlsCa") : reason + trustAdvice(reason);
     }
 
     /** Returns advice for when the CLI rejects the server's certificate. */

@@ -48,7 +48,7 @@ class DevDataTest {
         assertThat(DevCommand.DevData.of(work, null, null).unused(1))
                 .containsExactly(
                         other + "; to use it: latchkey dev --data-dir " + other.getParent(),
-                        dir.resolve("project/.latchkey/nodes-3") + "; to use it: latchkey dev --nodes 3");
+                        dir.resolve("project/.latchkey/nodes-3") + "; to use it: latchkey dev --servers 3");
         assertThat(DevCommand.DevData.of(work, null, other.getParent()).unused(1))
                 .isEmpty();
     }

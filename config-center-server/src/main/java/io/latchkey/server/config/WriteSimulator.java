@@ -85,7 +85,7 @@ public final class WriteSimulator {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NOT_ACCEPTED,
                         "it would exceed a limit or quota of the namespace; see 'latchkey memory', and raise the limit"
-                                + " with 'latchkey namespace NS --bytes N' or '--nodes N'");
+                                + " with 'latchkey namespace NS --bytes N' or '--keys N'");
             } else if (error != ErrorCode.OK) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NOT_ACCEPTED, "the leader would reject it with " + error);

@@ -105,7 +105,7 @@ public final class Settings {
             SettingType.text(1, 1_024),
             "comma-separated cluster names that the ensemble authentication scheme accepts; any name if unset");
     public static final Setting<Boolean> CLIENT_TIMES_TO_LIVE =
-            flag("client.timesToLive", true, "allow clients to create TTL znodes");
+            renamed("client.timesToLive", flag("client.ttlEnabled", true, "allow clients to create TTL znodes"));
     public static final Setting<Boolean> CLIENT_ENFORCE_QUOTA =
             flag("client.enforceQuota", false, "reject writes that exceed a hard quota");
     public static final Setting<Boolean> CLIENT_READ_ONLY_MODE = flag(
@@ -141,12 +141,14 @@ public final class Settings {
             "client.tls",
             "server certificate for client.tlsPort (PEM, PKCS#12 or JKS); defaults to http.tlsCertificate");
     public static final Authority CLIENT_TLS_AUTHORITY =
-            authority("client.tlsAuthority", "CA certificates for verifying client certificates (PEM, PKCS#12 or JKS)");
+            authority("client.tls", "CA certificates for verifying client certificates (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> CLIENT_TLS_REVOKED = revoked("client.tls");
-    public static final Setting<Boolean> CLIENT_TLS_REVOKED_STRICT = flag(
+    public static final Setting<Boolean> CLIENT_TLS_REVOKED_STRICT = renamed(
             "client.tlsRevokedStrict",
-            false,
-            "reject certificates of any CA that has no current CRL in client.tlsRevoked");
+            flag(
+                    "client.tlsCrlStrict",
+                    false,
+                    "reject certificates of any CA that has no current CRL in client.tlsCrl"));
     public static final Setting<String> CLIENT_TLS_CLIENT_AUTH = setting(
             "client.tlsClientAuth",
             SettingType.oneOf("none", "want", "need"),
@@ -205,14 +207,13 @@ public final class Settings {
                     + " all servers");
     public static final Setting<PeerAddress> HTTP_AUDIT_SYSLOG = setting(
             "http.auditSyslog", SettingType.hostAndPort(), "syslog collector that receives the audit log over TLS");
-    public static final Setting<Path> HTTP_AUDIT_SYSLOG_AUTHORITY = path(
-            "http.auditSyslogAuthority",
+    public static final Setting<Path> HTTP_AUDIT_SYSLOG_AUTHORITY = ca(
+            "http.auditSyslog",
             "CA certificates for verifying the collector (PEM, PKCS#12 or JKS); defaults to the JVM truststore");
     public static final Certificate HTTP_AUDIT_SYSLOG_CERTIFICATE =
             certificate("http.auditSyslog", "client certificate to present to the collector (PEM, PKCS#12 or JKS)");
     public static final Authority HTTP_TLS_AUTHORITY = authority(
-            "http.tlsAuthority",
-            "CA certificates for verifying client certificates on the HTTP port (PEM, PKCS#12 or JKS)");
+            "http.tls", "CA certificates for verifying client certificates on the HTTP port (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> HTTP_TLS_REVOKED = revoked("http.tls");
     public static final Setting<Set<String>> HTTP_PROXIES = setting(
             "http.proxies",
@@ -224,11 +225,11 @@ public final class Settings {
             "http.otherClusters",
             SettingType.addresses(),
             "other clusters whose namespaces the admin UI also shows, as NAME=URL");
-    public static final Setting<Path> HTTP_OTHER_CLUSTERS_AUTHORITY = path(
-            "http.otherClustersAuthority",
+    public static final Setting<Path> HTTP_OTHER_CLUSTERS_AUTHORITY = ca(
+            "http.otherClusters",
             "CA certificates for verifying the other clusters (PEM or JKS); defaults to the JVM truststore");
     public static final Authority HTTP_WEBHOOK_AUTHORITY = authority(
-            "http.webhookAuthority",
+            "http.webhook",
             "CA certificates for verifying webhook receivers (PEM, PKCS#12 or JKS), in addition to the JVM truststore;"
                     + " read at startup");
     public static final Setting<PeerAddress> HTTP_WEBHOOK_PROXY =
@@ -318,7 +319,7 @@ public final class Settings {
             "days after a user's last single sign-on until their personal tokens expire; 0 for never; must be"
                     + " the same on all servers");
     public static final Authority HTTP_OIDC_AUTHORITY = authority(
-            "http.oidcAuthority",
+            "http.oidc",
             "CA certificates for verifying the identity provider (PEM, PKCS#12 or JKS); defaults to the JVM"
                     + " truststore");
 
@@ -358,7 +359,7 @@ public final class Settings {
     public static final Certificate PEERS_TLS_CERTIFICATE = certificate(
             "peers.tls", "this server's certificate (PEM, PKCS#12 or JKS); enables mutual TLS between peers");
     public static final Authority PEERS_TLS_AUTHORITY =
-            authority("peers.tlsAuthority", "CA certificates for verifying peers (PEM, PKCS#12 or JKS)");
+            authority("peers.tls", "CA certificates for verifying peers (PEM, PKCS#12 or JKS)");
     public static final Setting<Path> PEERS_TLS_REVOKED = revoked("peers.tls");
     public static final Setting<Boolean> PEERS_INSECURE =
             flag("peers.insecure", false, "allow unauthenticated peers on other machines");
@@ -464,17 +465,31 @@ public final class Settings {
                 password(port + "Password"));
     }
 
-    private static Authority authority(String name, String help) {
+    private static Authority authority(String prefix, String help) {
+        String name = prefix + "Ca";
         return new Authority(
-                path(name, help),
-                path(name + "PasswordFile", "file containing the password for " + name),
-                password(name + "Password"));
+                ca(prefix, help),
+                renamed(
+                        prefix + "AuthorityPasswordFile",
+                        path(name + "PasswordFile", "file containing the password for " + name)),
+                renamed(prefix + "AuthorityPassword", password(name + "Password")));
+    }
+
+    private static Setting<Path> ca(String prefix, String help) {
+        return renamed(prefix + "Authority", path(prefix + "Ca", help));
     }
 
     private static Setting<Path> revoked(String port) {
-        return path(
+        return renamed(
                 port + "Revoked",
-                "CRL file, or directory of CRL files (PEM or DER), for the CAs in " + port + "Authority");
+                path(port + "Crl", "CRL file, or directory of CRL files (PEM or DER), for the CAs in " + port + "Ca"));
+    }
+
+    /** Adds its released name to a declared setting. */
+    private static <T> Setting<T> renamed(String formerName, Setting<T> declared) {
+        Setting<T> setting = declared.renamedFrom(formerName);
+        DECLARED.set(DECLARED.indexOf(declared), setting);
+        return setting;
     }
 
     private static Setting<Path> path(String name, String help) {
@@ -523,7 +538,7 @@ public final class Settings {
 
     static @Nullable Setting<?> byName(String name) {
         for (Setting<?> setting : ALL) {
-            if (setting.name().equals(name)) {
+            if (setting.name().equals(name) || name.equals(setting.formerName())) {
                 return setting;
             }
         }

@@ -98,11 +98,18 @@ public final class SettingsLoader {
     private void addEnvironment(Map<Setting<?>, SourcedValue> values) {
         noticeMistypedVariables();
         for (Setting<?> setting : Settings.ALL) {
-            String text = environment.get(setting.variable());
-            if (text != null && !text.matches(KUBERNETES_PORT)) {
-                values.put(
-                        setting,
-                        new SourcedValue(text, Source.ENVIRONMENT, setting.variable() + " in the environment"));
+            for (Setting<?> spelling : setting.spellings()) {
+                String text = environment.get(spelling.variable());
+                if (text == null || text.matches(KUBERNETES_PORT)) {
+                    continue;
+                }
+                SourcedValue value =
+                        new SourcedValue(text, Source.ENVIRONMENT, spelling.variable() + " in the environment");
+                SourcedValue other = values.putIfAbsent(setting, value);
+                if (other != null && !other.text().equals(text)) {
+                    problems.add(spelling.variable() + " is a deprecated name of " + setting.variable()
+                            + ", but their values differ; set only one of them");
+                }
             }
         }
     }
@@ -114,7 +121,7 @@ public final class SettingsLoader {
     private void noticeMistypedVariables() {
         List<String> names = Settings.ALL.stream().map(Setting::variable).toList();
         for (String name : new TreeSet<>(environment.keySet())) {
-            if (name.startsWith(Settings.ENVIRONMENT_PREFIX) && !names.contains(name)) {
+            if (name.startsWith(Settings.ENVIRONMENT_PREFIX) && !isKnownVariable(name)) {
                 // Require some overlap, so that the CLI's LATCHKEY_CA is not reported as a mistyped LATCHKEY_ID.
                 int alike = name.length() - Settings.ENVIRONMENT_PREFIX.length() - 1;
                 String suggestion = NameSuggester.suggest(names, name, Math.min(2, alike));
@@ -123,6 +130,12 @@ public final class SettingsLoader {
                 }
             }
         }
+    }
+
+    private static boolean isKnownVariable(String name) {
+        return Settings.ALL.stream()
+                .flatMap(setting -> setting.spellings().stream())
+                .anyMatch(spelling -> spelling.variable().equals(name));
     }
 
     private static String read(Path file) throws ConfigException {

@@ -75,10 +75,17 @@ final class YamlFile {
         Set<String> seen = new HashSet<>();
         for (NodeTuple entry : section.getValue()) {
             String name = prefix + scalar(entry.getKeyNode());
+            Setting<?> setting = Settings.byName(name);
             if (!seen.add(name)) {
                 problems.add(at(entry.getKeyNode()) + ": duplicate key \"" + name + "\"");
+            } else if (setting != null
+                    && setting.spellings().stream()
+                                    .filter(each -> seen.contains(each.name()))
+                                    .count()
+                            > 1) {
+                problems.add(at(entry.getKeyNode()) + ": " + setting.formerName() + " is a deprecated name of "
+                        + setting + "; set only one of them");
             }
-            Setting<?> setting = Settings.byName(name);
             Node value = entry.getValueNode();
             if (setting != null) {
                 readValue(setting, entry.getKeyNode(), value);

@@ -116,8 +116,8 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
     private void readRevocation(String key) {
         if (key.startsWith("ssl.quorum.")) {
             cfg.notices.add(cfg.location(key)
-                    + ": only peer certificates revoked by the CRLs in LATCHKEY_PEERS_TLS_REVOKED=FILE (or"
-                    + " --peers-tls-revoked) are rejected");
+                    + ": only peer certificates revoked by the CRLs in LATCHKEY_PEERS_TLS_CRL=FILE (or"
+                    + " --peers-tls-crl) are rejected");
         } else {
             cfg.put(Settings.CLIENT_TLS_REVOKED_STRICT, "true", key);
         }
@@ -129,7 +129,7 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         if (strict != null) {
             cfg.notices.add(strict.location()
                     + ": revoked client certificates are accepted, because the server does not download CRLs. Download"
-                    + " your CA's CRLs and set LATCHKEY_CLIENT_TLS_REVOKED=FILE (or --client-tls-revoked)");
+                    + " your CA's CRLs and set LATCHKEY_CLIENT_TLS_CRL=FILE (or --client-tls-crl)");
         }
     }
 

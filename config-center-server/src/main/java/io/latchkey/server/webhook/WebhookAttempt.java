@@ -135,7 +135,7 @@ final class WebhookAttempt {
                 return "cannot connect through the proxy";
             } else if (cause instanceof SSLException) {
                 return "TLS handshake failed; the certificate must match the host and be trusted by the JVM truststore"
-                        + " or http.webhookAuthority";
+                        + " or http.webhookCa";
             } else if (request == null && (cause instanceof SocketException || cause instanceof UnknownHostException)) {
                 return proxied ? "cannot connect to the proxy" : "cannot connect";
             }

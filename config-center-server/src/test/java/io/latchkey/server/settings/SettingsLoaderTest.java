@@ -344,7 +344,7 @@ class SettingsLoaderTest {
         assertThat(problemsOfYaml("peers: {" + peers + "}"))
                 .contains(problem)
                 .contains("set peers.cluster and either peers.secretFile or peers.tlsCertificate, peers.tlsKey and"
-                        + " peers.tlsAuthority. To disable this check, set peers.insecure to true");
+                        + " peers.tlsCa. To disable this check, set peers.insecure to true");
         assertThat(yaml("peers: {" + peers + ", insecure: true}").peers()).isNotNull();
     }
 
@@ -361,7 +361,7 @@ class SettingsLoaderTest {
     void peer_tls_requires_certificate_key_and_ca() throws Exception {
         Path pem = file("a.pem", "certificate");
         String servers = "peers: {servers: {1: 'a:1', 2: 'b:1'}, cluster: blue, ";
-        ServerConfig config = yaml(servers + "tlsCertificate: %1$s, tlsKey: %1$s, tlsAuthority: %1$s}".formatted(pem));
+        ServerConfig config = yaml(servers + "tlsCertificate: %1$s, tlsKey: %1$s, tlsCa: %1$s}".formatted(pem));
         assertThat(config.peers()).isNotNull();
         assertThat(config.peers().credentials())
                 .isEqualTo(new PeerCredentials("blue", null, new PeerCredentials.Tls(pem, pem, pem), false));

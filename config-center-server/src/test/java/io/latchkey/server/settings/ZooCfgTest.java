@@ -62,9 +62,9 @@ class ZooCfgTest {
         assertThat(without.notices())
                 .singleElement()
                 .asString()
-                .contains(key + " in zoo.cfg", "are accepted", "LATCHKEY_CLIENT_TLS_REVOKED");
+                .contains(key + " in zoo.cfg", "are accepted", "LATCHKEY_CLIENT_TLS_CRL");
         assertThat(without.get(Settings.CLIENT_TLS_REVOKED_STRICT)).isFalse();
-        ResolvedSettings with = read(key + "=true", Map.of("LATCHKEY_CLIENT_TLS_REVOKED", "clients.crl"));
+        ResolvedSettings with = read(key + "=true", Map.of("LATCHKEY_CLIENT_TLS_CRL", "clients.crl"));
         assertThat(with.notices()).isEmpty();
         assertThat(with.get(Settings.CLIENT_TLS_REVOKED_STRICT)).isTrue();
         assertThat(read(key + "=false").notices()).isEmpty();
@@ -75,7 +75,7 @@ class ZooCfgTest {
         assertThat(read("ssl.quorum.crl=true").notices())
                 .singleElement()
                 .asString()
-                .contains("ssl.quorum.crl in zoo.cfg", "LATCHKEY_PEERS_TLS_REVOKED");
+                .contains("ssl.quorum.crl in zoo.cfg", "LATCHKEY_PEERS_TLS_CRL");
     }
 
     @Test

@@ -10,11 +10,12 @@ import java.util.Set;
 /** The server settings of the adapters. */
 public final class AdapterSettings implements SettingsProvider {
     public static final Setting<Set<CompatProtocol>> ENABLED = new Setting<>(
-            "http.clientsOf",
-            SettingType.subsetOf(List.of(CompatProtocol.values()), CompatProtocol::externalName),
-            "",
-            "other configuration centers whose clients are also served",
-            false);
+                    "http.adapters",
+                    SettingType.subsetOf(List.of(CompatProtocol.values()), CompatProtocol::externalName),
+                    "",
+                    "other configuration centers whose clients are also served",
+                    false)
+            .renamedFrom("http.clientsOf");
     public static final Setting<Path> APOLLO_KEY_FILE = new Setting<>(
             "http.apolloKeyFile",
             SettingType.path(),
@@ -27,7 +28,7 @@ public final class AdapterSettings implements SettingsProvider {
             "http.nacosGrpcPort",
             SettingType.port(),
             null,
-            "gRPC port for Nacos 2.x and later clients, if enabled in http.clientsOf; 0 picks a free port. Defaults to"
+            "gRPC port for Nacos 2.x and later clients, if enabled in http.adapters; 0 picks a free port. Defaults to"
                     + " http.port + 1000, where clients expect it",
             false);
 

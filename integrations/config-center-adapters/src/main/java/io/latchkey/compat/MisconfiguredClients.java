@@ -55,7 +55,7 @@ final class MisconfiguredClients implements CompatAdapter {
                         + " Nacos server"
                 : served.contains(center)
                         ? "unknown URL; configure the client with " + right
-                        : "this server does not serve clients of " + center.externalName() + ": set http.clientsOf: ["
+                        : "this server does not serve clients of " + center.externalName() + ": set http.adapters: ["
                                 + center.externalName() + "] on all servers, and " + right;
         found.warn(
                 center.externalName(),

@@ -29,9 +29,9 @@ class AdapterSettingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "http: {clientsOf: [spring-cloud-config, consul]} | \"consul\" is not one of them",
-                "http: {clientsOf: [nacos], port: 65000} | plus 1000, which exceeds 65535",
-                "{http: {clientsOf: [nacos]}, client: {port: 9080}} | http.nacosGrpcPort both use port 9080",
+                "http: {adapters: [spring-cloud-config, consul]} | \"consul\" is not one of them",
+                "http: {adapters: [nacos], port: 65000} | plus 1000, which exceeds 65535",
+                "{http: {adapters: [nacos]}, client: {port: 9080}} | http.nacosGrpcPort both use port 9080",
             })
     void invalid_settings_are_rejected_with_a_specific_message(String yaml, String problem) {
         assertThatThrownBy(() -> load(yaml)).isInstanceOf(ConfigException.class).hasMessageContaining(problem);
@@ -39,18 +39,15 @@ class AdapterSettingsTest {
 
     @Test
     void only_nacos_opens_an_additional_port() throws Exception {
-        assertThat(load("http: {clientsOf: [apollo]}").http().compat().port()).isNull();
-        assertThat(load("http: {clientsOf: [nacos], port: 8848}")
-                        .http()
-                        .compat()
-                        .port())
+        assertThat(load("http: {adapters: [apollo]}").http().compat().port()).isNull();
+        assertThat(load("http: {adapters: [nacos], port: 8848}").http().compat().port())
                 .extracting(CompatConfig.Port::number)
                 .isEqualTo(9848);
     }
 
     @Test
     void printed_configuration_reproduces_the_adapter_settings() throws Exception {
-        String printed = EffectiveYaml.print(load("http: {clientsOf: [apollo]}").settings());
+        String printed = EffectiveYaml.print(load("http: {adapters: [apollo]}").settings());
 
         assertThat(load(printed).settings().get(AdapterSettings.ENABLED)).containsExactly(CompatProtocol.APOLLO);
     }

@@ -57,7 +57,7 @@ public final class LockFixture implements AutoCloseable {
 
     /** Expires the application's session and waits until the lease reports the loss. */
     public void lose(LockLease lease) {
-        server.expireSession(server.line("app").sessionId().orElseThrow());
+        server.expireSession(server.link("app").sessionId().orElseThrow());
         lease.lost().toCompletableFuture().orTimeout(2, TimeUnit.MINUTES).join();
     }
 

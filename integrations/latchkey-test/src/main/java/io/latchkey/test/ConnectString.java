@@ -11,6 +11,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 public @interface ConnectString {
-    /** The name of the {@link LatchkeyServer#line(String) line} to connect through. Default: the shared line. */
-    String value() default LatchkeyServer.SHARED_LINE;
+    /** The name of the {@link LatchkeyServer#link(String) link} to connect through. Default: the shared link. */
+    String value() default LatchkeyServer.SHARED_LINK;
 }

@@ -248,7 +248,7 @@ public final class LatchkeyExtension
         } else if (type == String.class) {
             return server.connectString(context.findAnnotation(ConnectString.class)
                     .map(ConnectString::value)
-                    .orElse(LatchkeyServer.SHARED_LINE));
+                    .orElse(LatchkeyServer.SHARED_LINK));
         }
         Object client = type == LockClient.class
                 ? server.lockClient(parameter.getName())

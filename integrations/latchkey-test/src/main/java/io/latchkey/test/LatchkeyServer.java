@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Clients connect through {@link Line lines}, which are proxies whose addresses stay constant across restarts. Each
- * client that this class creates has a dedicated line, so it can be partitioned independently. If the code under test
+ * <p>Clients connect through {@link NetworkLink links}, which are proxies whose addresses stay constant across restarts. Each
+ * client that this class creates has a dedicated link, so it can be partitioned independently. If the code under test
  * creates its own clients, give each a {@link #connectString(String)} with a distinct name.
  *
  * <p>Thread-safe. Methods return after they have taken effect.
  */
 public final class LatchkeyServer implements AutoCloseable {
-    static final String SHARED_LINE = "default";
+    static final String SHARED_LINK = "default";
     private static final int WORKERS = 4;
     private static final String SINCE_NETTY_4_2 = "io.netty.channel.MultiThreadIoEventLoopGroup";
 
@@ -45,10 +45,10 @@ public final class LatchkeyServer implements AutoCloseable {
     private final ServerNetwork network;
     private final TestClients clients;
     private final TestSessions sessions;
-    private final ConcurrentMap<String, Line> linesByName = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, NetworkLink> linksByName = new ConcurrentHashMap<>();
     private final ReentrantLock lifecycle = new ReentrantLock();
-    private final @Nullable Line tls;
-    private @Nullable Line http;
+    private final @Nullable NetworkLink tls;
+    private @Nullable NetworkLink http;
     private @Nullable TestUsers users;
     private boolean closed;
 
@@ -69,9 +69,12 @@ public final class LatchkeyServer implements AutoCloseable {
             throw e;
         }
         network = new ServerNetwork(vertx, ensemble::setFrozen);
-        clients = new TestClients(name -> Line.open(network, name, ensemble.ports(Node::clientPort)), clock, setup);
+        clients = new TestClients(
+                name -> NetworkLink.open(network, name, ensemble.ports(Node::clientPort)), clock, setup);
         sessions = new TestSessions(ensemble);
-        tls = setup.certificate() == null ? null : Line.open(network, "tls", ensemble.ports(Node::clientTlsPort));
+        tls = setup.certificate() == null
+                ? null
+                : NetworkLink.open(network, "tls", ensemble.ports(Node::clientTlsPort));
     }
 
     /** Starts one server with default options and waits until it is serving. */
@@ -91,18 +94,18 @@ public final class LatchkeyServer implements AutoCloseable {
 
     // Clients.
 
-    /** Returns the connect string of the shared line, with one {@code host:port} per server. */
+    /** Returns the connect string of the shared link, with one {@code host:port} per server. */
     public String connectString() {
-        return connectString(SHARED_LINE);
+        return connectString(SHARED_LINK);
     }
 
-    /** Returns the connect string of the named line. */
-    public String connectString(String line) {
-        return line(line).connectString();
+    /** Returns the connect string of the named link. */
+    public String connectString(String link) {
+        return link(link).connectString();
     }
 
     /**
-     * Returns the connect string of the TLS ports. Faults injected into lines do not affect it.
+     * Returns the connect string of the TLS ports. Faults injected into links do not affect it.
      *
      * @throws IllegalStateException if the server was started without {@link LatchkeyServerBuilder#tls}
      */
@@ -117,8 +120,8 @@ public final class LatchkeyServer implements AutoCloseable {
     public String httpUrl() {
         lifecycle.lock();
         try {
-            Line open = http == null
-                    ? Line.openHttp(
+            NetworkLink open = http == null
+                    ? NetworkLink.openHttp(
                             network,
                             List.of(() -> ensemble.port(Node::httpPort)),
                             List.of(() -> ensemble.port(Node::nacosPort)))
@@ -180,7 +183,7 @@ public final class LatchkeyServer implements AutoCloseable {
         }
     }
 
-    /** Creates a lock client on a dedicated line. It is closed with the server at the latest. */
+    /** Creates a lock client on a dedicated link. It is closed with the server at the latest. */
     public LockClient lockClient(String name) {
         return lockClient(name, options -> options);
     }
@@ -194,7 +197,7 @@ public final class LatchkeyServer implements AutoCloseable {
         return clients.lockClient(name, more);
     }
 
-    /** Creates a configuration client on a dedicated line. It is closed with the server at the latest. */
+    /** Creates a configuration client on a dedicated link. It is closed with the server at the latest. */
     public ConfigClient configClient(String name) {
         return configClient(name, options -> options);
     }
@@ -204,32 +207,50 @@ public final class LatchkeyServer implements AutoCloseable {
         return clients.configClient(name, more);
     }
 
-    /** Closes a client created by this server, and its line. Ignores other clients. */
+    /** Closes a client created by this server, and its link. Ignores other clients. */
     void closeClient(Object client) {
         clients.close(client);
     }
 
-    /** Returns the named line, creating it on first use. */
+    /** Returns the named link, creating it on first use. */
+    public NetworkLink link(String name) {
+        return linksByName.computeIfAbsent(name, n -> NetworkLink.open(network, n, ensemble.ports(Node::clientPort)));
+    }
+
+    /**
+     * Returns the link of a client created by this server.
+     *
+     * @throws IllegalArgumentException if this server did not create the client
+     */
+    public NetworkLink link(LockClient client) {
+        return member(client).link();
+    }
+
+    /**
+     * Returns the link of a client created by this server.
+     *
+     * @throws IllegalArgumentException if this server did not create the client
+     */
+    public NetworkLink link(ConfigClient client) {
+        return member(client).link();
+    }
+
+    /** @deprecated use {@link #link(String)} */
+    @Deprecated
     public Line line(String name) {
-        return linesByName.computeIfAbsent(name, n -> Line.open(network, n, ensemble.ports(Node::clientPort)));
+        return link(name).line;
     }
 
-    /**
-     * Returns the line of a client created by this server.
-     *
-     * @throws IllegalArgumentException if this server did not create the client
-     */
+    /** @deprecated use {@link #link(LockClient)} */
+    @Deprecated
     public Line line(LockClient client) {
-        return member(client).line();
+        return link(client).line;
     }
 
-    /**
-     * Returns the line of a client created by this server.
-     *
-     * @throws IllegalArgumentException if this server did not create the client
-     */
+    /** @deprecated use {@link #link(ConfigClient)} */
+    @Deprecated
     public Line line(ConfigClient client) {
-        return member(client).line();
+        return link(client).line;
     }
 
     private TestClients.Member member(Object client) {
@@ -237,7 +258,7 @@ public final class LatchkeyServer implements AutoCloseable {
         if (member == null) {
             throw new IllegalArgumentException(
                     "this client is closed or was not created by this server; create it with lockClient(name) or"
-                            + " configClient(name), or connect it to connectString(name) and use line(name)");
+                            + " configClient(name), or connect it to connectString(name) and use link(name)");
         }
         return member;
     }
@@ -262,7 +283,7 @@ public final class LatchkeyServer implements AutoCloseable {
 
     /**
      * Closes the session of any client, including ZooKeeper and Curator clients. The server notifies the client
-     * afterwards, so its leases may briefly appear valid. To simulate a real timeout, use {@link Line#partition}.
+     * afterwards, so its leases may briefly appear valid. To simulate a real timeout, use {@link NetworkLink#partition}.
      *
      * @throws IllegalStateException if the session does not exist
      */
@@ -280,9 +301,9 @@ public final class LatchkeyServer implements AutoCloseable {
         network.freeze(time);
     }
 
-    /** Calls {@link Line#freeze()} on the client's line. */
+    /** Calls {@link NetworkLink#freeze()} on the client's link. */
     public void freeze(LockClient client) {
-        line(client).freeze();
+        link(client).freeze();
     }
 
     /** Resumes the servers after {@link #freeze()}. */
@@ -290,17 +311,17 @@ public final class LatchkeyServer implements AutoCloseable {
         network.thaw();
     }
 
-    /** Calls {@link Line#partition()} on the client's line. */
+    /** Calls {@link NetworkLink#partition()} on the client's link. */
     public void partition(LockClient client) {
-        line(client).partition();
+        link(client).partition();
     }
 
-    /** Calls {@link Line#partition()} on the client's line. */
+    /** Calls {@link NetworkLink#partition()} on the client's link. */
     public void partition(ConfigClient client) {
-        line(client).partition();
+        link(client).partition();
     }
 
-    /** Clears the faults of all lines and resumes paused servers. Stopped servers stay stopped. */
+    /** Clears the faults of all links and resumes paused servers. Stopped servers stay stopped. */
     public void heal() {
         network.heal();
     }
@@ -362,12 +383,12 @@ public final class LatchkeyServer implements AutoCloseable {
         start();
     }
 
-    /** Describes each open session of a client that this server did not create, with its line and its locks. */
+    /** Describes each open session of a client that this server did not create, with its link and its locks. */
     public List<String> openSessions() {
-        Map<Long, Line> lineBySession = network.lineBySession();
+        Map<Long, NetworkLink> linkBySession = network.linkBySession();
         return sessions.describe(id -> {
-            Line line = lineBySession.get(id);
-            return line != null && line == linesByName.get(line.name()) ? line.name() : null;
+            NetworkLink link = linkBySession.get(id);
+            return link != null && link == linksByName.get(link.name()) ? link.name() : null;
         });
     }
 

@@ -19,20 +19,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The lines between clients and servers. Confined to one event loop unless a method states otherwise. */
+/** The links between clients and servers. Confined to one event loop unless a method states otherwise. */
 final class ServerNetwork {
     private static final String HOST = "127.0.0.1";
     private static final int SESSIONS_MAX = 10_000;
-    private static final int LINES_MAX = 1_000;
+    private static final int LINKS_MAX = 1_000;
 
     final Vertx vertx;
     private final Context loop;
     final NetClient dialer;
     private final Consumer<Boolean> clocks;
     private final FreezeTimer freezeTimer;
-    private final Set<Line> lines = new LinkedHashSet<>();
-    /** The line on which each recent session was last opened or resumed. */
-    private final Map<Long, Line> lineBySession = new LinkedHashMap<>();
+    private final Set<NetworkLink> links = new LinkedHashSet<>();
+    /** The link on which each recent session was last opened or resumed. */
+    private final Map<Long, NetworkLink> linkBySession = new LinkedHashMap<>();
 
     private volatile boolean closed;
 
@@ -87,41 +87,41 @@ final class ServerNetwork {
         return vertx.createNetServer(options).connectHandler(connected::accept).listen();
     }
 
-    void add(Line line) {
-        if (lines.size() >= LINES_MAX) {
+    void add(NetworkLink link) {
+        if (links.size() >= LINKS_MAX) {
             throw new IllegalStateException(
-                    "the limit of " + LINES_MAX + " lines is reached; check that the test closes its clients");
+                    "the limit of " + LINKS_MAX + " links is reached; check that the test closes its clients");
         }
-        lines.add(line);
+        links.add(link);
     }
 
-    void remove(Line line) {
-        lines.remove(line);
+    void remove(NetworkLink link) {
+        links.remove(link);
     }
 
-    void sessionSeen(long id, Line line) {
-        lineBySession.remove(id);
-        lineBySession.put(id, line);
-        if (lineBySession.size() > SESSIONS_MAX) {
-            lineBySession.remove(lineBySession.keySet().iterator().next());
+    void sessionSeen(long id, NetworkLink link) {
+        linkBySession.remove(id);
+        linkBySession.put(id, link);
+        if (linkBySession.size() > SESSIONS_MAX) {
+            linkBySession.remove(linkBySession.keySet().iterator().next());
         }
     }
 
     /** Must be called off the event loop. */
-    Map<Long, Line> lineBySession() {
-        return call("listing sessions", () -> Future.succeededFuture(Map.copyOf(lineBySession)));
+    Map<Long, NetworkLink> linkBySession() {
+        return call("listing sessions", () -> Future.succeededFuture(Map.copyOf(linkBySession)));
     }
 
     boolean isFrozen() {
         return freezeTimer.on();
     }
 
-    /** Pauses all lines and the servers' clocks. Must be called off the event loop. */
+    /** Pauses all links and the servers' clocks. Must be called off the event loop. */
     void freeze(@Nullable Duration time) {
         run("freezing the server", () -> {
             clocks.accept(true);
             freezeTimer.begin(time, this::endFreeze);
-            lines.forEach(Line::applyState);
+            links.forEach(NetworkLink::applyState);
         });
     }
 
@@ -133,14 +133,14 @@ final class ServerNetwork {
     private void endFreeze() {
         freezeTimer.end();
         clocks.accept(false);
-        lines.forEach(Line::applyState);
+        links.forEach(NetworkLink::applyState);
     }
 
     /** Clears all faults. Must be called off the event loop. */
     void heal() {
         run("healing", () -> {
             endFreeze();
-            lines.forEach(Line::endFaults);
+            links.forEach(NetworkLink::endFaults);
         });
     }
 

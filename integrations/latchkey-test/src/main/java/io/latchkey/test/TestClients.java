@@ -16,21 +16,26 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The clients that a server has created, each with a dedicated line and clock. Thread-safe. */
+/** The clients that a server has created, each with a dedicated link and clock. Thread-safe. */
 final class TestClients {
-    private final Function<String, Line> lines;
+    private final Function<String, NetworkLink> links;
     private final ActiveClock time;
     private final Setup setup;
     /** Keyed by client identity. */
     private final Map<Object, Member> members = new ConcurrentHashMap<>();
 
     /** The state common to both client types. */
-    record Member(String name, Line line, SkippingClock clock, Supplier<ConnectionState> state, AutoCloseable client) {}
+    record Member(
+            String name,
+            NetworkLink link,
+            SkippingClock clock,
+            Supplier<ConnectionState> state,
+            AutoCloseable client) {}
 
-    /** @param lines opens a line with the given name */
-    TestClients(Function<String, Line> lines, ActiveClock time, Setup setup) {
+    /** @param links opens a link with the given name */
+    TestClients(Function<String, NetworkLink> links, ActiveClock time, Setup setup) {
         this.time = time;
-        this.lines = lines;
+        this.links = links;
         this.setup = setup;
     }
 
@@ -47,19 +52,19 @@ final class TestClients {
             UnaryOperator<ClientOptions.Builder> more,
             Function<ClientOptions, C> connect,
             Function<C, ConnectionState> state) {
-        Line line = lines.apply(name);
+        NetworkLink link = links.apply(name);
         SkippingClock clock = new SkippingClock(time);
-        ClientOptions.Builder options = ClientOptions.builder(line.connectString())
+        ClientOptions.Builder options = ClientOptions.builder(link.connectString())
                 .sessionTimeout(setup.clientTimeout())
                 .owner(name);
         C client;
         try {
             client = connect.apply(more.apply(options).clock(clock).build());
         } catch (RuntimeException e) {
-            line.close();
+            link.close();
             throw e;
         }
-        members.put(client, new Member(name, line, clock, () -> state.apply(client), client));
+        members.put(client, new Member(name, link, clock, () -> state.apply(client), client));
         return client;
     }
 
@@ -69,7 +74,7 @@ final class TestClients {
         return members.get(client);
     }
 
-    /** Closes a client and its line. Ignores unknown and closed clients. */
+    /** Closes a client and its link. Ignores unknown and closed clients. */
     void close(Object client) {
         Member member = members.remove(client);
         if (member != null) {
@@ -83,7 +88,7 @@ final class TestClients {
         } catch (Exception e) {
             throw new IllegalStateException("cannot close client " + member.name() + ": " + e.getMessage(), e);
         } finally {
-            member.line().close();
+            member.link().close();
         }
     }
 

@@ -36,14 +36,14 @@ record TestSessions(Ensemble ensemble) {
      * deadline.
      */
     void expire(TestClients.Member client) {
-        OptionalLong id = client.line().sessionId();
+        OptionalLong id = client.link().sessionId();
         Session session = id.isEmpty() ? null : tree().session(id.getAsLong());
         if (session == null) {
             throw new IllegalStateException("client " + client.name() + " has no session to expire; its state is "
                     + client.state().get());
         }
         Duration timeout = Duration.ofMillis(session.timeoutMs());
-        client.line().partition();
+        client.link().partition();
         try {
             client.clock().skip(timeout);
             Await.until(
@@ -53,7 +53,7 @@ record TestSessions(Ensemble ensemble) {
             Await.sleep(margin.compareTo(MARGIN_MAX) < 0 ? margin : MARGIN_MAX);
             expire(session.id());
         } finally {
-            client.line().heal();
+            client.link().heal();
         }
     }
 
@@ -87,15 +87,15 @@ record TestSessions(Ensemble ensemble) {
     /**
      * Describes the open sessions, to help identify their owners.
      *
-     * @param line returns the line of a session id, or null to omit the session
+     * @param link returns the link of a session id, or null to omit the session
      */
-    List<String> describe(LongFunction<@Nullable String> line) {
+    List<String> describe(LongFunction<@Nullable String> link) {
         DataTree tree = tree();
         List<String> open = new ArrayList<>();
         for (Session session : tree.sessions()) {
-            String name = line.apply(session.id());
+            String name = link.apply(session.id());
             if (name != null) {
-                open.add("session 0x" + Long.toHexString(session.id()) + " on line " + name + ", which holds "
+                open.add("session 0x" + Long.toHexString(session.id()) + " on link " + name + ", which holds "
                         + holds(tree, tree.ephemerals(session.id())));
             }
         }

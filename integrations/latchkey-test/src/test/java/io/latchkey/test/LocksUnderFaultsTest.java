@@ -138,7 +138,7 @@ class LocksUnderFaultsTest {
         server.freeze(alice);
         Waiting.get(bobsLease).close();
         assertThat(events).containsExactly("alice has lost it", "bob has it");
-        server.line(alice).heal();
+        server.link(alice).heal();
         alice.lock("silence").acquire().close();
     }
 
@@ -183,13 +183,27 @@ class LocksUnderFaultsTest {
             });
             service.start();
             new InterProcessMutex(service, "/locks/curators").acquire();
-            server.line("service").partition();
+            server.link("service").partition();
             bob.lock("curators").acquire().close();
             assertThat(Waiting.get(sessionLost)).isTrue();
             server.heal();
             assertThat(service.blockUntilConnected((int) Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))
                     .isTrue();
             server.expireSession(service.getZookeeperClient().getZooKeeper().getSessionId());
+        }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    void deprecated_line_controls_the_same_link(LatchkeyServer server) {
+        try (LockClient alice = server.lockClient("alice")) {
+            assertThat(server.line(alice)).isSameAs(server.line(alice));
+            assertThat(server.line(alice).connectString())
+                    .isEqualTo(server.link(alice).connectString());
+
+            server.line(alice).partition();
+
+            Waiting.until("the client is disconnected", () -> alice.state() != ConnectionState.CONNECTED);
         }
     }
 

@@ -28,7 +28,7 @@ final class ThreeHttpServers implements AutoCloseable {
                 ActiveClock.start(vertx),
                 LatchkeyServer.builder().servers(3).setup());
         network = new ServerNetwork(vertx, ensemble::setFrozen);
-        addresses = List.of(Line.openHttp(network, ports(Node::httpPort), ports(Node::nacosPort))
+        addresses = List.of(NetworkLink.openHttp(network, ports(Node::httpPort), ports(Node::nacosPort))
                 .connectString()
                 .split(","));
     }

@@ -238,7 +238,7 @@ public final class ClusterProxyRoutes {
         ProblemException unreachable(Throwable why) {
             String reason = why instanceof SSLException
                     ? "TLS handshake failed: " + TlsHandshakeDiagnostics.describe(why)
-                            + "; set http.otherClustersAuthority to the CA certificate of that cluster"
+                            + "; set http.otherClustersCa to the CA certificate of that cluster"
                     : why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage();
             return ProblemException.fromRemoteCluster(
                     name,

@@ -55,7 +55,7 @@ final class OidcHttpClient implements ResourceRetriever {
         } catch (SSLException e) {
             throw OidcSignInException.unreachable(
                     "TLS handshake with " + address.getHost() + " failed: " + TlsHandshakeDiagnostics.describe(e)
-                            + "; set http.oidcAuthority to the CA that signed its certificate",
+                            + "; set http.oidcCa to the CA that signed its certificate",
                     e);
         } catch (IOException e) {
             throw OidcSignInException.unreachable(address.getHost() + " is not responding: " + reason(e), e);

@@ -140,7 +140,7 @@ public final class OidcProvider {
         try {
             return config.authority() == null ? null : ClientTls.contextTrusting(config.authority());
         } catch (IOException e) {
-            throw OidcSignInException.misconfigured("http.oidcAuthority: " + e.getMessage());
+            throw OidcSignInException.misconfigured("http.oidcCa: " + e.getMessage());
         }
     }
 

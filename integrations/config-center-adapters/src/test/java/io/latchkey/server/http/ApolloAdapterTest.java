@@ -268,7 +268,7 @@ class ApolloAdapterTest {
             assertThat(response.statusCode()).isEqualTo(404);
             assertThat(response.body()).contains("apollo.meta=http://127.0.0.1:" + server.port() + "/apollo");
         }
-        assertThat(server.get("/nacos/v1/cs/configs?dataId=a&group=b").body()).contains("http.clientsOf: [nacos]");
+        assertThat(server.get("/nacos/v1/cs/configs?dataId=a&group=b").body()).contains("http.adapters: [nacos]");
         assertThat(server.get("/nothing").body()).contains("/openapi.yaml");
     }
 

@@ -62,7 +62,7 @@ class DevIT {
             dev.awaitSaid(READY);
             assertThat(dev.said())
                     .contains(server(), "http://localhost:" + httpPort, "apollo.meta=" + apollo)
-                    .contains("unused data: " + other + "; to use it: latchkey dev --nodes 3");
+                    .contains("unused data: " + other + "; to use it: latchkey dev --servers 3");
             try (ZooKeeper client = StockClients.connect(server())) {
                 client.create(
                         "/kept", "here".getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

@@ -166,7 +166,7 @@ class ElectionWorkTest {
                 LockFixture.get(work.started);
                 work.mayFinish.complete(null);
             }
-            locks.server.expireSession(locks.server.line("app").sessionId().orElseThrow());
+            locks.server.expireSession(locks.server.link("app").sessionId().orElseThrow());
             for (Work work : listeners.work()) {
                 LockFixture.get(work.interrupted);
             }

@@ -78,7 +78,7 @@ class LockedOutageTest {
 
     @Test
     void before_the_first_connection_skip_calls_fail_and_default_calls_wait() throws Exception {
-        locks.server.line("app").partition();
+        locks.server.link("app").partition();
         try (var context = locks.context(SHORT_TIMEOUTS, Jobs.class)) {
             assertFailsAndRecovers(context.getBean(Jobs.class));
         }
@@ -90,7 +90,7 @@ class LockedOutageTest {
             Jobs jobs = context.getBean(Jobs.class);
             jobs.waiting();
             LockClient client = context.getBean(LockClient.class);
-            locks.server.line("app").partition();
+            locks.server.link("app").partition();
             LockFixture.until(
                     "the outage is long", () -> client.disconnectedFor().toSeconds() >= 2);
             assertFailsAndRecovers(jobs);
@@ -168,7 +168,7 @@ class LockedOutageTest {
     void a_waiting_job_does_not_delay_the_shutdown(boolean reachable) throws Exception {
         locks.other.lock("job").acquire();
         if (!reachable) {
-            locks.server.line("app").partition();
+            locks.server.link("app").partition();
         }
         var context = locks.context(SHORT_TIMEOUTS, Jobs.class, Nightly.class);
         LockFixture.get(context.getBean(Nightly.class).started);

@@ -96,7 +96,7 @@ class LockedTest {
     /** Otherwise all instances would skip the job during a leader election. */
     @Test
     void job_is_not_skipped_during_a_short_outage() throws Exception {
-        server.line("app").partition();
+        server.link("app").partition();
         CompletableFuture<String> soon = CompletableFuture.supplyAsync(() -> shipping.shipSoon(11));
         CompletableFuture<String> immediate = CompletableFuture.supplyAsync(() -> shipping.shipIfFree(12));
         LockClient client = context.getBean(LockClient.class);
@@ -159,7 +159,7 @@ class LockedTest {
     void lost_lock_fails_or_interrupts_the_method_according_to_if_lost() {
         Callable<Object> loses = () -> {
             LockLease lease = context.getBean(CurrentLock.class).lease();
-            server.expireSession(server.line("app").sessionId().orElseThrow());
+            server.expireSession(server.link("app").sessionId().orElseThrow());
             return lease.lost().toCompletableFuture().get(2, TimeUnit.MINUTES);
         };
         Callable<Object> works = () -> {
