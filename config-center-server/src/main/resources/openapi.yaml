@@ -124,7 +124,7 @@ paths:
         - $ref: "#/components/parameters/Consistency"
         - name: limit
           in: query
-          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+          schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
         - name: after
           in: query
           description: Return only keys after this one, which does not have to exist
@@ -522,6 +522,30 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Values"}
         default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [configuration]
+      operationId: getValues
+      summary: Get the current values of the listed keys
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/Consistency"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [keys]
+              properties:
+                keys: {type: array, minItems: 1, maxItems: 1000, items: {type: string}}
+      responses:
+        "200":
+          description: The keys that exist and that the caller can read, in order. If `next` is set, request the keys after it again
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Values"}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/releases:
     get:
       tags: [releases]
@@ -627,6 +651,10 @@ paths:
                 author: {type: string, maxLength: 200}
                 comment: {type: string, maxLength: 2000}
                 force: {type: boolean, default: false, description: Also roll back keys that have changed since the release}
+                versions:
+                  type: object
+                  description: Keys to roll back although they have changed since the release, each with its required current version, or 0 if it must not exist
+                  additionalProperties: {type: integer, minimum: 0}
                 split: &split
                   type: boolean
                   default: false
@@ -1046,10 +1074,49 @@ paths:
       summary: List drafts
       parameters:
         - $ref: "#/components/parameters/Namespace"
+        - name: request
+          in: query
+          description: List only the drafts with this `request`, and include their values
+          schema: {type: string}
         - $ref: "#/components/parameters/Consistency"
       responses:
         "200":
           description: The drafts of keys that the caller can read
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Drafts"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [releases]
+      operationId: saveDrafts
+      summary: Save several drafts atomically, as one review request
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [changes]
+              properties:
+                changes:
+                  type: array
+                  minItems: 1
+                  description: "`ifVersion` is the version that a draft is based on, and is checked when the draft is published"
+                  items: {$ref: "#/components/schemas/WantedChange"}
+                versions:
+                  type: object
+                  description: The version of each existing draft to replace. The other keys must have no draft
+                  additionalProperties: {type: integer, minimum: 0}
+                first: {$ref: "#/components/schemas/FirstAudience"}
+                plan: {$ref: "#/components/schemas/RolloutPlan"}
+                author: {type: string, maxLength: 200}
+                comment: {type: string, maxLength: 2000}
+      responses:
+        "201":
+          description: Saved
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Drafts"}
@@ -1155,6 +1222,32 @@ paths:
       responses:
         "204": {description: Unregistered}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/declines:
+    post:
+      tags: [releases]
+      operationId: declineDrafts
+      summary: Decline specific versions of other users' drafts
+      description: Removes their approvals. The decline remains until a draft is saved again, approved or discarded. Requires feature level 5
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [drafts, comment]
+              properties:
+                drafts: {type: array, minItems: 1, items: {$ref: "#/components/schemas/SeenDraft"}}
+                comment: {type: string, minLength: 1, maxLength: 2000}
+      responses:
+        "200":
+          description: Declined
+          content:
+            application/json:
+              schema: {type: object, required: [declined], properties: {declined: {type: integer}}}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/approvals:
     post:
       tags: [releases]
@@ -1249,6 +1342,79 @@ paths:
             schema: {$ref: "#/components/schemas/Formats"}
       responses:
         "200": *formats
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/attention:
+    get:
+      tags: [releases]
+      operationId: listAttention
+      summary: List active and failed rollouts, rejected values and review requests
+      parameters:
+        - $ref: "#/components/parameters/Consistency"
+        - name: namespace
+          in: query
+          description: Defaults to all namespaces
+          schema: {type: string}
+      responses:
+        "200":
+          description: At most 1,000 entries of each kind, limited to the keys that the caller can read
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [rollouts, rejected, reviews]
+                properties:
+                  rollouts:
+                    type: array
+                    description: >-
+                      Active rollouts and schedules, and those that were rolled back or cancelled in the last three days,
+                      unless a later release or rollout includes one of their keys. Outcomes have no `reason`
+                    items: {$ref: "#/components/schemas/Rollout"}
+                  rejected:
+                    type: array
+                    description: Keys whose current value a connected instance rejects
+                    items:
+                      type: object
+                      required: [namespace, key, instances]
+                      properties:
+                        namespace: {type: string}
+                        key: {type: string}
+                        instances: {type: integer, description: Number of instances that reject it}
+                  reviews:
+                    type: array
+                    description: The first draft of each request in a namespace that requires review
+                    items:
+                      allOf:
+                        - $ref: "#/components/schemas/Draft"
+                        - {type: object, required: [drafts], properties: {drafts: {type: integer, description: Number of drafts in the request}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/instances:
+    get:
+      tags: [configuration]
+      operationId: listInstances
+      summary: List the connected instances that subscribe over HTTP, which have no session
+      parameters:
+        - $ref: "#/components/parameters/Consistency"
+      responses:
+        "200":
+          description: The first 10,000 instances with a subscription that the caller can read
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [total, instances]
+                properties:
+                  total: {type: integer}
+                  instances:
+                    type: array
+                    items:
+                      type: object
+                      required: [application, instance, identity, address, reads]
+                      properties:
+                        application: {type: string}
+                        instance: {type: string}
+                        identity: {type: string}
+                        address: {type: string}
+                        reads: {type: array, items: {type: string}, description: Namespaces and key prefixes}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/search:
     get:
@@ -2910,6 +3076,7 @@ components:
               version: {type: integer, minimum: 1}
               author: {type: string, maxLength: 200}
               comment: {type: string, maxLength: 2000}
+              override: {type: boolean, description: Bypass review. Requires a comment and the administer permission on the namespace}
     Acquire:
       required: true
       content:
@@ -3107,7 +3274,8 @@ components:
         author: {type: string, description: "The author of that release, if it differs from who"}
         draftedBy: {type: array, items: {type: string}, description: The authors of the published drafts}
         approvedBy: {type: array, items: {type: string}, description: The approvers of those drafts}
-        overriddenBy: {type: string, description: The identity that bypassed review. Absent if review was not bypassed}
+        overriddenBy: {type: string, description: The identity that bypassed review or a required rollout. Absent without an override}
+        reviewBypassed: {type: boolean, description: Present and false if the override bypassed only a required rollout}
         way: {type: string, description: "The access method, more specific than door: UI, HTTP API, client port, Nacos, Apollo or Spring"}
         says: {type: string, description: "Unverified information reported by the client, such as its User-Agent"}
     Problem:
@@ -3359,7 +3527,8 @@ components:
             approved: {type: boolean}
             draftedBy: {type: array, items: {type: string}}
             approvedBy: {type: array, items: {type: string}}
-            overriddenBy: {type: string, description: The identity that bypassed review. Absent if review was not bypassed}
+            overriddenBy: {type: string, description: The identity that bypassed review or a required rollout. Absent without an override}
+            reviewBypassed: {type: boolean, description: Present and false if the override bypassed only a required rollout}
             step: {type: integer, description: "The current step, counted from 1, or 0 before the first"}
             holdRemainingMs: {type: integer, description: Present while the hold of the current step runs}
             gray: {type: integer, description: The gray release that delivers its values}
@@ -3485,7 +3654,8 @@ components:
             approved: {type: boolean, description: "True if created from approved drafts or by bypassing review, which allows promotion in a namespace that requires review"}
             draftedBy: {type: array, items: {type: string}}
             approvedBy: {type: array, items: {type: string}}
-            overriddenBy: {type: string, description: The identity that bypassed review. Absent if review was not bypassed}
+            overriddenBy: {type: string, description: The identity that bypassed review or a required rollout. Absent without an override}
+            reviewBypassed: {type: boolean, description: Present and false if the override bypassed only a required rollout}
             keys:
               type: array
               items:
@@ -3628,6 +3798,7 @@ components:
             type: object
             required: [key, release]
             properties:
+              rollout: {type: integer, description: "The rollout that the gray release belongs to, if any"}
               key: {type: string}
               release: {type: integer}
     Revision:
@@ -3810,6 +3981,18 @@ components:
         base: {type: integer, description: "The version that the draft is based on, or 0 for a new key"}
         live: {type: integer, description: "The key's current version, or 0 if it does not exist"}
         outdated: {type: boolean, description: "True if base and live differ, in which case the draft cannot be published"}
+        request: {type: string, description: Identifies the drafts that were saved together}
+        actions:
+          type: array
+          description: What the caller may do with the draft. `override` publishes it without its approvals. Absent in the response to a save
+          items: {type: string, enum: [approve, decline, publish, override, discard]}
+        declined:
+          type: object
+          description: Present if the latest review of this version declined it
+          required: [by, comment]
+          properties:
+            by: {type: string}
+            comment: {type: string}
         byProgram: {type: boolean, description: "True if saved with an application token, a client certificate alone or the admin key. Such a draft requires two approvals"}
         approvalsMissing: {type: integer, description: "Number of approvals still required, or 0 if the namespace does not require review"}
         approvedBy: {type: [string, "null"], description: "The approvers, once the draft is fully approved"}
@@ -3822,7 +4005,14 @@ components:
       properties:
         drafts:
           type: array
-          items: {$ref: "#/components/schemas/Draft"}
+          items:
+            allOf:
+              - $ref: "#/components/schemas/Draft"
+              - type: object
+                properties:
+                  before: {$ref: "#/components/schemas/ProposedValue"}
+                  after: {$ref: "#/components/schemas/ProposedValue"}
+        warnings: {$ref: "#/components/schemas/Findings"}
     ProposedValue:
       type: object
       required: [value]
@@ -3886,7 +4076,8 @@ components:
         restores: {type: integer, description: The release that a rollback undid or restored}
         draftedBy: {type: array, items: {type: string}, description: The authenticated authors of the published drafts. Absent if the release had no drafts}
         approvedBy: {type: array, items: {type: string}, description: The approvers of the drafts. Absent if there were none}
-        overriddenBy: {type: string, description: The identity that bypassed review. Absent if review was not bypassed. A rollback keeps the kind ROLLBACK}
+        overriddenBy: {type: string, description: The identity that bypassed review or a required rollout. Absent without an override. A rollback keeps the kind ROLLBACK}
+        reviewBypassed: {type: boolean, description: Present and false if the override bypassed only a required rollout}
         changed: {type: integer, description: Number of changed keys that the caller can read}
     ReleasedKey:
       type: object

@@ -136,6 +136,12 @@ async function releases() {
   expect((await done(client.GET("/api/v1/namespaces/{namespace}/drafts", { params: of }))).drafts.length === 1, "the draft");
   const drafts = [{ key: "pool.max", version: 1 }];
   await refused(403, client.POST("/api/v1/namespaces/{namespace}/approvals", { params: of, body: { drafts } }));
+  await refused(403, client.POST("/api/v1/namespaces/{namespace}/declines", { params: of, body: { drafts, comment: "too high" } }));
+  const replacement = { changes: [{ key: "pool.max", value: "41" }], versions: { "pool.max": 1 } };
+  await done(client.POST("/api/v1/namespaces/{namespace}/drafts", { params: of, body: replacement }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/values", { params: of, body: { keys: ["pool.max"] } }));
+  expect((await done(client.GET("/api/v1/attention"))).reviews.length === 0, "no review is required");
+  await done(client.GET("/api/v1/instances"));
   await empty(client.DELETE("/api/v1/namespaces/{namespace}/drafts/{key}", { params: key }));
   const window = { params: { ...key, query: { window: "000000000000000a" } } };
   const open = await done(client.PUT("/api/v1/namespaces/{namespace}/editors/{key}", window));

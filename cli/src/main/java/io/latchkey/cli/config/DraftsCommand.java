@@ -117,6 +117,9 @@ public final class DraftsCommand extends CommandGroup {
         private static String state(JsonNode draft) {
             if (draft.path("outdated").asBoolean()) {
                 return "outdated";
+            } else if (draft.has("declined")) {
+                return "declined by " + draft.at("/declined/by").asText() + ": "
+                        + draft.at("/declined/comment").asText();
             }
             return draft.path("approvedBy").isNull()
                     ? requiredApprovals(draft)

@@ -44,7 +44,8 @@ public final class ShowReleaseCommand extends ApiCommand {
                     + (approvers.isEmpty() ? "" : ", approved by " + approvers));
         }
         if (release.has("overriddenBy")) {
-            lines.add("review bypassed by " + release.path("overriddenBy").asText());
+            lines.add((release.path("reviewBypassed").asBoolean(true) ? "review" : "rollout") + " bypassed by "
+                    + release.path("overriddenBy").asText());
         }
         for (JsonNode change : release.path("changes")) {
             String key = name.namespace() + "/" + change.path("key").asText();

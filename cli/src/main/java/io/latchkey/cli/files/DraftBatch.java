@@ -11,16 +11,21 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.UnsupportedMethodException;
 import io.latchkey.server.config.DraftWrite;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Saves a change plan as drafts, one request per key. Existing drafts are never replaced. */
+/** Saves a change plan as drafts that are reviewed together. Existing drafts are never replaced. */
 final class DraftBatch {
+    /** Leaves room for Base64 encoding within the limit of a request body. */
+    private static final int REQUEST_BYTES_MAX = 2_500_000;
+
     private DraftBatch() {}
 
     /**
@@ -72,6 +77,50 @@ final class DraftBatch {
 
     /** @param signed the author and comment fields of a release request */
     static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, ObjectNode signed)
+            throws InterruptedException {
+        ArrayNode saved = Json.array();
+        for (List<ChangePlan.Step> part : split(steps, signed.toString().length())) {
+            ObjectNode body = signed.deepCopy().retain("author", "comment");
+            ArrayNode changes = body.putArray("changes");
+            for (ChangePlan.Step step : part) {
+                byte[] value = step.value();
+                ObjectNode change = changes.addObject().put("key", step.key()).put("ifVersion", step.version());
+                if (value == null) {
+                    change.put("delete", true);
+                } else {
+                    change.put("valueBase64", Base64.getEncoder().encodeToString(value));
+                }
+            }
+            try {
+                String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts";
+                client.sendJson("POST", path, body).path("drafts").forEach(saved::add);
+            } catch (UnsupportedMethodException e) {
+                saved.addAll(saveSeparately(client, namespace, part, signed));
+            }
+        }
+        return saved;
+    }
+
+    /** @param noteLength the length of the author and comment, which each draft repeats */
+    private static List<List<ChangePlan.Step>> split(List<ChangePlan.Step> steps, int noteLength) {
+        List<List<ChangePlan.Step>> parts = new ArrayList<>();
+        long bytes = 0;
+        for (ChangePlan.Step step : steps) {
+            byte[] value = step.value();
+            long size = 3L * (step.key().length() + noteLength) + (value == null ? 0 : value.length);
+            if (parts.isEmpty() || bytes + size > REQUEST_BYTES_MAX) {
+                parts.add(new ArrayList<>());
+                bytes = 0;
+            }
+            bytes += size;
+            parts.get(parts.size() - 1).add(step);
+        }
+        return parts;
+    }
+
+    /** Earlier servers save only one draft per request. */
+    private static ArrayNode saveSeparately(
+            ApiClient client, String namespace, List<ChangePlan.Step> steps, ObjectNode signed)
             throws InterruptedException {
         Map<String, String> headers = ChangeOptions.headers(signed);
         headers.putAll(ChangeOptions.conditions(0L));

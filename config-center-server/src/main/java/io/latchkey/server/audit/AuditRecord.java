@@ -48,8 +48,8 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
 
     private static final int NAMED_MAX = 5;
 
-    private static final Pattern OF_CONFIGURATION =
-            Pattern.compile("(?:approval |settings |(?:gray release|rollout) \\d+ of )?config:(.*)", Pattern.DOTALL);
+    private static final Pattern OF_CONFIGURATION = Pattern.compile(
+            "(?:approval |decline |settings |(?:gray release|rollout) \\d+ of )?config:(.*)", Pattern.DOTALL);
 
     /**
      * Builds the fields of a record.
@@ -110,7 +110,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             notes.add("approved by " + String.join(" and ", approval.approvedBy()));
         }
         if (approval.isOverridden()) {
-            notes.add("review bypassed by " + approval.overriddenBy());
+            notes.add((approval.bypassesReview() ? "review" : "rollout") + " bypassed by " + approval.overriddenBy());
         }
         return approval.addNamesTo(fields).put(DETAIL, String.join(", ", notes));
     }

@@ -1,6 +1,7 @@
 package io.latchkey.server.audit;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.PendingChange;
 import io.latchkey.server.config.PendingStores;
@@ -139,7 +140,7 @@ public final class AuditWriteRule implements WriteRule {
         } else if (path.startsWith(FORCED_RELEASES)) {
             return "lock";
         } else if (path.startsWith(DRAFTS)) {
-            // An author may edit a draft freely; only its approval is audited.
+            // An author may edit a draft freely; only its reviews are audited.
             return path.endsWith("/approval") ? "approval " + Resource.path(path) : null;
         } else if (path.startsWith(GRAY)) {
             String[] parts = path.substring(GRAY.length()).split("/", -1);
@@ -187,6 +188,8 @@ public final class AuditWriteRule implements WriteRule {
                                 new KeyAction(action, target.substring(KEYS.length(), slash)),
                                 deed -> new ArrayList<>())
                         .add(target.substring(slash + 1));
+            } else if (path.startsWith(DRAFTS) && DraftStore.isDecline(after.node(path))) {
+                put(AuditRecord.buildFields(by, "make", "decline " + Resource.path(path), "done", ""));
             } else {
                 put(AuditRecord.buildFields(by, named(path, action), target, "done", detail(path)));
             }

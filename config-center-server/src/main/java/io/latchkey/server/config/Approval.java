@@ -23,6 +23,9 @@ public record Approval(
     static final String DRAFTED_BY = "draftedBy";
     static final String APPROVED_BY = "approvedBy";
     static final String OVERRIDDEN_BY = "overriddenBy";
+    /** Present only as false, after an override of a required rollout in a namespace without review. */
+    static final String REVIEW_BYPASSED = "reviewBypassed";
+
     private static final int NAMES_MAX = 100;
 
     public Approval {
@@ -64,6 +67,11 @@ public record Approval(
         return !overriddenBy.isEmpty();
     }
 
+    /** Returns false if there is no override, or if it bypassed only a required rollout. */
+    public boolean bypassesReview() {
+        return isOverridden() && approved;
+    }
+
     /** Combines two reviews of the same change. The earlier override is the one on record. */
     public Approval and(Approval later) {
         return new Approval(
@@ -82,18 +90,22 @@ public record Approval(
         if (!approvedBy.isEmpty()) {
             json.put(APPROVED_BY, new JsonArray(approvedBy));
         }
-        return isOverridden() ? json.put(OVERRIDDEN_BY, overriddenBy) : json;
+        if (isOverridden()) {
+            json.put(OVERRIDDEN_BY, overriddenBy);
+        }
+        return isOverridden() && !bypassesReview() ? json.put(REVIEW_BYPASSED, false) : json;
     }
 
     /**
-     * Reads what {@link #addNamesTo} wrote. The result is approved if it has approvers or an override.
+     * Reads what {@link #addNamesTo} wrote. The result is approved if it has approvers or bypassed review.
      *
      * @param overriddenBy the identity that bypassed review according to a record of an earlier release, or empty
      */
     static Approval decode(JsonObject json, String overriddenBy) {
         List<String> approvers = strings(json, APPROVED_BY);
         String by = json.getString(OVERRIDDEN_BY, overriddenBy);
-        return new Approval(!approvers.isEmpty() || !by.isEmpty(), strings(json, DRAFTED_BY), approvers, by, false);
+        boolean bypassed = !by.isEmpty() && json.getBoolean(REVIEW_BYPASSED, true);
+        return new Approval(!approvers.isEmpty() || bypassed, strings(json, DRAFTED_BY), approvers, by, false);
     }
 
     private static List<String> strings(JsonObject json, String field) {

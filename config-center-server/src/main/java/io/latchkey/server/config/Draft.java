@@ -5,6 +5,7 @@ import io.latchkey.server.security.authz.LinkedIdentities;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +93,14 @@ public record Draft(
 
     private Draft with(List<String> others) {
         return new Draft(key, value, base, author, person, comment, initialAudience, timeMs, version, id, others);
+    }
+
+    /**
+     * Identifies the drafts that were saved together. They share a transaction, but so do all drafts of a restored
+     * namespace.
+     */
+    public String request() {
+        return id + "-" + Integer.toHexString(Objects.hash(author, comment, initialAudience));
     }
 
     public boolean isDeletion() {

@@ -30,7 +30,13 @@ public record DraftStore(DataTree tree, String namespace) {
     /** Earlier releases derive the version from the znode, and so reuse it when a draft is replaced. */
     private static final String VERSION = "version";
 
+    private static final String DECLINED_BY = "declinedBy";
+    private static final String REASON = "reason";
+
     private static final int FORMAT = 1;
+
+    /** A reviewer's rejection of one version of a draft. */
+    public record Declined(String person, String reason) {}
 
     String path() {
         return ROOT + "/" + namespace;
@@ -69,10 +75,14 @@ public record DraftStore(DataTree tree, String namespace) {
         return ConfigTree.children(tree.node(path()));
     }
 
-    /** Returns the total size of all drafts except the one for this key. */
-    long bytesExcluding(ConfigKey key) {
-        ZNode own = tree.node(path(key));
-        return nodes().mapToLong(ZNode::dataLength).sum() - (own == null ? 0 : own.dataLength());
+    /** Returns the total size of all drafts except those for these keys. */
+    long bytesExcluding(List<ConfigKey> keys) {
+        return nodes().mapToLong(ZNode::dataLength).sum()
+                - keys.stream()
+                        .map(key -> tree.node(path(key)))
+                        .filter(Objects::nonNull)
+                        .mapToLong(ZNode::dataLength)
+                        .sum();
     }
 
     public int count() {
@@ -103,13 +113,44 @@ public record DraftStore(DataTree tree, String namespace) {
                 approvers(node));
     }
 
-    private static List<String> approvers(ZNode draft) {
+    /** Returns the review of this version of the draft, or an empty object. */
+    private static JsonObject review(ZNode draft) {
         ZNode approval = draft.child(APPROVAL.substring(1));
         byte[] data = approval == null ? null : approval.data();
         JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
-        if (!json.getString("draft", "").equals(Long.toString(draft.mzxid()))) {
-            return List.of();
-        }
+        return json.getString("draft", "").equals(Long.toString(draft.mzxid())) ? json : new JsonObject();
+    }
+
+    /** Returns null unless the latest review of the key's draft declined it. */
+    public @Nullable Declined declined(ConfigKey key) {
+        ZNode node = tree.node(path(key));
+        JsonObject json = node == null ? new JsonObject() : review(node);
+        return json.containsKey(DECLINED_BY)
+                ? new Declined(json.getString(DECLINED_BY), json.getString(REASON, ""))
+                : null;
+    }
+
+    /** Returns whether an approval znode declines its draft. */
+    public static boolean isDecline(@Nullable ZNode approval) {
+        byte[] data = approval == null ? null : approval.data();
+        return data != null && new JsonObject(Buffer.buffer(data)).containsKey(DECLINED_BY);
+    }
+
+    /** Encodes a decline as an approval without approvers, which is how earlier releases read it. */
+    static byte[] decline(Draft draft, Declined declined) {
+        return new JsonObject()
+                .put("v", FORMAT)
+                .put(LAST, "")
+                .put(ALL, new JsonArray())
+                .put("draft", Long.toString(draft.id()))
+                .put(DECLINED_BY, declined.person())
+                .put(REASON, declined.reason())
+                .toBuffer()
+                .getBytes();
+    }
+
+    private static List<String> approvers(ZNode draft) {
+        JsonObject json = review(draft);
         return json.getJsonArray(ALL, new JsonArray().add(json.getString(LAST, ""))).stream()
                 .map(String::valueOf)
                 .filter(name -> !name.isEmpty())

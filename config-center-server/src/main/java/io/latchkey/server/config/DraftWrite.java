@@ -76,16 +76,15 @@ public sealed interface DraftWrite extends ConfigWrite {
 
         @Override
         public WritePlan plan(ConfigTree center, Provenance by) {
+            return new SaveAll(namespace(), List.of(this)).plan(center, by);
+        }
+
+        private byte[] encode(ConfigTree center, @Nullable Draft present) {
             ConfigKey key = draft.key();
-            DraftStore drafts = new DraftStore(center.tree(), key.namespace());
-            Draft present = drafts.get(key);
-            requireVersion(key, present, expected);
-            ConfigKeyEntry live = center.get(key);
-            int now = live == null ? 0 : live.newest().version();
-            byte[] data = DraftStore.encode(new Draft(
+            return DraftStore.encode(new Draft(
                     key,
                     draft.value(),
-                    draft.base() < 0 ? now : draft.base(),
+                    draft.base() < 0 ? center.liveVersion(key) : draft.base(),
                     draft.author(),
                     draft.person(),
                     draft.comment(),
@@ -94,23 +93,60 @@ public sealed interface DraftWrite extends ConfigWrite {
                     uniqueVersion ? DraftVersions.next(center.tree(), key, present) : 0,
                     0,
                     List.of()));
-            checkCapacity(drafts, key, data.length, present == null ? 1 : 0);
-            List<Request> ops = new ArrayList<>(List.of(DraftVersions.guard(center.tree())));
-            ops.addAll(center.createInternalFolders(drafts.path()));
-            ops.add(
-                    present == null
-                            ? new Request.Create(DraftStore.path(key), data, center.readers(key), CreateMode.PERSISTENT)
-                            : new Request.SetData(DraftStore.path(key), data, znodeVersion(center, present)));
-            return new WritePlan(ops);
+        }
+    }
+
+    /** Saves the drafts of distinct keys atomically, which makes them one {@link Draft#request}. */
+    record SaveAll(String namespace, List<Save> saves) implements DraftWrite {
+        @Override
+        public Collection<String> suppliedKeys() {
+            return saves.stream().map(save -> save.draft().key().key()).toList();
         }
 
-        private static void checkCapacity(DraftStore drafts, ConfigKey key, int bytes, int more) {
-            if (drafts.count() + more > DRAFTS_MAX || drafts.bytesExcluding(key) + bytes > BYTES_MAX) {
+        @Override
+        public Collection<String> keys(ConfigTree center) {
+            return suppliedKeys();
+        }
+
+        @Override
+        public boolean isExpensive() {
+            return true;
+        }
+
+        @Override
+        public WritePlan plan(ConfigTree center, Provenance by) {
+            DraftStore drafts = new DraftStore(center.tree(), namespace);
+            List<Request> ops = new ArrayList<>(List.of(DraftVersions.guard(center.tree())));
+            ops.addAll(center.createInternalFolders(drafts.path()));
+            int count = drafts.count();
+            long bytes = 0;
+            for (Save save : saves) {
+                ConfigKey key = save.draft().key();
+                Draft present = drafts.get(key);
+                requireVersion(key, present, save.expected());
+                byte[] data = save.encode(center, present);
+                count += present == null ? 1 : 0;
+                bytes += data.length;
+                ops.add(
+                        present == null
+                                ? new Request.Create(
+                                        DraftStore.path(key), data, center.readers(key), CreateMode.PERSISTENT)
+                                : new Request.SetData(DraftStore.path(key), data, znodeVersion(center, present)));
+            }
+            long others = drafts.bytesExcluding(
+                    saves.stream().map(save -> save.draft().key()).toList());
+            if (count > DRAFTS_MAX || others + bytes > BYTES_MAX) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.TOO_LARGE,
                         "a namespace must not have more than " + DRAFTS_MAX + " drafts or " + BYTES_MAX
                                 + " bytes of drafts; publish or discard some first");
+            } else if (bytes > ReleaseWrite.BYTES_MAX) {
+                throw new ConfigWriteException(
+                        ConfigFailureReason.TOO_LARGE,
+                        "these drafts require " + bytes + " bytes, which exceeds the limit of " + ReleaseWrite.BYTES_MAX
+                                + " bytes for one request; save fewer at a time");
             }
+            return new WritePlan(ops);
         }
     }
 
@@ -135,11 +171,16 @@ public sealed interface DraftWrite extends ConfigWrite {
     }
 
     /**
-     * Approves the reviewed versions of drafts.
+     * Approves or declines the reviewed versions of drafts. A decline removes their approvals, and an approval replaces it.
      *
-     * @param person the authenticated approver
+     * @param person the authenticated reviewer
+     * @param objection the reason for declining, or null to approve
      */
-    record Approve(String namespace, List<DraftVersion> seen, String person) implements DraftWrite {
+    record Review(
+            String namespace,
+            List<DraftVersion> seen,
+            String person,
+            @Nullable String objection) implements DraftWrite {
         @Override
         public Collection<String> keys(ConfigTree center) {
             return seen.stream().map(one -> one.key().key()).toList();
@@ -156,6 +197,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             AccessPolicy policy = new AccessStore().of(center.tree());
             LinkedIdentities persons = LinkedIdentities.of(center.tree(), policy);
             List<Request> ops = new ArrayList<>();
+            String verb = objection == null ? "approve" : "decline";
             for (DraftVersion one : seen) {
                 Draft draft = required(center, one.key());
                 // An approval never applies to "any" version.
@@ -168,12 +210,14 @@ public sealed interface DraftWrite extends ConfigWrite {
                                     : " (" + draft.person() + " is the same person as you)";
                     throw new ConfigWriteException(
                             ConfigFailureReason.REVIEW_NEEDED,
-                            "you cannot approve your own draft for key '"
-                                    + one.key().key() + "'" + other + "; another user must approve it");
+                            "you cannot " + verb + " your own draft for key '"
+                                    + one.key().key() + "'" + other + "; another user must " + verb + " it");
                 }
                 String path = DraftStore.approvalPath(one.key());
                 Draft approved = draft.approvedBy(person, persons, policy);
-                byte[] data = DraftStore.approval(approved, approved.missingApprovals(policy) == 0);
+                byte[] data = objection == null
+                        ? DraftStore.approval(approved, approved.missingApprovals(policy) == 0)
+                        : DraftStore.decline(draft, new DraftStore.Declined(person, objection));
                 ops.add(new Request.Check(DraftStore.path(one.key()), znodeVersion(center, draft)));
                 ops.add(
                         center.tree().node(path) == null

@@ -106,7 +106,7 @@ public final class Preflight {
         for (int i = releases.size() - 1; i >= 0; i--) {
             ReleaseSplitter splitter = new ReleaseSplitter(true);
             do {
-                simulation.apply(new ReleaseWrite.Undo(namespace, releases.get(i), true, splitter), false);
+                simulation.apply(new ReleaseWrite.Undo(namespace, releases.get(i), true, Map.of(), splitter), false);
             } while (!splitter.isComplete());
         }
     }

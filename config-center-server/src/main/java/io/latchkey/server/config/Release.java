@@ -45,7 +45,7 @@ public record Release(
     public enum ReleaseType {
         CHANGE,
         ROLLBACK,
-        /** Published by bypassing the namespace's review requirement, unless it is a rollback. */
+        /** Published by bypassing the namespace's review or required rollout, unless it is a rollback. */
         OVERRIDE;
 
         static ReleaseType of(boolean rollback, boolean overridden) {
@@ -94,6 +94,9 @@ public record Release(
             write(json, Approval.APPROVED_BY, approval.approvedBy());
             if (approval.isOverridden()) {
                 json.writeStringField(Approval.OVERRIDDEN_BY, approval.overriddenBy());
+                if (!approval.bypassesReview()) {
+                    json.writeBooleanField(Approval.REVIEW_BYPASSED, false);
+                }
             }
             json.writeArrayFieldStart("keys");
             int more = unnamed;

@@ -98,28 +98,30 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
         for (Map.Entry<String, List<Release.Item>> changed : items.entrySet()) {
             String namespace = changed.getKey();
             int number = ReleaseStore.newest(before, namespace) + 1;
-            releases.put(
-                    namespace,
-                    release(
-                            number,
-                            changed.getValue(),
-                            approvals.getOrDefault(namespace, Approval.NONE),
-                            endedOwner,
-                            context));
+            Approval approval =
+                    withOverride(approvals.getOrDefault(namespace, Approval.NONE), before, namespace, context);
+            releases.put(namespace, release(number, changed.getValue(), approval, endedOwner, context));
         }
         return releases;
     }
 
     /** @param stored the review of the drafts, gray release or schedule that the transaction publishes */
+    private static Approval withOverride(Approval stored, DataTree before, String namespace, Context context) {
+        if (!ReleaseMetadata.of(context.caller()).overridden()) {
+            return stored;
+        }
+        boolean rolloutOnly = NamespaceSettings.reviewingNamespace(before, namespace) == null
+                && (stored.rolloutWaived()
+                        || NamespaceSettings.of(before, namespace).rollouts().required());
+        return stored.and(
+                Approval.override(RequestAttribution.of(context.caller()).who()).limitedTo(!rolloutOnly, rolloutOnly));
+    }
+
     private static Release release(
-            int number, List<Release.Item> items, Approval stored, long endedOwner, Context context) {
+            int number, List<Release.Item> items, Approval approval, long endedOwner, Context context) {
         ReleaseMetadata mark = ReleaseMetadata.of(context.caller());
         boolean rollback =
                 mark.isRollback() || (context.note() != null && context.note().restores() > 0);
-        Approval approval = mark.overridden()
-                ? stored.and(Approval.override(
-                        RequestAttribution.of(context.caller()).who()))
-                : stored;
         return new Release(
                 number,
                 Release.ReleaseType.of(rollback, approval.isOverridden()),

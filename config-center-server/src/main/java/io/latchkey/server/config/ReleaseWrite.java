@@ -107,8 +107,14 @@ public sealed interface ReleaseWrite extends ConfigWrite {
      * Restores each key that a release changed to its previous value.
      *
      * @param force whether to include keys that have changed again since
+     * @param seen the later live versions (0 for none) that the caller has reviewed, and that are discarded without force
      */
-    record Undo(String namespace, int release, boolean force, ReleaseSplitter splitter) implements ReleaseWrite {
+    record Undo(String namespace, int release, boolean force, Map<String, Integer> seen, ReleaseSplitter splitter)
+            implements ReleaseWrite {
+        public Undo {
+            seen = Map.copyOf(seen);
+        }
+
         @Override
         public Collection<String> keys(ConfigTree center) {
             Release undone = ReleaseStore.of(center.tree(), namespace).get(release);
@@ -136,7 +142,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 KeyWrite edit = edit(center, key, before(center, undone, key, item));
                 boolean changedSince = version != item.version() || undone.revision(center, key, version) == null;
                 boolean alreadyUndone = edit == null && splitter.isEnabled();
-                if (changedSince && !force && !alreadyUndone) {
+                boolean accepted = force || seen.getOrDefault(item.key(), -1) == center.liveVersion(key);
+                if (changedSince && !accepted && !alreadyUndone) {
                     conflicts.add(new KeyConflict(item.key(), center.has(key) ? version : 0));
                 }
                 if (edit != null) {

@@ -8,12 +8,16 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The subscribers of this and all other servers, with their delivery acknowledgments. Thread-safe. */
 public final class DeliveryTable {
@@ -258,6 +262,17 @@ public final class DeliveryTable {
         own.values().forEach(each -> add(new SubscriberEntry(each.who(), each.receipt(), 0), namespace, found));
         others.values().forEach(known -> known.values().forEach(each -> add(each, namespace, found)));
         return found;
+    }
+
+    /** Returns the namespaces in which a connected subscriber matches, sorted. */
+    public Set<String> namespaces(BiPredicate<ConfigSubscriber, DeliveryAck> matches) {
+        return Stream.concat(
+                        own.values().stream().map(each -> new SubscriberEntry(each.who(), each.receipt(), 0)),
+                        others.values().stream().flatMap(known -> known.values().stream()))
+                .filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED
+                        && matches.test(each.who(), each.receipt()))
+                .map(each -> each.who().namespace())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether this subscription is connected to any server. */

@@ -33,6 +33,8 @@ public enum Feature {
     ROLLOUT_POLICIES(5, "using a rollout policy, a gate or a repeated step"),
     /** An older leader would cancel a key's later schedules when it publishes the first. */
     KEY_SCHEDULES(5, "scheduling several changes to one key"),
+    /** Older servers would show a declined draft as waiting for review. */
+    DRAFT_DECLINES(5, "declining a draft"),
     /** Older servers renew a session without checking its credential. */
     SESSION_BINDING(5, "binding sessions to credentials");
 

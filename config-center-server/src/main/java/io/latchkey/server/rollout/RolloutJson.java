@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The API form of a namespace's rollouts, limited to the keys that the caller may read. */
 record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader reader, long nowMs) {
@@ -35,6 +36,23 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
     }
 
     JsonObject summary(Rollout rollout) {
+        return summary(rollout, event -> event(rollout, event));
+    }
+
+    /** Omits the reason of the outcome, which can quote a value, so that it is not an audited read. */
+    JsonObject overview(Rollout rollout) {
+        return summary(
+                rollout,
+                event -> event.key().isEmpty() || canRead(event.key())
+                        ? event.withReason(event.key(), "").json()
+                        : redacted(event));
+    }
+
+    private static JsonObject redacted(RolloutEvent event) {
+        return event.withReason("", "").json().put("summary", "caused by a key that you cannot read");
+    }
+
+    private JsonObject summary(Rollout rollout, Function<RolloutEvent, JsonObject> outcome) {
         RolloutSpec spec = rollout.spec();
         JsonArray keys = ApiJson.array(
                 spec.keys().stream().filter(key -> canRead(key.name())),
@@ -67,7 +85,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
             json.put("release", rollout.release());
         }
         if (!rollout.state().isActive() || rollout.state() == RolloutState.PAUSED) {
-            json.put("outcome", event(rollout, rollout.latest()));
+            json.put("outcome", outcome.apply(rollout.latest()));
         }
         return spec.provenance().approval().addNamesTo(json);
     }
@@ -83,9 +101,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
         } else if (readable && !event.key().isEmpty() && !event.reason().isEmpty()) {
             reader.require(new ConfigKey(store.namespace(), event.key()));
         }
-        return readable
-                ? event.json()
-                : event.withReason("", "").json().put("summary", "caused by a key that you cannot read");
+        return readable ? event.json() : redacted(event);
     }
 
     /** Describes a rollout that has not been created. */

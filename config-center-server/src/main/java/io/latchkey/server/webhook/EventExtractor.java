@@ -73,7 +73,7 @@ record EventExtractor(
                         .addNamesTo(new JsonObject()
                                 .put("release", release.number())
                                 .put("kind", release.kind().name())
-                                .put("reviewBypassed", release.approval().isOverridden())));
+                                .put("reviewBypassed", release.approval().bypassesReview())));
     }
 
     private static WebhookEvent gray(String namespace, GrayEvent event) {

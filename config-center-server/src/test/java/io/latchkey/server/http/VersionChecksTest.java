@@ -31,6 +31,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             DELETE /api/v1/namespaces/{namespace}/gray/{number}        all have again what is published, whatever that is
             POST   /api/v1/namespaces/{namespace}/releases/{release}/undo  the release knows which versions it made
             POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
+            POST   /api/v1/namespaces/{namespace}/values               changes nothing
             POST   /api/v1/namespaces/{namespace}/subscriptions        changes nothing
             POST   /api/v1/access/sign-in                              changes nothing of others
             POST   /api/v1/access/sign-out                             changes nothing of others
@@ -149,6 +150,17 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
         add("POST", NS + "/approvals", "the versions of the drafts", () -> {
             JsonObject seen = of("key", proposed("c")).put("version", 1);
             return send(HttpMethod.POST, API + "approvals", of("drafts", new JsonArray().add(seen)));
+        });
+        add("POST", NS + "/declines", "the versions of the drafts", () -> {
+            JsonObject seen = of("key", proposed("d")).put("version", 1);
+            return send(
+                    HttpMethod.POST,
+                    API + "declines",
+                    of("drafts", new JsonArray().add(seen)).put("comment", "no"));
+        });
+        add("POST", NS + "/drafts", "versions", () -> {
+            JsonObject body = of("changes", new JsonArray().add(change(proposed("e"))));
+            return send(HttpMethod.POST, API + "drafts", body.put("versions", of("e", 1)));
         });
         add("POST", NS + "/gray", "ifVersion", () -> {
             JsonObject change = change(raced("first")).put("ifVersion", 1);

@@ -61,7 +61,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private static final String RAW = "raw";
     private static final String VERSION = "version";
     private static final int PAGE_KEYS = 100;
-    private static final int PAGE_KEYS_MAX = 1_000;
+    private static final int PAGE_KEYS_MAX = 10_000;
     /** Equals the default number of deleted keys whose history is retained. */
     private static final int DELETED_KEYS_MAX = 10_000;
 
@@ -411,7 +411,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                 ApiRequest.note(BodyFields.text(body, "author", ""), BodyFields.text(body, "comment", ""), version));
         ConfigWrite write = new ConfigWrite.Rollback(key, version, request.condition());
         request.respond(new ConfigWriteService(loop)
-                .apply(request, ConfigWriteService.provenance(request, note), write, done -> written(done, key)));
+                .apply(request, ConfigWriteService.provenance(request, body, note), write, done -> written(done, key)));
     }
 
     /** @throws ProblemException if there is no such namespace */

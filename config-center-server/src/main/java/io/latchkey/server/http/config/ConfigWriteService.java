@@ -103,7 +103,11 @@ public record ConfigWriteService(HttpLoopContext loop) {
 
     /** Returns the provenance of a request, with the author, comment and review bypass in its body. */
     public static Provenance provenance(ApiRequest request, JsonObject body) {
-        Provenance by = provenance(request, ReleaseBody.note(request, body));
+        return provenance(request, body, ReleaseBody.note(request, body));
+    }
+
+    static Provenance provenance(ApiRequest request, JsonObject body, Note note) {
+        Provenance by = provenance(request, note);
         if (!BodyFields.isTrue(body, ReleaseBody.OVERRIDE)) {
             return by;
         } else if (by.comment().isBlank()) {

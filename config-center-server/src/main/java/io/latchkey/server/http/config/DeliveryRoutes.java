@@ -140,19 +140,23 @@ public final class DeliveryRoutes {
     private void subscribers(ApiRequest request) {
         String namespace = request.namespace();
         loop.readInBackground(request, tree -> {
-            ConfigTree center = ConfigRoutes.requireNamespace(tree, namespace);
-            ReleaseStore releases = ReleaseStore.of(tree, namespace);
-            DeliveryQuery requested = DeliveryQuery.of(
-                    loop,
-                    tree,
-                    namespace,
-                    who -> lastChange(releases, who),
-                    key -> GrayOverlay.published(center, new ConfigKey(namespace, key)));
-            DeliveryReport report = DeliveryReport.of(deliveries.of(tree, namespace), requested);
+            DeliveryReport report = current(loop, ConfigRoutes.requireNamespace(tree, namespace), namespace);
             JsonObject json = counts(new JsonObject().put("namespace", namespace), report)
                     .put(ANONYMOUS, deliveries.anonymous().count(namespace));
             return ApiResponse.ok(json.put("clients", clients(loop, request.caller(), namespace, report)));
         });
+    }
+
+    /** Reports on the current values of all keys. */
+    static DeliveryReport current(HttpLoopContext loop, ConfigTree config, String namespace) {
+        ReleaseStore releases = ReleaseStore.of(config.tree(), namespace);
+        DeliveryQuery requested = DeliveryQuery.of(
+                loop,
+                config.tree(),
+                namespace,
+                who -> lastChange(releases, who),
+                key -> GrayOverlay.published(config, new ConfigKey(namespace, key)));
+        return DeliveryReport.of(loop.dependencies().deliveries().of(config.tree(), namespace), requested);
     }
 
     private static LastChange lastChange(ReleaseStore releases, ConfigSubscriber who) {
@@ -227,12 +231,12 @@ public final class DeliveryRoutes {
         JsonArray clients = new JsonArray();
         report.clients().stream()
                 .filter(client -> caller.canReadAnyUnder(followed(client.known().who())))
-                .forEach(client -> clients.add(json(loop, caller, namespace, client)
+                .forEach(client -> clients.add(json(loop, caller, namespace, client, gray)
                         .put("gray", grayReleaseNumbers(gray, client.known().who()))));
         return clients;
     }
 
-    private static Resource followed(ConfigSubscriber who) {
+    static Resource followed(ConfigSubscriber who) {
         return who.prefix().isEmpty()
                 ? Resource.namespace(who.namespace())
                 : Resource.key(who.namespace(), who.prefix());
@@ -258,14 +262,22 @@ public final class DeliveryRoutes {
     }
 
     private static JsonObject json(
-            HttpLoopContext loop, AuthenticatedCaller caller, String namespace, DeliveryReport.ClientStatus client) {
+            HttpLoopContext loop,
+            AuthenticatedCaller caller,
+            String namespace,
+            DeliveryReport.ClientStatus client,
+            List<GrayRelease> gray) {
         ConfigSubscriber who = client.known().who();
         DeliveryAck receipt = client.known().receipt();
         ConfigReader reader = loop.reader(loop.view().tree(), caller);
         JsonArray grayValues = new JsonArray();
         client.gray().forEach((key, release) -> {
             if (caller.canReadKey(namespace, key)) {
-                grayValues.add(new JsonObject().put("key", key).put("release", release));
+                JsonObject value = new JsonObject().put("key", key).put("release", release);
+                gray.stream()
+                        .filter(each -> each.number() == release && each.rollout() != 0)
+                        .forEach(each -> value.put("rollout", each.rollout()));
+                grayValues.add(value);
             }
         });
         JsonObject labels = new JsonObject();

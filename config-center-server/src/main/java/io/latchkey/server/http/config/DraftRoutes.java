@@ -11,8 +11,9 @@ import io.latchkey.server.config.DraftApprovals;
 import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.DraftVersion;
 import io.latchkey.server.config.DraftWrite;
+import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.KeyedMessage;
-import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Provenance;
 import io.latchkey.server.config.WriteCondition;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -27,10 +28,10 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
-import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Submission.Note;
+import io.vertx.core.Future;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
@@ -40,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints for drafts, which are proposed changes to live values. {@link ReleaseRoutes} publishes them. */
 public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
@@ -49,13 +51,18 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String BASE = "base";
     private static final String FIRST = "first";
     private static final String PLAN = "plan";
+    private static final String REQUEST = "request";
+    private static final Set<String> OF_SAVE =
+            Set.of("changes", ReleaseBody.VERSIONS, FIRST, PLAN, ReleaseBody.AUTHOR, ReleaseBody.COMMENT);
     private static final int ANY = -1;
     private static final String EDITORS = ConfigRoutes.NAMESPACE + "/editors/{key}";
     private static final String WINDOW = "window";
 
     public List<Endpoint> endpoints() {
         return List.of(
-                Endpoint.read(DRAFTS, RequiredPermission.someKeys(), this::list),
+                Endpoint.read(DRAFTS, RequiredPermission.someKeys(), this::list, REQUEST),
+                Endpoint.of(POST, DRAFTS, RequiredPermission.someKeys(Action.WRITE), this::saveAll)
+                        .withBody(RequestBodyType.VALUES),
                 Endpoint.read(DRAFT, RequiredPermission.key(Action.READ), this::get),
                 Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST, PLAN)
                         .withBody(RequestBodyType.VALUE),
@@ -64,70 +71,47 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                         POST,
                         ConfigRoutes.NAMESPACE + "/approvals",
                         RequiredPermission.someKeys(Action.WRITE),
-                        this::approve),
+                        request -> review(request, false)),
+                Endpoint.of(
+                        POST,
+                        ConfigRoutes.NAMESPACE + "/declines",
+                        RequiredPermission.someKeys(Action.WRITE),
+                        request -> review(request, true)),
                 Endpoint.of(PUT, EDITORS, RequiredPermission.key(Action.WRITE), this::openEditor, WINDOW),
                 Endpoint.of(DELETE, EDITORS, RequiredPermission.key(Action.WRITE), this::closeEditor, WINDOW));
     }
 
+    /** The drafts of one request include their values. */
     private void list(ApiRequest request) {
         String namespace = request.namespace();
+        String wanted = request.query(REQUEST);
         loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             if (!center.hasNamespace(namespace)
                     && new DraftStore(tree, namespace).all().isEmpty()) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
+            DraftJson json = new DraftJson(center, request.caller());
+            ConfigReader reader = loop.reader(tree, request.caller());
             JsonArray drafts = ApiJson.array(
-                    new DraftStore(tree, namespace)
-                            .all().stream()
-                                    .filter(draft -> request.caller()
-                                            .canReadKey(namespace, draft.key().key())),
-                    draft -> summary(request, center, draft));
+                    json.readable(namespace)
+                            .filter(draft -> wanted == null || draft.request().equals(wanted)),
+                    draft -> wanted == null ? json.summary(draft) : json.detail(draft, reader));
             return ApiResponse.ok(new JsonObject().put("drafts", drafts));
         });
-    }
-
-    private static JsonObject summary(ApiRequest request, ConfigTree center, Draft draft) {
-        AccessPolicy policy = request.caller().policy();
-        int missing = draft.missingApprovals(policy);
-        boolean reviewed =
-                NamespaceSettings.reviewingNamespace(center.tree(), draft.key().namespace()) != null;
-        int now = center.liveVersion(draft.key());
-        JsonObject json = new JsonObject()
-                .put("namespace", draft.key().namespace())
-                .put("key", draft.key().key())
-                .put("version", draft.version())
-                .put("kind", draft.isDeletion() ? "DELETE" : "PUT")
-                .put("author", draft.author())
-                .put("comment", draft.comment())
-                .put("timeMs", draft.timeMs())
-                .put(BASE, draft.base())
-                .put("live", now)
-                .put("outdated", now != draft.base())
-                .put("byProgram", draft.isByProgram(policy))
-                .put("approvalsMissing", reviewed ? missing : 0)
-                .put("approvedBy", missing == 0 ? String.join(", ", draft.approvers()) : null);
-        JsonObject plan = draft.plan();
-        if (plan != null) {
-            return json.put(PLAN, plan);
-        }
-        JsonObject audience = draft.audience();
-        return audience == null ? json : json.put(FIRST, audience);
     }
 
     /** Returns the draft with both the proposed and the live value, for comparison. */
     private void get(ApiRequest request) {
         ConfigKey key = request.key();
-        loop.read(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree center = new ConfigTree(tree);
             Draft draft = new DraftStore(tree, key.namespace()).get(key);
             if (draft == null) {
                 throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
-            ConfigReader reader = loop.reader(tree, request.caller());
-            JsonObject json = summary(request, center, draft)
-                    .put("before", ApiJson.value(reader.published(key)))
-                    .put("after", ApiJson.value(reader.value(draft)));
+            JsonObject json =
+                    new DraftJson(center, request.caller()).detail(draft, loop.reader(tree, request.caller()));
             return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), json);
         });
     }
@@ -135,21 +119,13 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private void save(ApiRequest request) {
         ConfigKey key = request.key();
         boolean deletion = request.wantsRawValue(DELETION) && request.query(DELETION) != null;
-        Note note = request.note(0);
-        Draft draft = new Draft(
-                key,
-                deletion ? null : request.value(),
+        DraftWrite write = save(
+                request,
+                new KeyWrite(key, deletion ? null : request.value(), WriteCondition.NONE),
                 request.query(BASE, ANY, 0, Integer.MAX_VALUE),
-                note.author().isBlank() ? "anonymous" : note.author(),
-                person(request.caller()),
-                note.comment(),
+                request.note(0),
                 initialAudience(request),
-                0,
-                0,
-                0,
-                List.of());
-        DraftWrite write = new DraftWrite.Save(
-                draft, expectedVersion(request), loop.unsupportedReason(Feature.DRAFT_VERSIONS) == null);
+                expectedVersion(request));
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
             Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
             if (saved == null) {
@@ -158,8 +134,85 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
             return new ApiResponse(
                     new DraftStore(done.before().tree(), key.namespace()).get(key) == null ? 201 : 200,
                     Map.of("ETag", EntityTag.of(saved.version())),
-                    summary(request, done.after(), saved));
+                    new DraftJson(done.after(), request.caller()).receipt(saved));
         });
+    }
+
+    private DraftWrite.Save save(
+            ApiRequest request, KeyWrite edit, int base, Note note, String audience, int expected) {
+        String author = note.author().isBlank() ? "anonymous" : note.author();
+        return new DraftWrite.Save(
+                new Draft(
+                        edit.key(),
+                        edit.value(),
+                        base,
+                        author,
+                        person(request.caller()),
+                        note.comment(),
+                        audience,
+                        0,
+                        0,
+                        0,
+                        List.of()),
+                expected,
+                loop.unsupportedReason(Feature.DRAFT_VERSIONS) == null);
+    }
+
+    /** Parses the body off the event loop, because it may be large. */
+    private void saveAll(ApiRequest request) {
+        String namespace = request.namespace();
+        loop.requireServing();
+        request.respond(request.context()
+                .vertx()
+                .executeBlocking(
+                        () -> {
+                            JsonObject body = request.json(OF_SAVE);
+                            return new ParsedBody(body, ReleaseBody.edits(namespace, body));
+                        },
+                        false)
+                .compose(parsed -> saveAll(request, parsed.body(), parsed.edits())));
+    }
+
+    private record ParsedBody(JsonObject body, List<KeyWrite> edits) {}
+
+    private Future<ApiResponse> saveAll(ApiRequest request, JsonObject body, List<KeyWrite> edits) {
+        String namespace = request.namespace();
+        Provenance by = ConfigWriteService.provenance(request, body);
+        String audience = initialAudience(namespace, object(body, FIRST), object(body, PLAN));
+        Map<String, Integer> replaced = ReleaseBody.expectedVersions(body);
+        List<DraftWrite.Save> saves = edits.stream()
+                .map(edit -> save(
+                        request,
+                        edit,
+                        version(edit.condition()),
+                        by.note(),
+                        audience,
+                        replaced.getOrDefault(edit.key().key(), 0)))
+                .toList();
+        return new ConfigWriteService(loop).apply(request, by, new DraftWrite.SaveAll(namespace, saves), done -> {
+            DraftStore drafts = new DraftStore(done.after().tree(), namespace);
+            DraftJson json = new DraftJson(done.after(), request.caller());
+            JsonArray saved =
+                    ApiJson.array(edits, edit -> json.receipt(Objects.requireNonNull(drafts.get(edit.key()))));
+            return new ApiResponse(201, Map.of(), new JsonObject().put("drafts", saved));
+        });
+    }
+
+    private static @Nullable JsonObject object(JsonObject body, String field) {
+        Object given = body.getValue(field);
+        if (given != null && !(given instanceof JsonObject)) {
+            throw ProblemException.badRequest("\"" + field + "\" must be an object");
+        }
+        return (JsonObject) given;
+    }
+
+    private String initialAudience(String namespace, @Nullable JsonObject first, @Nullable JsonObject plan) {
+        if (plan != null && first != null) {
+            throw ProblemException.badRequest("\"first\" and \"plan\" are mutually exclusive");
+        } else if (plan != null) {
+            return Draft.storedPlan(plans.validate(namespace, plan));
+        }
+        return first == null ? "" : new GrayRoutes(loop).initialAudience(first);
     }
 
     /** Returns the draft's initial audience, in stored form. */
@@ -207,7 +260,10 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
 
     /** Returns the expected draft version from the headers. */
     private static int expectedVersion(ApiRequest request) {
-        WriteCondition condition = request.condition();
+        return version(request.condition());
+    }
+
+    private static int version(WriteCondition condition) {
         return switch (condition.kind()) {
             case NONE, PRESENT -> ANY;
             case ABSENT -> 0;
@@ -226,21 +282,29 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
-    private void approve(ApiRequest request) {
+    private void review(ApiRequest request, boolean declines) {
         String namespace = request.namespace();
         AuthenticatedCaller caller = request.caller();
+        String verb = declines ? "decline" : "approve";
         if (isProgram(caller)) {
             throw ProblemException.conflict(
                     caller.who().kind() == Identity.IdentityType.TOKEN
-                            ? "an application token cannot approve drafts; sign in as a user, or use a personal access token"
+                            ? "an application token cannot " + verb
+                                    + " drafts; sign in as a user, or use a personal access token"
                             : "user '" + caller.who()
-                                    + "' has no password, so it is a service account and cannot approve drafts; if it belongs to a person,"
+                                    + "' has no password, so it is a service account and cannot " + verb
+                                    + " drafts; if it belongs to a person,"
                                     + " ask an administrator to set a password");
         } else if (caller.who().kind() != Identity.IdentityType.USER) {
-            throw ProblemException.notAllowed("approving a draft requires a signed-in user");
+            throw ProblemException.notAllowed("reviewing a draft requires a signed-in user");
         }
-        loop.require(Feature.REVIEWS);
-        if (!(request.json(Set.of("drafts")).getValue("drafts") instanceof JsonArray looked) || looked.isEmpty()) {
+        loop.require(declines ? Feature.DRAFT_DECLINES : Feature.REVIEWS);
+        JsonObject body = request.json(declines ? Set.of("drafts", ReleaseBody.COMMENT) : Set.of("drafts"));
+        String objection = declines ? ReleaseBody.note(request, body).comment() : null;
+        if (objection != null && objection.isBlank()) {
+            throw ProblemException.badRequest("declining a draft requires a reason in \"comment\"");
+        }
+        if (!(body.getValue("drafts") instanceof JsonArray looked) || looked.isEmpty()) {
             throw ProblemException.badRequest(
                     "\"drafts\" must list the reviewed drafts, for example {\"drafts\": [{\"key\": \"pool.max\","
                             + " \"version\": 1}]}");
@@ -254,8 +318,11 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
 
             seen.add(new DraftVersion(key, version));
         }
-        DraftWrite write = new DraftWrite.Approve(namespace, seen, person(caller));
+        DraftWrite write = new DraftWrite.Review(namespace, seen, person(caller), objection);
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
+            if (declines) {
+                return ApiResponse.ok(new JsonObject().put("declined", seen.size()));
+            }
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
             KeyedMessage missing = DraftApprovals.describeMissing(
                     caller.policy(),

@@ -1,5 +1,7 @@
 package io.latchkey.server.http.config;
 
+import static io.vertx.core.http.HttpMethod.POST;
+
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
@@ -21,27 +23,38 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Returns all values under a prefix in one response, either current or at a point in time. */
+/** Returns many values in one response: those of named keys, or all under a prefix, currently or at a point in time. */
 public record PointInTimeRoutes(HttpLoopContext loop) {
     static final String AT = "at";
     private static final String PARTLY = "partly";
 
+    private static final int NAMED_KEYS_MAX = 1_000;
     private static final int KEYS = 10_000;
     private static final int KEYS_MAX = 100_000;
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.read(
-                ConfigRoutes.NAMESPACE + "/values",
-                RequiredPermission.someKeys(),
-                this::values,
-                "prefix",
-                "after",
-                "limit",
-                AT,
-                PARTLY));
+        return List.of(
+                Endpoint.read(
+                        ConfigRoutes.NAMESPACE + "/values",
+                        RequiredPermission.someKeys(),
+                        this::values,
+                        "prefix",
+                        "after",
+                        "limit",
+                        AT,
+                        PARTLY),
+                Endpoint.of(
+                        POST,
+                        ConfigRoutes.NAMESPACE + "/values",
+                        RequiredPermission.someKeys(),
+                        this::namedValues,
+                        HttpLoopContext.CONSISTENCY));
     }
 
     /** @throws ProblemException if the parameter is not a time in the past */
@@ -66,36 +79,12 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
         int limit = request.query("limit", KEYS, 1, KEYS_MAX);
         PointInTime moment = pointInTime(loop, request);
         boolean partly = request.query(PARTLY, 0, 0, 1) == 1;
-        long bytesMax = loop.config().limits().responseBytesMax();
         loop.readInBackground(request, tree -> {
             ValueSource source = moment == null
                     ? currentValues(tree, namespace)
                     : historicalValues(tree, request.caller(), namespace, moment, partly);
-            ConfigReader.Bulk reader = loop.reader(tree, request.caller()).bulk(namespace);
-            JsonArray entries = new JsonArray();
-            JsonObject response = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
-            long bytes = 0;
-            String last = "";
-            for (String name : source.keys()) {
-                ConfigKey key = new ConfigKey(namespace, name);
-                boolean wanted = name.startsWith(prefix) && name.compareTo(after) > 0;
-                if (!wanted || !request.caller().canReadKey(namespace, name)) {
-                    continue;
-                }
-                ConfigKeyEntry entry = source.entry().apply(key);
-                if (entry == null) {
-                    continue;
-                }
-                byte[] value = reader.value(entry);
-                bytes += value.length;
-                if (entries.size() == limit || (bytes > bytesMax && !entries.isEmpty())) {
-                    // The response would be too large, so return a cursor.
-                    response.put("next", last);
-                    break;
-                }
-                entries.add(ApiJson.entry(entry, value));
-                last = name;
-            }
+            JsonObject response =
+                    page(request, tree, source, name -> name.startsWith(prefix) && name.compareTo(after) > 0, limit);
             List<String> unknown = source.unknown().stream()
                     .filter(name -> name.startsWith(prefix))
                     .sorted()
@@ -107,8 +96,53 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
                 new GrayHistoryJson(tree, namespace, request.caller())
                         .addActiveAt(PointInTimeView.of(new ConfigTree(tree), namespace, moment), response);
             }
-            return ApiResponse.ok(response.put("entries", entries));
+            return ApiResponse.ok(response);
         });
+    }
+
+    /** Uses POST because the names do not fit in a URL. */
+    private void namedValues(ApiRequest request) {
+        String namespace = request.namespace();
+        List<String> names = BodyFields.texts(request.json(Set.of("keys")), "keys");
+        if (names.isEmpty() || names.size() > NAMED_KEYS_MAX) {
+            throw ProblemException.badRequest(
+                    "\"keys\" must list 1 to " + NAMED_KEYS_MAX + " keys, but lists " + names.size());
+        }
+        names.forEach(name -> ReleaseBody.key(namespace, name));
+        loop.readInBackground(request, tree -> {
+            ValueSource source = new ValueSource(
+                    new TreeSet<>(names), List.of(), ConfigRoutes.requireNamespace(tree, namespace)::get);
+            return ApiResponse.ok(page(request, tree, source, name -> true, NAMED_KEYS_MAX));
+        });
+    }
+
+    private JsonObject page(
+            ApiRequest request, DataTree tree, ValueSource source, Predicate<String> wanted, int limit) {
+        String namespace = request.namespace();
+        ConfigReader.Bulk reader = loop.reader(tree, request.caller()).bulk(namespace);
+        JsonArray entries = new JsonArray();
+        JsonObject response = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
+        long bytes = 0;
+        String last = "";
+        for (String name : source.keys()) {
+            if (!wanted.test(name) || !request.caller().canReadKey(namespace, name)) {
+                continue;
+            }
+            ConfigKeyEntry entry = source.entry().apply(new ConfigKey(namespace, name));
+            if (entry == null) {
+                continue;
+            }
+            byte[] value = reader.value(entry);
+            bytes += value.length;
+            if (entries.size() == limit || (bytes > loop.config().limits().responseBytesMax() && !entries.isEmpty())) {
+                // The response would be too large, so return a cursor.
+                response.put("next", last);
+                break;
+            }
+            entries.add(ApiJson.entry(entry, value));
+            last = name;
+        }
+        return response.put("entries", entries);
     }
 
     /**

@@ -107,7 +107,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
             if (!(release instanceof Integer number)) {
                 throw ProblemException.badRequest("\"undo\" must contain release numbers, but contains " + release);
             }
-            preflight.rollBack(splitter -> new ReleaseWrite.Undo(namespace, number, force, splitter));
+            preflight.rollBack(splitter -> new ReleaseWrite.Undo(namespace, number, force, Map.of(), splitter));
         }
         if (body.containsKey(PointInTimeRoutes.AT)) {
             PointInTime moment = PointInTimeRoutes.pointInTime(loop, BodyFields.text(body, PointInTimeRoutes.AT));

@@ -166,13 +166,17 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
     }
 
     private void undo(ApiRequest request) {
-        JsonObject body =
-                request.json(Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, "force", SPLIT, ReleaseBody.OVERRIDE));
+        JsonObject body = request.json(Set.of(
+                ReleaseBody.AUTHOR, ReleaseBody.COMMENT, "force", ReleaseBody.VERSIONS, SPLIT, ReleaseBody.OVERRIDE));
         ReleaseSplitter splitter = new ReleaseSplitter(BodyFields.isTrue(body, SPLIT));
         boolean force = BodyFields.isTrue(body, "force");
         String namespace = request.namespace();
-        ConfigWrite write =
-                new ReleaseWrite.Undo(namespace, request.number("release", "the release number"), force, splitter);
+        ConfigWrite write = new ReleaseWrite.Undo(
+                namespace,
+                request.number("release", "the release number"),
+                force,
+                ReleaseBody.expectedVersions(body),
+                splitter);
 
         new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> rolledBack(request, done, splitter));
     }

@@ -16,6 +16,8 @@ import java.util.TreeSet;
 final class DraftOperations {
     static final List<Operation> ALL = List.of(
             new Operation("save draft", 45, DraftOperations::save),
+            new Operation("save drafts", 12, DraftOperations::saveAll),
+            new Operation("decline", 10, DraftOperations::decline),
             new Operation("read draft", 25, DraftOperations::read),
             new Operation("approve", 70, DraftOperations::approve),
             new Operation("discard draft", 12, DraftOperations::discard),
@@ -66,6 +68,63 @@ final class DraftOperations {
                             List.of(),
                             audience,
                             plan));
+        }
+    }
+
+    private static void saveAll(Run run, Random random) {
+        Attempt attempt = run.attempt(random);
+        Namespace namespace = attempt.namespace;
+        Map<String, String> changes = run.changes(random, namespace);
+        JsonObject replaced = new JsonObject();
+        for (String key : changes.keySet()) {
+            Namespace.Draft present = namespace.drafts.get(key);
+            if (present != null && random.nextInt(4) > 0) {
+                replaced.put(key, present.version());
+            }
+            attempt.rejectIf(present != null && !replaced.containsKey(key), Rejection.CONFLICT);
+        }
+        if (!attempt.writes(changes.keySet())
+                .send("POST", namespace.path() + "/drafts", Run.body(changes).put("versions", replaced))) {
+            return;
+        }
+        Set<String> requests = new TreeSet<>();
+        for (JsonObject saved : attempt.response().list("drafts")) {
+            String key = saved.getString("key");
+            requests.add(saved.getString("request"));
+            namespace.drafts.put(
+                    key,
+                    new Namespace.Draft(
+                            run.nextId(),
+                            saved.getInteger("version"),
+                            changes.get(key),
+                            namespace.liveVersion(key),
+                            attempt.actor,
+                            List.of(),
+                            null,
+                            null));
+        }
+        Invariant.OUTCOMES.checkEquals(1, requests.size(), "the number of review requests");
+    }
+
+    private static void decline(Run run, Random random) {
+        Attempt attempt = run.attempt(random);
+        Namespace namespace = attempt.namespace;
+        String key = pickDrafted(random, namespace);
+        Namespace.Draft draft = namespace.drafts.get(key);
+        JsonObject reviewed = new JsonObject().put("key", key).put("version", draft == null ? 1 : draft.version());
+        if (attempt.writes(List.of(key))
+                .rejectIf(
+                        attempt.actor == Actor.BOT
+                                || (draft != null && draft.author().person() == attempt.actor),
+                        Rejection.UNREVIEWED)
+                .rejectIf(draft == null, Rejection.NOT_FOUND)
+                .send(
+                        "POST",
+                        namespace.path() + "/declines",
+                        new JsonObject()
+                                .put("drafts", new JsonArray().add(reviewed))
+                                .put("comment", "no"))) {
+            namespace.drafts.put(key, draft.withApprovers(List.of()));
         }
     }
 

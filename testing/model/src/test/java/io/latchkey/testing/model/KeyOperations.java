@@ -116,7 +116,7 @@ final class KeyOperations {
     }
 
     private static void rollBack(Run run, Random random) {
-        Attempt attempt = run.attempt(random);
+        Attempt attempt = run.attempt(random).mayOverride(random);
         Namespace namespace = attempt.namespace;
         String key = Run.pick(random, namespace.keys);
         int version = Math.max(1, namespace.version(key) - random.nextInt(4));
@@ -146,6 +146,12 @@ final class KeyOperations {
         Namespace namespace = attempt.namespace;
         int number = recentRelease(attempt, random);
         boolean force = random.nextBoolean();
+        JsonObject body = new JsonObject().put("force", force);
+        if (force && random.nextBoolean()) { // The admin UI lists the versions that it discards.
+            JsonObject versions = new JsonObject();
+            namespace.keys.forEach(key -> versions.put(key, namespace.liveVersion(key)));
+            body = new JsonObject().put("versions", versions);
+        }
         Map<String, String> changes = new TreeMap<>();
         if (number > 0) {
             Namespace.Release undone = namespace.releases.get(number - 1);
@@ -157,11 +163,7 @@ final class KeyOperations {
                     .mayRejectIf(number <= namespace.purgedUpTo, Rejection.CONFLICT);
             changes.entrySet().removeIf(change -> Objects.equals(change.getValue(), namespace.value(change.getKey())));
         }
-        if (restores(attempt, changes)
-                .send(
-                        "POST",
-                        namespace.path() + "/releases/" + number + "/undo",
-                        new JsonObject().put("force", force))) {
+        if (restores(attempt, changes).send("POST", namespace.path() + "/releases/" + number + "/undo", body)) {
             namespace.publish(changes, attempt.origin(), true);
         }
     }

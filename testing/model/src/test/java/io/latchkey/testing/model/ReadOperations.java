@@ -2,10 +2,13 @@ package io.latchkey.testing.model;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.proto.GetDataRequest;
 
@@ -13,6 +16,7 @@ import org.apache.zookeeper.proto.GetDataRequest;
 final class ReadOperations {
     static final List<Operation> ALL = List.of(
             new Operation("get", 20, ReadOperations::get),
+            new Operation("get several", 6, ReadOperations::getSeveral),
             new Operation("subscribe", 20, ReadOperations::subscribe),
             new Operation("client port read", 6, ReadOperations::clientPort),
             new Operation("adapter read", 14, ReadOperations::adapter),
@@ -45,6 +49,9 @@ final class ReadOperations {
                             .map(page -> "/api/v1/namespaces/NS" + page),
                     Stream.of(
                             "/api/v1/namespaces",
+                            "/api/v1/attention",
+                            "/api/v1/attention?namespace=NS",
+                            "/api/v1/instances",
                             "/api/v1/search?q=mark",
                             "/api/v1/tree?path=/config/NS/KEY",
                             "/api/v1/tree?path=/config/NS",
@@ -89,6 +96,24 @@ final class ReadOperations {
                 .rejectIf(value == null, Rejection.NOT_FOUND)
                 .send("GET", KeyOperations.keyPath(random, attempt.namespace, "keys", key))) {
             Invariant.OUTCOMES.checkEquals(value, attempt.response().json().getString("value"), "the value");
+        }
+    }
+
+    private static void getSeveral(Run run, Random random) {
+        Attempt attempt = run.attempt(random).readsOnly();
+        Namespace namespace = attempt.namespace;
+        List<String> keys = List.of(Run.pick(random, namespace.keys), Run.pick(random, namespace.keys));
+        boolean readsAny = namespace.keys.stream().anyMatch(key -> attempt.account.canRead(namespace, key));
+        if (attempt.mayRejectIf(!readsAny, Rejection.FORBIDDEN)
+                .mayRejectIf(!namespace.exists, Rejection.NOT_FOUND)
+                .send("POST", namespace.path() + "/values", new JsonObject().put("keys", new JsonArray(keys)))) {
+            Map<String, String> expected = new TreeMap<>(namespace.values());
+            expected.keySet().removeIf(key -> !keys.contains(key) || !attempt.account.canRead(namespace, key));
+            Map<String, String> actual = new TreeMap<>();
+            attempt.response()
+                    .list("entries")
+                    .forEach(entry -> actual.put(entry.getString("key"), entry.getString("value")));
+            Invariant.OUTCOMES.checkEquals(expected, actual, "the values");
         }
     }
 

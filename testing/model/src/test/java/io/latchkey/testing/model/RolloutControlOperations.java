@@ -42,6 +42,18 @@ final class RolloutControlOperations {
         control(attempt, number, Run.pick(random, actions));
     }
 
+    /** Repeats the step of a rollout that is in one, which random operations reach too rarely to cover. */
+    static void pauseAndRepeat(Run run, Namespace namespace) {
+        for (int number : List.copyOf(namespace.rollouts.keySet())) {
+            Namespace.Rollout rollout = namespace.rollouts.get(number);
+            if (rollout.state().equals("running") && rollout.progress().step() > 0) {
+                control(new Attempt(run, Actor.ANN, namespace), number, "pause");
+                control(new Attempt(run, Actor.ANN, namespace), number, "repeat");
+                run.verify();
+            }
+        }
+    }
+
     static void control(Attempt attempt, int number, String action) {
         Namespace namespace = attempt.namespace;
         Namespace.Rollout rollout = controls(attempt, number);

@@ -214,8 +214,12 @@ final class RolloutObserver {
 
     private void checkDelivery(Namespace.Rollout rollout, String what) {
         Namespace.Pending change = rollout.change();
+        // A schedule that only deletes absent keys delivers nothing.
+        boolean empty = rollout.plan().steps().isEmpty()
+                && change.values().entrySet().stream()
+                        .allMatch(each -> each.getValue() == null && before.value(each.getKey()) == null);
         Invariant.REVIEWED.check(
-                !before.policy().review() || change.origin().approved(), () -> what + " without an approval");
+                empty || !before.policy().review() || change.origin().approved(), () -> what + " without an approval");
         Invariant.VALIDATED.check(
                 !before.rejectsAny(change.values(), change.origin().check()), () -> what + " with an invalid value");
     }

@@ -231,6 +231,9 @@ final class RolloutOperations {
             if (behavior > 1) {
                 attendGate(run, random, namespace);
             }
+            if (random.nextInt(4) == 0) {
+                RolloutControlOperations.pauseAndRepeat(run, namespace);
+            }
         }
         instance.close();
     }

@@ -164,8 +164,14 @@ final class Verifier {
                 "the type of " + where);
         Invariant.ATTRIBUTED.checkEquals(
                 expected.origin().author(), data.getString("author"), "the author of " + where);
-        Invariant.ATTRIBUTED.checkEquals(
-                expected.origin().overridden(), data.getBoolean("reviewBypassed"), "reviewBypassed in " + where);
+        Origin origin = expected.origin();
+        // Whether approvals that no policy requires count as a review depends on how their drafts are published.
+        if (!origin.waived() || origin.approvedBy().isEmpty()) {
+            Invariant.ATTRIBUTED.checkEquals(
+                    origin.overridden() && origin.approved(),
+                    data.getBoolean("reviewBypassed"),
+                    "reviewBypassed in " + where);
+        }
         verifyProvenance(Invariant.ATTRIBUTED, where, expected, data, "kind");
     }
 

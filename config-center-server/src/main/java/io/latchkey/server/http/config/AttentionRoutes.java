@@ -1,0 +1,105 @@
+package io.latchkey.server.http.config;
+
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.Draft;
+import io.latchkey.server.config.DraftStore;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.delivery.DeliveryReport;
+import io.latchkey.server.delivery.DeliveryState;
+import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the pending and failed changes of all namespaces, limited to the keys that the caller may read. */
+public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
+    private static final String NAMESPACE = "namespace";
+
+    /** The maximum length of each list. */
+    private static final int LISTED_MAX = 1_000;
+
+    /** Supplies the rollouts that are active or have failed. */
+    public interface Rollouts {
+        Stream<JsonObject> list(DataTree tree, AuthenticatedCaller caller, Predicate<String> namespaces);
+    }
+
+    public List<Endpoint> endpoints() {
+        return List.of(Endpoint.read("/api/v1/attention", RequiredPermission.SIGNED_IN, this::list, NAMESPACE));
+    }
+
+    private void list(ApiRequest request) {
+        String only = request.query(NAMESPACE);
+        Predicate<String> wanted = name -> only == null || only.equals(name);
+        AuthenticatedCaller caller = request.caller();
+        loop.readInBackground(request, tree -> {
+            ConfigTree config = new ConfigTree(tree);
+            DraftJson drafts = new DraftJson(config, caller);
+            Stream<JsonObject> rejected =
+                    loop
+                            .dependencies()
+                            .deliveries()
+                            .namespaces((who, ack) -> !ack.refused().isEmpty())
+                            .stream()
+                            .filter(wanted)
+                            .flatMap(name -> rejected(config, caller, name));
+            Stream<JsonObject> reviews = config.namespaces().stream()
+                    .filter(wanted)
+                    .filter(name -> new DraftStore(tree, name).count() > 0
+                            && NamespaceSettings.reviewingNamespace(tree, name) != null)
+                    .flatMap(name -> reviews(drafts, name));
+            return ApiResponse.ok(new JsonObject()
+                    .put(
+                            "rollouts",
+                            ApiJson.array(rollouts.list(tree, caller, wanted).limit(LISTED_MAX), each -> each))
+                    .put("rejected", ApiJson.array(rejected.limit(LISTED_MAX), each -> each))
+                    .put("reviews", ApiJson.array(reviews.limit(LISTED_MAX), each -> each)));
+        });
+    }
+
+    /** Omits the reasons, which can quote values and would therefore be audited on every poll. */
+    private Stream<JsonObject> rejected(ConfigTree config, AuthenticatedCaller caller, String namespace) {
+        Map<String, Set<String>> instances = new TreeMap<>();
+        for (DeliveryReport.ClientStatus client :
+                DeliveryRoutes.current(loop, config, namespace).clients()) {
+            for (RejectedValue each : client.refused()) {
+                if (client.state() != DeliveryState.OFFLINE
+                        && each.state() == DeliveryState.REFUSED
+                        && caller.canReadKey(namespace, each.key())) {
+                    instances
+                            .computeIfAbsent(each.key(), key -> new HashSet<>())
+                            .add(client.known().who().instance());
+                }
+            }
+        }
+        return instances.entrySet().stream()
+                .map(each -> new JsonObject()
+                        .put(NAMESPACE, namespace)
+                        .put("key", each.getKey())
+                        .put("instances", each.getValue().size()));
+    }
+
+    /** Describes each request by its first draft. */
+    private static Stream<JsonObject> reviews(DraftJson json, String namespace) {
+        return json
+                .readable(namespace)
+                .collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(drafts -> json.summary(drafts.get(0)).put("drafts", drafts.size()));
+    }
+}

@@ -1,0 +1,76 @@
+package io.latchkey.server.http.config;
+
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.HttpSubscribers;
+import io.latchkey.server.delivery.SubscriberEntry;
+import io.latchkey.server.delivery.SubscriberPresence;
+import io.latchkey.server.http.support.ApiJson;
+import io.latchkey.server.http.support.ApiRequest;
+import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.Endpoint;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.RequiredPermission;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Lists the instances that subscribe over HTTP. They have no session, so the list of sessions omits them. */
+public record InstanceRoutes(HttpLoopContext loop) {
+    private static final int LISTED_MAX = 10_000;
+
+    public List<Endpoint> endpoints() {
+        return List.of(Endpoint.read("/api/v1/instances", RequiredPermission.SIGNED_IN, this::list));
+    }
+
+    private static boolean usesHttp(ConfigSubscriber who) {
+        return who.feed() == HttpSubscribers.FEED || !who.isPush();
+    }
+
+    private void list(ApiRequest request) {
+        DeliveryTable deliveries = loop.dependencies().deliveries();
+        loop.readInBackground(request, tree -> {
+            List<ConfigSubscriber> connected = new ArrayList<>();
+            for (String namespace : deliveries.namespaces((who, ack) -> usesHttp(who))) {
+                for (SubscriberEntry entry : deliveries.of(tree, namespace)) {
+                    if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
+                        connected.add(entry.who());
+                    }
+                }
+            }
+            Collection<List<ConfigSubscriber>> instances = connected.stream()
+                    .filter(who -> usesHttp(who) && request.caller().canReadAnyUnder(DeliveryRoutes.followed(who)))
+                    .collect(Collectors.groupingBy(
+                            who -> List.of(
+                                    who.application(),
+                                    who.instance(),
+                                    who.identity().name()),
+                            LinkedHashMap::new,
+                            Collectors.toList()))
+                    .values();
+            return ApiResponse.ok(new JsonObject()
+                    .put("total", instances.size())
+                    .put("instances", ApiJson.array(instances.stream().limit(LISTED_MAX), InstanceRoutes::json)));
+        });
+    }
+
+    private static JsonObject json(List<ConfigSubscriber> subscriptions) {
+        ConfigSubscriber first = subscriptions.get(0);
+        return new JsonObject()
+                .put("application", first.application())
+                .put("instance", first.instance())
+                .put("identity", first.identity().name())
+                .put("address", first.address())
+                .put(
+                        "reads",
+                        ApiJson.array(
+                                subscriptions.stream()
+                                        .map(who ->
+                                                who.namespace() + (who.prefix().isEmpty() ? "" : "/" + who.prefix()))
+                                        .distinct(),
+                                each -> each));
+    }
+}

@@ -1,0 +1,85 @@
+package io.latchkey.server.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Waiting;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The lists that span namespaces or keys: pending work, HTTP instances and named values. */
+class AttentionApiTest extends RolloutApiTestBase {
+    private List<JsonObject> attention(String namespace, String list, String caller) {
+        return objects(ok(get("/api/v1/attention?namespace=" + namespace, caller)), list);
+    }
+
+    @Test
+    void a_rolled_back_rollout_is_listed_until_its_key_is_published() throws Exception {
+        rejectNewValue(fleet("failed", 1));
+        ok(send("failed/rollouts", "'changes': [{'key': 'min', 'value': '0'}], " + at(Duration.ofDays(1))));
+        ok(start("failed", "'steps': ['1', 'all'], " + LONG_HOLD));
+        long endedMs = awaitState("failed/rollouts/2", "rolled-back")
+                .getJsonObject("outcome")
+                .getLong("timeMs");
+
+        assertThat(attention("failed", "rollouts", admin))
+                .map(each -> each.getString("state"))
+                .containsExactly("rolled-back", "scheduled");
+        assertThat(attention("failed", "rollouts", somebody("limited", "read failed/min")))
+                .hasSize(1);
+
+        Waiting.until("the clock has advanced", () -> System.currentTimeMillis() > endedMs + 1);
+        publish("failed", "max", "3");
+        assertThat(attention("failed", "rollouts", admin))
+                .map(each -> each.getString("state"))
+                .containsExactly("scheduled");
+    }
+
+    @Test
+    void a_rejected_value_is_listed_for_its_readers_until_it_is_replaced() throws Exception {
+        rejectNewValue(fleet("picky", 2));
+        JsonObject rejected = body("'namespace': 'picky', 'key': 'max', 'instances': 2");
+
+        publish("picky", "max", "2");
+        Waiting.until(
+                "both instances reject the value",
+                () -> attention("picky", "rejected", admin).equals(List.of(rejected)));
+        assertThat(attention("picky", "rejected", somebody("outsider", "read picky/min")))
+                .isEmpty();
+
+        publish("picky", "max", "3");
+        assertThat(attention("picky", "rejected", admin)).isEmpty();
+    }
+
+    @Test
+    void only_http_subscribers_are_listed_as_instances() throws Exception {
+        fleet("polled", 1);
+        ok(send(
+                "polled/subscriptions",
+                "'id': 'subscription-1', 'instance': 'web-1', 'application': 'web', 'sequence': 1"));
+
+        assertThat(objects(ok(get("/api/v1/instances", admin)), "instances"))
+                .map(each -> each.getString("instance") + each.getJsonArray("reads"))
+                .containsExactly("web-1[\"polled\"]");
+        assertThat(ok(get("/api/v1/instances", somebody("other", "read billing/")))
+                        .getInteger("total"))
+                .isZero();
+    }
+
+    @Test
+    void named_values_omit_absent_and_unreadable_keys() {
+        String keys = "'keys': ['pool.max', 'db/url', 'absent']";
+
+        assertThat(objects(ok(send("orders/values", keys)), "entries"))
+                .map(each -> each.getString("value"))
+                .containsExactly("secret-url", "17");
+        assertThat(objects(
+                        ok(post(API + "orders/values", body(keys), somebody("pool", "read orders/pool.max"))),
+                        "entries"))
+                .map(each -> each.getString("key"))
+                .containsExactly("pool.max");
+        rejected(send("orders/values", "'keys': []"), 400, "1 to 1000 keys");
+        rejected(send("orders/values", "'keys': ['a//b']"), 400, "invalid key");
+    }
+}
