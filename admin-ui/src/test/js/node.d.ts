@@ -15,3 +15,4 @@ declare module 'node:assert/strict' {
 declare module 'node:fs' {
   export function readFileSync(path: URL, encoding: 'utf8'): string;
 }
+declare const process: { env: Record<string, string> };

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { formatCountdown, formOf, isScheduled, NO_PLAN, parseSteps, planOf, withRollouts } from '../../main/resources/admin-ui/js/logic/rollout.js';
+import { formatCountdown, formOf, isLocalTime, isScheduled, NO_PLAN, parseSteps, planOf, withRollouts } from '../../main/resources/admin-ui/js/logic/rollout.js';
 
 test('steps always end with all instances', () => {
   assert.deepEqual(parseSteps('1, 25%, all'), ['1', '25%', 'all']);
   assert.deepEqual(parseSteps(' 2，50％ '), ['2', '50%', 'all']);
   assert.deepEqual(parseSteps('10% 100%'), ['10%', 'all']);
+  assert.deepEqual(parseSteps('1 gate'), ['1', 'gate', 'all']);
   assert.deepEqual(parseSteps('ALL'), ['all']);
 });
 
@@ -19,8 +20,13 @@ test('a form without steps or a time has no plan', () => {
 });
 
 test('an invalid form never becomes an immediate release', () => {
-  assert.throws(() => planOf({ ...NO_PLAN, stepped: true, steps: 'half' }));
-  assert.throws(() => planOf({ ...NO_PLAN, scheduled: true, at: '' }));
+  assert.equal(planOf({ ...NO_PLAN, stepped: true, steps: 'half' }), null);
+  assert.equal(planOf({ ...NO_PLAN, scheduled: true, at: '' }), null);
+});
+
+test('a time that daylight saving time skips is invalid', () => {
+  process.env.TZ = 'Europe/Berlin';
+  assert.deepEqual(['2027-03-28T01:30', '2027-03-28T02:30', '2027-03-28T03:30:15'].map(isLocalTime), [true, false, true]);
 });
 
 test('the plan of a draft survives editing unchanged', () => {
@@ -29,7 +35,7 @@ test('the plan of a draft survives editing unchanged', () => {
     const plan = { steps: ['1', '25%', 'all'], holdMs, onHarm: 'pause', exclude: ['batch'], at };
     assert.deepEqual(planOf(formOf(plan)), plan);
   }
-  assert.deepEqual(planOf(formOf({ steps: [], holdMs: 300_000, onHarm: 'rollback', at })), { at });
+  assert.deepEqual(planOf(formOf({ steps: [], holdMs: 300_000, onHarm: 'rollback', at })), { steps: [], at });
 });
 
 test('a paused schedule has not started', () => {

@@ -12,7 +12,7 @@ const server = async (/** @type {string} */ path, /** @type {any} */ { method, h
 Object.assign(globalThis, { fetch: server, localStorage: { getItem: () => 'en' }, addEventListener: () => {} });
 const api = await import(`${'../../main/resources/admin-ui/js'}/api.js`);
 
-const text = { value: 'x', encoding: 'utf-8' };
+const steps = [{ key: 'key', before: { version: 7 }, after: { value: 'x', encoding: 'utf-8' } }];
 const match = () => sent.headers['If-Match'];
 
 /**
@@ -20,14 +20,13 @@ const match = () => sent.headers['If-Match'];
  * @type {Record<string, [send: () => Promise<any>, seen: () => any]>}
  */
 const VERSIONED = {
-  publish: [() => api.publish('ns', 'key', text, 7, 'ann', ''), match],
-  remove: [() => api.remove('ns', 'key', 7, 'ann', ''), match],
-  rollback: [() => api.rollback('ns', 'key', 3, 7, 'ann', ''), match],
-  saveDraft: [() => api.saveDraft('ns', 'key', text, { base: 2, over: 7, author: 'ann', comment: '' }), match],
+  publishRelease: [() => api.publishRelease('ns', { changes: api.toChanges(steps) }), () => `"${sent.body.changes[0].ifVersion}"`],
+  undoRelease: [() => api.undoRelease('ns', 3, { versions: api.versionsOf(steps) }), () => `"${sent.body.versions.key}"`],
+  rollback: [() => api.rollback('ns', 'key', 7, { version: 3 }), match],
+  decline: [() => api.decline('ns', [{ key: 'key', version: 7 }], 'no'), () => `"${sent.body.drafts[0].version}"`],
   discardDraft: [() => api.discardDraft('ns', 'key', 7), match],
   approve: [() => api.approve('ns', [{ key: 'key', version: 7 }]), () => `"${sent.body.drafts[0].version}"`],
   changeAudience: [() => api.changeAudience('ns', 1, 7, { percent: 10 }), () => `"${sent.body.version}"`],
-  resumeRollout: [() => api.resumeRollout('ns', 1, 7, 'ann'), () => `"${sent.body.version}"`],
   saveSettings: [() => api.saveSettings('ns', { version: 7 }), () => `"${sent.body.version}"`],
   putUser: [() => api.putUser('ann', { version: 7 }), () => `"${sent.body.version}"`],
   putRole: [() => api.putRole('team', [], 7), () => `"${sent.body.version}"`],
@@ -39,14 +38,14 @@ const VERSIONED = {
 
 /** Writes that take versions from their caller or need none, with the reason. */
 const EXEMPT = {
-  publishRelease: 'ifVersion of each change, version of each draft',
+  saveDrafts: 'versions of the replaced drafts',
+  valuesOf: 'modifies no stored data',
+  previewRollout: 'modifies no stored data',
   startGray: 'ifVersion of each change',
   startRollout: 'ifVersion of each change',
-  pauseRollout: 'safe at any step',
-  abortRollout: 'reverts to whatever is published',
+  controlRollout: 'version of the rollout, to resume or promote it',
   promoteGray: 'versions of the keys',
   restore: 'versions of the keys',
-  undoRelease: 'the release records the versions that it created',
   abortGray: 'reverts to whatever is published',
   createNamespace: 'leaves an existing namespace unchanged',
   deleteNamespace: 'rejected while the namespace has keys',

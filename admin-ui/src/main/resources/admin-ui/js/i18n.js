@@ -45,9 +45,9 @@ function format(kind, options) {
 export const formatMinute = ms => format(Intl.DateTimeFormat, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' }).format(ms);
 
 /** Formats epoch milliseconds as a date and time. */
-export const formatDateTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium' }).format(ms);
+export const formatDateTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23' }).format(ms);
 
-export const formatZonedTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'long' }).format(ms);
+export const formatZonedTime = ms => format(Intl.DateTimeFormat, { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' }).format(ms);
 
 /** The browser's time zone, such as Asia/Shanghai. */
 export const timeZone = () => format(Intl.DateTimeFormat, {}).resolvedOptions().timeZone;

@@ -16,7 +16,7 @@ export function UserRollouts({ user }) {
 /** Aborts them if the form requests it. One that fails does not keep the others running. */
 export async function abortRolloutsIfRequested(form, user) {
   if (!form.elements.abortRollouts?.checked) return;
-  const results = await Promise.allSettled(visible(user).map(({ namespace, number }) => api.abortRollout(namespace, number, '')));
+  const results = await Promise.allSettled(visible(user).map(({ namespace, number }) => api.controlRollout(namespace, number, 'abort', {})));
   for (const result of results) {
     if (result.status === 'rejected') throw result.reason;
   }

@@ -1,5 +1,5 @@
 // Cluster, session and znode endpoints.
-import { call, callAsAdmin, json, query, TIMEOUT_MS } from './transport.js';
+import { call, callAsAdmin, json, orIfAbsent, query, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
 /** The client ports of this server. A port is negative if it is disabled. */
@@ -20,6 +20,12 @@ export async function sessions() {
   const answer = await call('GET', '/sessions');
   return { ...answer, sessions: answer.sessions.map(session => ({ ...session, ...session.connection })) };
 }
+/** Lists the sessions and, in the same form, the instances that subscribe over HTTP. */
+export async function clients() {
+  const [answer, { instances, total }] = await Promise.all([sessions(), call('GET', '/instances').catch(orIfAbsent({ instances: [], total: 0 }))]);
+  return { total: answer.total + total, sessions: [...answer.sessions, ...instances.map(one => ({ ...one, id: one.instance, user: one.identity || undefined, ephemerals: [] }))] };
+}
+
 export const endSession = id => callAsAdmin('DELETE', `/sessions/${id}`);
 
 const at = (path, more = {}) => `/tree${query({ path, ...more })}`;

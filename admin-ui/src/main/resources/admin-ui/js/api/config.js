@@ -1,15 +1,10 @@
 // Namespace, key and version endpoints.
-import { toBytes } from '../logic/content.js';
-import { isText } from '../logic/draft.js';
-import { authorHeaders, call, json, query, send, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, query, send, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 const segments = key => key.split('/').map(encodeURIComponent).join('/');
 const keyPath = (ns, key) => `${namespacePath(ns)}/keys/${segments(key)}`;
 export const draftPath = (ns, key) => `${namespacePath(ns)}/drafts/${segments(key)}`;
-
-/** The Content-Type header for a value. @return {Record<string, string>} */
-export const contentTypeHeader = content => ({ 'Content-Type': isText(content) ? 'text/plain; charset=utf-8' : 'application/octet-stream' });
 
 export const namespaces = () => call('GET', '/namespaces');
 export const createNamespace = name => call('PUT', namespacePath(name));
@@ -41,8 +36,20 @@ export async function valuesAt(ns, at) {
   } while (after);
   return { entries, gray, unknown: /** @type {string[]} */ (page.unknown ?? []) };
 }
-/** Loads up to `limit` values after the given key. */
-export const valuesAfter = (ns, { after, limit }) => call('GET', `${namespacePath(ns)}/values${query({ after, limit })}`);
+const NAMED_KEYS_MAX = 1000;
+
+/** Loads the values of the keys that exist. @param {string} ns @param {string[]} names @return {Promise<Map<string, any>>} */
+export async function valuesOf(ns, names) {
+  const found = new Map();
+  for (let rest = [...names].sort(); rest.length;) {
+    const asked = rest.slice(0, NAMED_KEYS_MAX);
+    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values`, json({ keys: asked })).catch(orIfAbsent({ entries: [] }));
+    for (const entry of entries) found.set(entry.key, entry);
+    rest = rest.filter(name => name > next);
+  }
+  return found;
+}
+
 const editorPath = (ns, key, window) => `${namespacePath(ns)}/editors/${segments(key)}?window=${window}`;
 /** Registers this window as an editor of the key and returns the other editors. */
 export const openKey = (ns, key, window, author) => send('PUT', editorPath(ns, key, window), { headers: authorHeaders(author, '') });
@@ -56,22 +63,15 @@ export async function keys(ns, signal) {
   const all = [];
   let after = '';
   do {
-    const page = await call('GET', `${namespacePath(ns)}/keys${query({ limit: 1000, after })}`, { signal });
+    const page = await call('GET', `${namespacePath(ns)}/keys${query({ limit: 10_000, after })}`, { signal });
     all.push(...page.keys);
     after = page.next ?? '';
   } while (after);
   return all;
 }
 
-/** @param content text or bytes, sent unmodified */
-export const publish = (ns, key, content, version, author, comment) =>
-  call('PUT', keyPath(ns, key), { headers: { ...contentTypeHeader(content), ...versionHeaders(version), ...authorHeaders(author, comment) }, body: toBytes(content) });
-
-export const remove = (ns, key, version, author, comment) =>
-  call('DELETE', keyPath(ns, key), { headers: { ...versionHeaders(version), ...authorHeaders(author, comment) } });
-
-export const rollback = (ns, key, version, current, author, comment) =>
-  call('POST', `${namespacePath(ns)}/rollback/${segments(key)}`, {
-    headers: { 'Content-Type': 'application/json', ...versionHeaders(current) },
-    body: JSON.stringify({ version, author, comment }),
-  });
+/** @param current the expected version @param request the version to restore, with the author and comment */
+export const rollback = (ns, key, current, request) => {
+  const { headers, body } = json(request);
+  return call('POST', `${namespacePath(ns)}/rollback/${segments(key)}`, { headers: { ...headers, ...versionHeaders(current) }, body });
+};

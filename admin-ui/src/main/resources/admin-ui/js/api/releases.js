@@ -1,8 +1,8 @@
 // Release, gray release, draft and delivery endpoints.
 import { toBase64, toBytes } from '../logic/content.js';
-import { ABSENT, isText } from '../logic/draft.js';
-import { contentTypeHeader, draftPath } from './config.js';
-import { authorHeaders, call, json, query, versionHeaders } from './transport.js';
+import { isText } from '../logic/draft.js';
+import { draftPath } from './config.js';
+import { authorHeaders, call, json, orIfAbsent, query, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
@@ -12,11 +12,16 @@ import { namespacePath } from './urls.js';
  * @param {string} key
  * @param {Content|null} content null to delete the key
  */
-export function toChange(key, content) {
+function toChange(key, content) {
   if (!content) return { key, delete: true };
   if (isText(content)) return { key, value: content.value };
   return { key, valueBase64: content.encoding === 'base64' ? content.value : toBase64(toBytes(content)) };
 }
+
+/** Converts steps to changes that are conditional on the displayed versions. @param {import('../logic/plan.js').Step[]} steps */
+export const toChanges = steps => steps.map(({ key, before, after }) => ({ ...toChange(key, after), ifVersion: before?.version ?? 0 }));
+/** @param {import('../logic/plan.js').Step[]} steps */
+export const versionsOf = steps => Object.fromEntries(steps.map(({ key, before }) => [key, before?.version ?? 0]));
 
 const releasesPath = ns => `${namespacePath(ns)}/releases`;
 export const releases = (ns, limit, before) => call('GET', `${releasesPath(ns)}${query({ limit, before })}`);
@@ -34,7 +39,7 @@ export async function grayEventsOf(ns, key, sinceMs) {
 export const release = (ns, number) => call('GET', `${releasesPath(ns)}/${number}`);
 /**
  * @param {string} ns
- * @param {{author?: string, comment?: string, changes?: object[], drafts?: {key: string, version: number}[], dryRun?: boolean, override?: boolean}} request
+ * @param {{author?: string, comment?: string, changes?: object[], drafts?: {key: string, version: number}[], dryRun?: boolean, override?: boolean, rollout?: boolean}} request
  * @param {AbortSignal} [signal]
  */
 export const publishRelease = (ns, request, signal) => call('POST', releasesPath(ns), { ...json(request), signal });
@@ -47,13 +52,13 @@ export const preflight = (ns, parts) =>
   call('POST', `${namespacePath(ns)}/preflight`, json({
     releases: parts.map(part => Object.fromEntries(part.map(({ key, after }) => [key, after && toBytes(after).length]))),
   }));
-export const undoRelease = (ns, number, request) => call('POST', `${releasesPath(ns)}/${number}/undo`, json(request));
+/** Creates several releases if one cannot hold the rollback, and returns the last. */
+export async function undoRelease(ns, number, request) {
+  const result = await call('POST', `${releasesPath(ns)}/${number}/undo`, json({ ...request, split: true }));
+  return result.more ? undoRelease(ns, number, request) : result;
+}
 
-/**
- * @param {string} ns
- * @param {{at: string, versions: Record<string, number>, author: string, comment: string}} request `versions`: the expected current
- *   version of each key to restore
- */
+/** @param {string} ns @param {{at: string, versions: Record<string, number>}} request `versions`: the expected current version of each key to restore */
 export const restore = (ns, request) => call('POST', `${namespacePath(ns)}/restore`, json(request));
 
 export const delivery = (ns, { zxid, known, waitMs }, signal) =>
@@ -76,18 +81,14 @@ export const abortGray = (ns, number, author) => call('DELETE', grayPath(ns, num
 /** @param {{author: string, comment: string, versions: Record<string, number>}} request `versions`: the expected current version of each key */
 export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns, number)}/promote`, json(request));
 
-export const drafts = ns => call('GET', `${namespacePath(ns)}/drafts`);
+/** @param {string} ns @param {string} [request] lists only its drafts, with their values */
+export const drafts = (ns, request) => call('GET', `${namespacePath(ns)}/drafts${query({ request })}`);
 export const draft = (ns, key) => call('GET', draftPath(ns, key));
-/**
- * @param {string} ns
- * @param {string} key
- * @param {Content|null} content null to propose deleting the key
- * @param {{base: number, over: number, first?: object, plan?: object, author: string, comment: string}} request `over`: version of the draft to replace,
- *   or 0; `first`: audience of the gray release, if any; `plan`: rollout plan, if any
- */
-export const saveDraft = (ns, key, content, { base, over, first, plan, author, comment }) =>
-  call('PUT', `${draftPath(ns, key)}${query({ base, first: first && JSON.stringify(first), plan: plan && JSON.stringify(plan), deletion: content ? undefined : 'true' })}`,
-    { headers: { ...contentTypeHeader(content ?? ABSENT), ...versionHeaders(over), ...authorHeaders(author, comment) }, body: toBytes(content ?? ABSENT) });
+export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request));
 export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, key), { headers: versionHeaders(version) });
 /** @param {{key: string, version: number}[]} seen */
 export const approve = (ns, seen) => call('POST', `${namespacePath(ns)}/approvals`, json({ drafts: seen }));
+export const decline = (ns, seen, comment) => call('POST', `${namespacePath(ns)}/declines`, json({ drafts: seen, comment }));
+
+/** During a rolling upgrade, a load balancer can route the request to a server without this endpoint. @param {string} [namespace] */
+export const attention = namespace => call('GET', `/attention${query({ namespace })}`).catch(orIfAbsent({ rollouts: [], rejected: [], reviews: [] }));

@@ -1,12 +1,13 @@
 // HTTP transport for the API described in /openapi.yaml.
 import { t } from '../i18n.js';
+import { withoutCliAdvice } from '../logic/advice.js';
 import { API_ROOT } from './urls.js';
 
 /** Translates the problem type. The detail is the server's untranslated text. */
 function problemMessage({ type = '', title = '', detail = '' }) {
   const key = `problem.${type.split(':').at(-1)}`;
   const kind = t(key);
-  return [kind === key ? title : kind, detail].filter(Boolean).join(': ');
+  return [kind === key ? title : kind, withoutCliAdvice(detail)].filter(Boolean).join(': ');
 }
 
 /** An error response (RFC 9457 problem details). */
@@ -18,6 +19,12 @@ export class Problem extends Error {
     this.body = body;
   }
 }
+
+/** Returns a rejection handler that replaces a 404 response. For example, a namespace does not exist until its first key is published. */
+export const orIfAbsent = fallback => e => { if (e.status === 404) return fallback; throw e; };
+
+/** Whether a write failed because of a concurrent update. @param {any} e */
+export const isVersionConflict = e => e.status === 412 || e.body?.type === 'urn:latchkey:problem:changed-since';
 
 /** The request received no response. Browsers report only "Failed to fetch". */
 export class NetworkError extends Error {}

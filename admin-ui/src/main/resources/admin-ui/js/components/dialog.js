@@ -25,7 +25,7 @@ export function Dialog({ title, small, onClose, children }) {
   useEffect(() => {
     const before = document.activeElement;
     dialog.current.showModal();
-    initialFocus(dialog.current)?.focus();
+    initialFocus(dialog.current)?.focus({ preventScroll: true });
     return () => { restoreFocus(before); };
   }, []);
   return html`<dialog ref=${dialog} class=${small ? 'small' : ''} aria-label=${title} onClose=${onClose}>

@@ -9,6 +9,8 @@ import { Download } from './file-buttons.js';
 import { Icon } from './icon.js';
 import { DifferenceCount, useReveal } from './value.js';
 
+export const versionLabel = version => (version?.version ? t('key.version', { n: version.version }) : t('publish.new'));
+
 export const sizeOf = content => formatNumber(toBytes(content).length);
 
 export function BinaryValue({ name, content }) {

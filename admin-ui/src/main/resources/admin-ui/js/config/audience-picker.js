@@ -5,7 +5,7 @@ import { audienceOf, describeAudience, hasRule, NOTHING_CHOSEN } from '../logic/
 import { byApplication, labelsOf } from '../logic/delivery.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { Recipients } from './recipients.js';
-import { ScheduleFields, StepFields } from './rollout-plan.js';
+import { PlanPreview, ScheduleFields, StepFields } from './rollout-plan.js';
 
 const Checkbox = ({ label, checked, some = false, onChange, children }) => html`<label class="choice"><input type="checkbox" aria-label=${label} checked=${checked}
   ref=${element => { if (element) element.indeterminate = some && !checked; }} onChange=${e => onChange(e.target.checked)} />${children}</label>`;
@@ -58,22 +58,18 @@ export function GrayTargets({ choice, recipients, onChange }) {
 
 /**
  * Chooses between all instances, a rollout and a gray release. Only the first two can be scheduled.
- * @param choice the gray release audience, or null
- * @param onChange absent if gray releases are not offered
+ * @param choice the gray release audience, if any
+ * @param stepsOnly whether a rollout is required
+ * @param onChange receives the changed fields of the form
  */
-export function AudiencePicker({ choice = null, planForm, recipients, onChange, onPlanForm }) {
-  const select = (audience, stepped) => () => {
-    onChange?.(audience);
-    onPlanForm({ ...planForm, stepped, scheduled: planForm.scheduled && !audience });
-  };
+export function AudiencePicker({ choice, planForm, stepsOnly, recipients, preview, onChange }) {
+  const option = (id, audience, stepped, label) => html`<label class="choice"><input type="radio" name="to" id=${id} disabled=${stepsOnly && !stepped}
+    checked=${planForm.stepped === stepped && !choice === !audience} onChange=${() => onChange({ choice: audience, plan: { ...planForm, stepped, scheduled: planForm.scheduled && !audience } })} />${label}</label>`;
+  const onPlan = plan => onChange({ plan });
   return html`<fieldset class="part"><legend class="unseen">${t('audience.to')}</legend>
-    <div class="row">
-      <label class="choice"><input type="radio" name="to" checked=${!choice && !planForm.stepped} onChange=${select(null, false)} />${t('audience.all')}</label>
-      <label class="choice"><input type="radio" name="to" id="stepped" checked=${planForm.stepped} onChange=${select(null, true)} />${t('rollout.choose')}</label>
-      ${onChange && html`<label class="choice"><input type="radio" name="to" id="some" checked=${Boolean(choice)} onChange=${select(NOTHING_CHOSEN, false)} />${t('audience.some')}</label>`}
-    </div>
-    ${planForm.stepped && html`<${StepFields} form=${planForm} unobserved=${recipients.known && !recipients.subscribers.length} onChange=${onPlanForm} />`}
-    ${choice ? html`<${GrayTargets} choice=${choice} recipients=${recipients} onChange=${onChange} />`
-      : html`<${Recipients} of=${recipients} /><${ScheduleFields} form=${planForm} onChange=${onPlanForm} />`}
+    <div class="row">${option('all', null, false, t('audience.all'))}${option('stepped', null, true, t('rollout.choose'))}${option('some', NOTHING_CHOSEN, false, t('audience.some'))}</div>
+    ${planForm.stepped && html`<${StepFields} form=${planForm} onChange=${onPlan}><${PlanPreview} preview=${preview} confirms /></${StepFields}>`}
+    ${choice ? html`<${GrayTargets} choice=${choice} recipients=${recipients} onChange=${next => onChange({ choice: next })} />`
+      : html`<${Recipients} of=${recipients} /><${ScheduleFields} form=${planForm} onChange=${onPlan} />`}
   </fieldset>`;
 }

@@ -2,7 +2,6 @@
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Icon } from '../components/icon.js';
-import { lazy, NoPlaceholder } from '../components/lazy.js';
 import { Skeleton } from '../components/skeleton.js';
 import { ValueDiff } from '../components/value-diff.js';
 import { usePermission } from '../hooks/permission.js';
@@ -15,11 +14,10 @@ import { matches } from '../logic/filter.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { stepOf } from '../logic/plan.js';
 import { route, setQuery } from '../state.js';
+import { confirmChange } from './change.js';
 import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
 import { RemoteClusters } from './remote-clusters.js';
 import { ValueCells } from './value-cells.js';
-
-const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.ChangesDialog), NoPlaceholder);
 
 /** @typedef {import('../logic/comparison.js').Row} Row */
 /** Rows to copy from one column to another. @typedef {{from: number, to: number, rows: Row[]}} Way */
@@ -27,23 +25,20 @@ const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.Chang
 const PAGE = 100;
 const POLL_S = 5;
 
-/** A namespace does not exist until its first key is published. */
-const orNothing = nothing => e => { if (e.status === 404) return nothing; throw e; };
-
 /**
  * Loads the values of all namespaces, and reloads them after each release.
  * @param {string[]} names
  * @return {{rows: Row[]|null, error: Error|null, refresh: () => void}}
  */
 function useComparison(names) {
-  const newest = async name => (await api.releases(name, 1).catch(orNothing({ releases: [] }))).releases[0]?.number ?? 0;
+  const newest = async name => (await api.releases(name, 1).catch(api.orIfAbsent({ releases: [] }))).releases[0]?.number ?? 0;
   const of = names.join('/');
   const { answer, error, refresh } = usePolled(names.length ? async () => (await Promise.all(names.map(newest))).join() : null, POLL_S, [of]);
   const [state, setState] = useState(/** @type {{of: string, rows: Row[]|null, error: Error|null}} */ ({ of: '', rows: null, error: null }));
   useEffect(() => {
     if (answer === null) return undefined;
     let gone = false;
-    Promise.all(names.map(name => api.values(name).catch(orNothing([])))).then(
+    Promise.all(names.map(name => api.values(name).catch(api.orIfAbsent([])))).then(
       sides => gone || setState({ of, rows: compareEntries(...sides), error: null }),
       trouble => gone || setState({ of, rows: null, error: trouble }));
     return () => { gone = true; };
@@ -91,12 +86,11 @@ function Table({ names, rows, onCopied }) {
   const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
   const [from, setFrom] = useState(0);
   const [open, setOpen] = useState('');
-  const [way, setWay] = useState(/** @type {Way|null} */ (null));
   const mayWrite = names.map(name => name.includes('/') || usePermission('write', `config:${name}`).some); // `names` is constant, so the hook order is stable; remote clusters check permissions on write
   const shown = useMemo(() => rows.filter(row => kinds[kind](row) && matches(wanted, row.key, ...row.entries.map(entry => entry?.value))), [rows, kind, wanted]);
   useEffect(() => setFrom(0), [kind, wanted]);
   const offered = shown.filter(row => row.differs);
-  const picked = rows.filter(row => chosen.has(row.key) && row.differs);
+  const picked = offered.filter(row => chosen.has(row.key));
   const choose = (some, on) => setChosen(old => {
     const next = new Set(old);
     for (const { key } of some) { if (on) next.add(key); else next.delete(key); }
@@ -107,14 +101,16 @@ function Table({ names, rows, onCopied }) {
   const ways = [...steps, ...(names.length === 2 ? [[1, 0]] : [])].filter(([, to]) => mayWrite[to])
     .map(([start, to]) => ({ from: start, to, rows: picked.filter(row => row.entries[start] && !sameEntry(row.entries[start], row.entries[to])) }));
   const last = Math.min(shown.length, from + PAGE);
-  const source = way ? names[way.from] : '';
-  const target = way ? names[way.to] : '';
+  const copy = way => confirmChange({
+    ns: names[way.to], title: t('sides.copy.title', { n: formatNumber(way.rows.length), from: names[way.from], to: names[way.to] }), form: { comment: t('sides.comment', { from: names[way.from] }) },
+    steps: way.rows.map(row => stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null)), onDone: () => { setChosen(new Set()); onCopied(); },
+  });
   return html`
     <div class="row" role="group" aria-label=${t('sides.kinds')}>${Object.keys(kinds).map(one => [one, rows.filter(kinds[one]).length]).filter(([one, n]) => n || !one || one === kind).map(([one, n]) => html`<button type="button" class="kind" aria-pressed=${String(one === kind)}
         onClick=${() => setQuery({ kind: one }, true)}>${named(one, names)} <strong>${formatNumber(n)}</strong></button>`)}
       <input type="search" name="find" placeholder=${t('sides.filter')} aria-label=${t('sides.filter')} value=${wanted} onInput=${e => setQuery({ find: e.target.value }, true)} /></div>
     ${ways.length > 0 && html`<div class="row"><span class="quiet" role="status">${t('keys.chosen', { n: formatNumber(picked.length) })}</span>
-      ${ways.map(one => html`<button type="button" class="copy-to" disabled=${!one.rows.length} onClick=${() => setWay(one)}>
+      ${ways.map(one => html`<button type="button" class="copy-to" disabled=${!one.rows.length} onClick=${() => copy(one)}>
         ${t(one.rows.length ? 'sides.copy' : 'sides.copy.none', { n: formatNumber(one.rows.length), to: names[one.to] })}</button>`)}</div>`}
     <div class="scroll" tabindex="0" role="group" aria-label=${t('tab.compare')}><table id="sides" class="sides-table">
       <thead><tr><th scope="col">${ways.length > 0 && html`<input type="checkbox" aria-label=${t('sides.choose')} checked=${offered.length > 0 && offered.every(row => chosen.has(row.key))}
@@ -122,14 +118,11 @@ function Table({ names, rows, onCopied }) {
         <th scope="col">${t('keys.key')}</th>${names.map(name => html`<th scope="col" key=${name}><${NamespaceLink} ns=${name} /></th>`)}
         <th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
       <tbody>${shown.slice(from, last).map(row => html`<${Line} key=${row.key} names=${names} row=${row} ways=${ways} chosen=${chosen.has(row.key)} open=${open === row.key}
-        onChoose=${ways.length > 0 && (e => choose([row], e.target.checked))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} onCopy=${setWay} />`)}</tbody></table></div>
+        onChoose=${ways.length > 0 && (e => choose([row], e.target.checked))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} onCopy=${copy} />`)}</tbody></table></div>
     ${!shown.length && html`<p class="empty">${t(rows.some(row => row.differs) ? 'keys.nomatch' : 'sides.equal')}</p>`}
     ${shown.length > PAGE && html`<div class="row"><button type="button" disabled=${!from} onClick=${() => setFrom(from - PAGE)}>${t('page.previous')}</button>
       <button type="button" disabled=${last === shown.length} onClick=${() => setFrom(last)}>${t('page.next')}</button>
-      <span class="quiet">${t('sides.part', { from: formatNumber(from + 1), to: formatNumber(last), all: formatNumber(shown.length) })}</span></div>`}
-    ${way && html`<${ChangesDialog} to=${target} title=${t('sides.copy.title', { n: formatNumber(way.rows.length), from: source, to: target })} why=${t('sides.comment', { from: source })}
-      steps=${way.rows.map(row => stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null))} onClose=${() => setWay(null)}
-      onDone=${() => { setWay(null); setChosen(new Set()); onCopied(); }} />`}`;
+      <span class="quiet">${t('sides.part', { from: formatNumber(from + 1), to: formatNumber(last), all: formatNumber(shown.length) })}</span></div>`}`;
 }
 
 /** By default, compares with the other environments of the same application. @param {{ns: string}} props */

@@ -1,21 +1,20 @@
 // Resolves a conflict with a version that was published during editing.
 import { html } from '../../vendor/ui.js';
-import { ValueDiff } from '../components/value-diff.js';
+import { Dialog } from '../components/dialog.js';
+import { ValueDiff, versionLabel } from '../components/value-diff.js';
 import { t } from '../i18n.js';
 import { canMerge, draftOf, keepMine, mergeBoth } from '../logic/draft.js';
 import { toast } from '../state.js';
 
-export const versionLabel = version => (version.version ? t('key.version', { n: version.version }) : t('publish.new'));
-
 /** @param onDecided called with the draft rebased on their version, and whether it is ready to publish */
-export function ConflictResolver({ name, draft, theirs, onDecided, onClose }) {
+export function ConflictDialog({ ns, name, draft, theirs, onDecided, onClose }) {
   const both = () => {
     const names = { theirs: versionLabel(theirs), mine: t('conflict.mine') };
     const merged = mergeBoth(draft, theirs, names);
     if (merged.conflicts) toast(t('conflict.marked', { n: merged.conflicts }), 'bad');
     onDecided(merged.draft, merged.conflicts === 0);
   };
-  return html`<div class="conflict">
+  return html`<${Dialog} title=${t('publish.title', { name: `${ns}/${name}` })} onClose=${onClose}><div class="conflict">
     <div class="banner warn" role="alert">${theirs.version
       ? t('conflict.text', { n: theirs.version, author: theirs.author || '–' }) : t('conflict.deleted')}</div>
     <h3>${t('conflict.they')}</h3>
@@ -29,5 +28,5 @@ export function ConflictResolver({ name, draft, theirs, onDecided, onClose }) {
       ${canMerge(draft, theirs) && html`
         <button type="button" id="merge" class="primary" onClick=${both}>${t('conflict.merge')}</button>`}
     </div>
-  </div>`;
+  </div></${Dialog}>`;
 }

@@ -1,4 +1,4 @@
-// Dialogs that create a namespace or a key.
+// Dialogs that name a namespace or a key.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Dialog } from '../components/dialog.js';
@@ -7,8 +7,8 @@ import { t } from '../i18n.js';
 import { hasKey } from '../logic/keys.js';
 
 /** @param act validates the name or creates the resource */
-function NameDialog({ title, label, hint, act, onClose, onMade }) {
-  const [name, setName] = useState('');
+function NameDialog({ title, label, hint, act, initial = '', onClose, onMade }) {
+  const [name, setName] = useState(initial);
   const { submit, busy, error, forget } = useSubmit(() => act(name.trim()), () => { onClose(); onMade(name.trim()); });
   return html`<${Dialog} small title=${title} onClose=${onClose}>
     <form onSubmit=${submit}>
@@ -19,7 +19,7 @@ function NameDialog({ title, label, hint, act, onClose, onMade }) {
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>${t('cancel')}</button>
-        <button class="primary" type="submit" disabled=${busy}>${t('create')}</button>
+        <button class="primary" type="submit" disabled=${busy}>${t(initial ? 'key.rename' : 'create')}</button>
       </div>
     </form>
   </${Dialog}>`;
@@ -30,12 +30,12 @@ export function NewNamespaceDialog({ onClose, onMade }) {
     act=${api.createNamespace} onClose=${onClose} onMade=${onMade} />`;
 }
 
-/** Opens the editor for a new key. The key is created when it is published. */
-export function NewKeyDialog({ names, onClose, onMade }) {
+/** Prompts for an unused key name. The key is created when it is published. @param renamed the key that it replaces, if any */
+export function NewKeyDialog({ names, renamed, onClose, onMade }) {
   const act = async name => {
     if (/^\/|\/\/|\/$|^\.{1,2}$|(^|\/)\.{1,2}(\/|$)/.test(name)) throw new Error(t('key.bad'));
     if (names && hasKey(names, name)) throw new Error(t('key.taken'));
   };
-  return html`<${NameDialog} title=${t('key.new')} label=${t('key.name')} hint=${t('key.hint')} act=${act}
+  return html`<${NameDialog} title=${renamed ? t('key.rename.title', { name: renamed }) : t('key.new')} initial=${renamed} label=${t('key.name')} hint=${t('key.hint')} act=${act}
     onClose=${onClose} onMade=${onMade} />`;
 }

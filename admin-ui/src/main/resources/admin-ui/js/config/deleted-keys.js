@@ -1,35 +1,26 @@
 // Recently deleted keys, with a restore action.
-import { html, useState } from '../../vendor/ui.js';
+import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
-import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { link, toast } from '../state.js';
-import { RestoreDialog } from './restore-dialog.js';
+import { link } from '../state.js';
+import { confirmChange, restoreOf } from './change.js';
 
 const SHOWN = 50;
 const POLL_S = 10;
 
 export function DeletedKeys({ ns, mayWrite }) {
   const { answer, refresh } = usePolled(() => api.deletedKeys(ns, SHOWN), POLL_S, [ns]);
-  const [restoring, setRestoring] = useState(/** @type {{key: string, revision: any}|null} */ (null));
   if (!answer) return null;
   if (!answer.keys.length) return html`<p class="empty">${t('deleted.none')}</p>`;
-  /** Loads the last value before the deletion. */
-  const restore = ({ key, version }) => api.revision(ns, key, version - 1).then(revision => setRestoring({ key, revision }), e => toast(e.message, 'bad'));
-  const restored = made => {
-    setRestoring(null);
-    toast(t('history.restored', { n: made.version }));
-    refresh();
-  };
+  const restore = ({ key, version }) => confirmChange(restoreOf(ns, key, version - 1, refresh));
   return html`<section class="panel scroll" id="deleted" tabindex="0" aria-label=${t('deleted.title')}>
     <table><thead><tr><th>${t('deleted.key')}</th><th>${t('deleted.when')}</th><th>${t('deleted.by')}</th><th>${t('deleted.why')}</th>
         <th><span class="unseen">${t('deleted.restore')}</span></th></tr></thead>
       <tbody>${answer.keys.map(gone => html`<tr key=${gone.key}><td class="long" title=${escapeInvisible(gone.key)}><a href=${link('config', ns, gone.key)}>${escapeInvisible(gone.key)}</a></td>
         <td><${Age} ms=${gone.timeMs} /></td><td>${gone.author}</td><td>${gone.comment}</td>
         <td class="row-actions">${mayWrite && html`<button type="button" class="plain" aria-label=${`${t('deleted.restore')} ${gone.key}`} onClick=${() => restore(gone)}>${t('deleted.restore')}</button>`}</td></tr>`)}</tbody></table>
-    ${restoring && html`<${RestoreDialog} ns=${ns} name=${restoring.key} revision=${restoring.revision} newest=${ABSENT} onClose=${() => setRestoring(null)} onRestored=${restored} />`}
   </section>`;
 }

@@ -12,7 +12,7 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { naturalSortKey } from '../logic/keys.js';
 import { maskSecrets } from '../logic/secrets.js';
 
-const WAIT_MS = 20_000;
+const WAIT_MS = 10_000; // below the idle timeout of the proxy to other clusters
 const RETRY_MS = 2_000;
 /** Maximum number of table rows. */
 const SHOWN = 200;
@@ -78,12 +78,16 @@ function useGrayValue(ns, name, release) {
 
 const isInline = content => typeof content?.value === 'string' && isShortLine(content);
 
+/** The gray release of a rollout has no name of its own. */
+const sourceName = ({ release, rollout }) => (rollout ? t('rollout.name', { n: rollout }) : t('gray.name', { n: release }));
+
 /** The instances that are on one gray release. */
-function GrayGroup({ ns, name, release, n }) {
+function GrayGroup({ ns, name, source, n }) {
+  const { release } = source;
   const content = useGrayValue(ns, name, release);
   return html`<span class="state gray"><${Icon} name="gray" /><span>${isInline(content)
     ? html`${t('delivery.by', { n: formatNumber(n) })} <${Value} name=${name} content=${content} />`
-    : t('delivery.by.other', { n: formatNumber(n) })} (${t('gray.name', { n: release })})</span></span>`;
+    : t('delivery.by.other', { n: formatNumber(n) })} (${sourceName(source)})</span></span>`;
 }
 
 /** The number of instances in each state, except for the given states. */
@@ -105,7 +109,8 @@ export function DeliveryProgress({ counts, latency, ns = '', name = '', value = 
   const have = `delivery.${gray ? 'targets' : 'have'}${isInline(content) ? '.value' : ''}`;
   return html`<div class="part" role="status">
     <p class="row"><strong>${t(have, { n: formatNumber(counts.applied), all: formatNumber(all) })}${isInline(content) && html` <${Value} name=${name} content=${content} />`}</strong>
-      ${groups.map(({ release, n }) => html`<${GrayGroup} key=${release} ns=${ns} name=${name} release=${release} n=${n} />`)}
+      ${groups.map(({ release, n }) => html`<${GrayGroup} key=${release} ns=${ns} name=${name} n=${n}
+        source=${counts.clients.flatMap(client => client.grayValues ?? []).find(one => one.release === release)} />`)}
       <${StateCounts} counts=${counts} except=${groups.length ? ['applied', 'gray'] : ['applied']} />
       <span class="spacer"></span>
       ${latency?.p99 > 0 && html`<span class="quiet">${t('delivery.took', { ms: formatNumber(Math.max(1, Math.round(latency.p99 / 1000))) })}</span>`}</p>
@@ -118,7 +123,7 @@ const placeOf = client => ORDER.indexOf(client.state);
 
 /** The gray values of an instance. Older servers report only the release numbers. */
 const Gray = ({ client }) => html`${client.grayValues
-  ? client.grayValues.map(one => html`<div class="small">${escapeInvisible(one.key)}${isInline(one) && html`: <${Value} name=${one.key} content=${one} />`} <span class="quiet">${t('gray.name', { n: formatNumber(one.release) })}</span></div>`)
+  ? client.grayValues.map(one => html`<div class="small">${escapeInvisible(one.key)}${isInline(one) && html`: <${Value} name=${one.key} content=${one} />`} <span class="quiet">${sourceName(one)}</span></div>`)
   : client.gray.map(n => html` <span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: formatNumber(n) })}</span>`)}`;
 
 /** Why an instance does not use a value. The reason often quotes the value, so it is masked in the same way. */
@@ -138,7 +143,7 @@ export function InstanceTable({ clients, held }) {
       <th scope="col">${t('delivery.address')}</th><th scope="col">${t('delivery.labels')}</th><th scope="col">${t('delivery.since')}</th></tr></thead>
     <tbody>${shown.map(client => html`<tr key=${`${client.application} ${client.instance} ${client.address} ${client.prefix}`}>
       <th scope="row" title=${client.instance}>${client.application || client.instance || '–'} <span class="quiet">${client.application && givenName(client.instance)}</span></th>
-      <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnownState(client.state) ? t(`delivery.${client.state}`) : client.state}</span>
+      <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnownState(client.state) ? t(client.state === 'gray' && client.grayValues?.[0]?.rollout ? 'delivery.rollout' : `delivery.${client.state}`) : client.state}</span>
         <${Gray} client=${client} />
         ${[...client.refused, ...client.unconfirmed ?? [], ...client.unread ?? []].map(one => html`<div class="small">${escapeInvisible(one.key)}: <${Reason} name=${one.key} text=${one.reason} /></div>`)}</td>
       ${held && html`<td class="num">${held(client) ?? '–'}</td>`}

@@ -8,7 +8,7 @@ import { escapeInvisible } from '../logic/invisible.js';
 export function GrayEvent({ event }) {
   // The gray release of a rollout starts without targets.
   const audiences = event.rollout ? [event.action !== 'started' && event.audience] : [event.previousAudience, event.audience];
-  return html`<span class="badge warn flat">${event.rollout ? t(`rollout.gray.${event.action}`, { n: event.rollout }) : t(`gray.event.${event.action}`, { n: event.number })}</span>${' '}
+  return html`<span class="badge warn flat">${event.rollout ? t(`rollout.gray.${event.action === 'aborted' && event.author === 'server' ? 'ended' : event.action}`, { n: event.rollout }) : t(`gray.event.${event.action}`, { n: event.number })}</span>${' '}
     ${escapeInvisible(audiences.filter(Boolean).map(audience => describeAudience(audience) || t('audience.all')).join(' → '))}`;
 }
 

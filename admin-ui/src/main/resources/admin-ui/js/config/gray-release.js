@@ -6,19 +6,19 @@ import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
 import { Icon } from '../components/icon.js';
 import { Skeleton } from '../components/skeleton.js';
-import { ValueDiff } from '../components/value-diff.js';
 import { contentOf, ValueChange } from '../components/value.js';
 import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { audienceOf, choiceOf, describeAudience } from '../logic/audience.js';
 import { overridingReleases } from '../logic/delivery.js';
-import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
+import { stepOf } from '../logic/plan.js';
 import { author, toast } from '../state.js';
 import { GrayTargets } from './audience-picker.js';
+import { confirmChange } from './change.js';
 import { DeliveryProgress, InstanceTable, StateCounts } from './delivery.js';
-import { AllRecipients, InstanceNames, useRecipients } from './recipients.js';
-import { isVersionConflict } from './version-conflict.js';
+import { PlanTable } from './plan-table.js';
+import { InstanceNames, useRecipients } from './recipients.js';
 
 /** A longer list may scroll, so it must be reachable with the keyboard. */
 const CHANGES_UNSCROLLED = 3;
@@ -28,15 +28,11 @@ export const ChangeList = ({ changes, reverse }) => (changes ? html`<ul class="c
   <span class="mono">${escapeInvisible(key)}</span>: <${ValueChange} name=${key} before=${contentOf(reverse ? after : before)} after=${contentOf(reverse ? before : after)} /></li>`)}</ul>`
   : html`<${Skeleton} rows=${1} />`);
 
-async function abort(ns, number) {
-  await api.abortGray(ns, number, author.value);
-  toast(t('gray.aborted'));
-}
-
 function AbortDialog({ ns, release, onClose, onDone }) {
-  const [changes] = useChanges(ns, release.number);
+  const changes = useChanges(ns, release.number);
+  const abort = () => api.abortGray(ns, release.number, author.value).then(() => toast(t('gray.aborted')));
   return html`<${ConfirmDialog} danger title=${t('gray.abort.title', { n: release.number })} text=${t('gray.abort.text')} go=${t('gray.abort')}
-    act=${() => abort(ns, release.number)} onClose=${onClose} onDone=${onDone}>
+    act=${abort} onClose=${onClose} onDone=${onDone}>
     <${ChangeList} changes=${changes} reverse /><${InstanceNames} clients=${release.clients} /></${ConfirmDialog}>`;
 }
 
@@ -45,7 +41,7 @@ function EditTargetsDialog({ ns, release, onClose, onDone }) {
   const [choice, setChoice] = useState(choiceOf(release));
   const [seen] = useState(release.version);
   const recipients = useRecipients(ns, keys, { audience: audienceOf(choice), except: release.number });
-  const [changes] = useChanges(ns, release.number);
+  const changes = useChanges(ns, release.number);
   const { submit, busy, error } = useSubmit(() => api.changeAudience(ns, release.number, seen, audienceOf(choice), author.value), onDone);
   return html`<${Dialog} title=${t('gray.widen')} onClose=${onClose}><form onSubmit=${submit}>
     <${ChangeList} changes=${changes} />
@@ -56,55 +52,27 @@ function EditTargetsDialog({ ns, release, onClose, onDone }) {
   </form></${Dialog}>`;
 }
 
-/**
- * Returns the changes of a gray release (null while loading) and a function that reloads them.
- * @return {[any[]|null, () => Promise<void>]}
- */
+/** Returns the changes of a gray release, or null while loading. */
 function useChanges(ns, n) {
   const [changes, setChanges] = useState(/** @type {any[]|null} */ (null));
-  const look = () => api.grayRelease(ns, n).then(answer => setChanges(answer.changes), e => toast(e.message, 'bad'));
-  useEffect(() => { look(); }, [n]);
-  return [changes, look];
+  useEffect(() => { api.grayRelease(ns, n).then(answer => setChanges(answer.changes), e => toast(e.message, 'bad')); }, [n]);
+  return changes;
 }
 
-/** Diffs of a gray release, with a warning for keys that were published after it started. */
-const Changes = ({ changes }) => changes.map(({ key, before, after, outdated }) => html`<section key=${key} class="part gray-change" aria-label=${key}>
-  <h2 class="mono">${escapeInvisible(key)}</h2>
-  ${outdated && html`<div class="banner warn" role="alert">${before.version
-    ? t('gray.since', { n: before.version, author: before.author || '–', why: before.comment ? ` (“${before.comment}”)` : '' }) : t('gray.since.deleted')}</div>`}
-  <${ValueDiff} name=${key} before=${before.value === null ? ABSENT : before} after=${after.value === null ? ABSENT : after}
-    labels=${[before.version ? `${t('gray.others')}: ${t('key.version', { n: before.version })}` : t('gray.others'), t('gray.some')]} /></section>`);
+const toStep = ({ key, before, after, outdated }) => ({ ...stepOf(key, contentOf(before), contentOf(after)), late: outdated });
 
-const Details = ({ ns, release }) => {
-  const [changes] = useChanges(ns, release.number);
-  return html`${changes && html`<${Changes} changes=${changes} />`}<${InstanceTable} clients=${release.clients} />`;
-};
+const Details = ({ ns, release }) => html`<${PlanTable} steps=${useChanges(ns, release.number)?.map(toStep) ?? []} /><${InstanceTable} clients=${release.clients} />`;
 
-/** Confirms a promotion. It is conditional on the displayed versions, and reloads them after a conflict. */
-function PromoteDialog({ ns, release, onClose, onAbort, onDone }) {
-  const [changes, look] = useChanges(ns, release.number);
-  const promote = useSubmit(async () => {
-    const versions = Object.fromEntries((changes ?? []).map(change => [change.key, change.before.version]));
-    try {
-      await api.promoteGray(ns, release.number, { author: author.value, comment: release.comment, versions });
-    } catch (e) {
-      if (isVersionConflict(e)) await look();
-      throw e;
-    }
-    toast(t('gray.promoted', { ns }));
-  }, onDone);
-  const keep = useSubmit(onAbort, onDone);
-  const error = promote.error ?? keep.error;
-  const outdated = changes?.some(change => change.outdated);
-  return html`<${Dialog} title=${t('gray.promote.title', { ns })} onClose=${onClose}><form onSubmit=${promote.submit}>
-    <p>${t('gray.promote.text', { keys: release.keys.map(one => one.key).join(', ') })}</p>
-    <div class="about" tabindex="0" role="group" aria-label=${t('gray.details')}>${changes ? html`<${Changes} changes=${changes} />` : html`<${Skeleton} rows=${3} />`}</div>
-    <${AllRecipients} ns=${ns} keys=${release.keys.map(one => one.key)} except=${release.number} />
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
-      ${outdated && html`<button type="button" id="keep-published" disabled=${keep.busy} onClick=${keep.submit}>${t('gray.keep')}</button>`}
-      <button class="primary" type="submit" disabled=${promote.busy || !changes}>${t(outdated ? 'gray.replace' : 'gray.promote')}</button></div>
-  </form></${Dialog}>`;
+/** @return {Promise<import('./change.js').Change>} */
+async function promotionOf(ns, { number, comment, approved }) {
+  const { changes } = await api.grayRelease(ns, number);
+  return {
+    ns, title: t('gray.promote.title', { ns }), form: { comment }, steps: changes.map(toStep),
+    stored: {
+      gray: number, conditional: true, needsOverride: policy => policy.review && !approved,
+      send: (signed, steps) => api.promoteGray(ns, number, { ...signed, versions: api.versionsOf(steps) }),
+    },
+  };
 }
 
 /**
@@ -112,13 +80,13 @@ function PromoteDialog({ ns, release, onClose, onAbort, onDone }) {
  * @param brief collapse the changes and instances
  * @param withProgress false if the page has its own progress bar
  * @param onChanged reloads the gray releases
- * @param onEnded called after a promotion or abort
+ * @param onAborted called after an abort
  */
-export function GrayReleasePanel({ ns, release, all, brief, withProgress = true, mayWrite = true, onChanged, onEnded }) {
-  const [dialog, setDialog] = useState(/** @type {'promote'|'abort'|'widen'|null} */ (null));
+export function GrayReleasePanel({ ns, release, all, brief, withProgress = true, mayWrite = true, onChanged, onAborted }) {
+  const [dialog, setDialog] = useState(/** @type {'abort'|'widen'|null} */ (null));
   const [open, setOpen] = useState(false);
   const close = () => setDialog(null);
-  const ended = () => { close(); onChanged(); onEnded?.(); };
+  const ended = () => { close(); onChanged(); onAborted?.(); };
   return html`<section class="part gray" aria-label=${t('gray.name', { n: release.number })}>
     <div class="row"><span class="badge warn"><${Icon} name="gray" />${t('gray.name', { n: release.number })}</span>
       <strong>${escapeInvisible(describeAudience(release))}</strong>
@@ -128,13 +96,12 @@ export function GrayReleasePanel({ ns, release, all, brief, withProgress = true,
       ${mayWrite && html`
         <button type="button" class="danger" onClick=${() => setDialog('abort')}>${t('gray.abort')}</button>
         <button type="button" onClick=${() => setDialog('widen')}>${t('gray.widen')}</button>
-        <button type="button" class="primary" onClick=${() => setDialog('promote')}>${t('gray.promote')}</button>`}</div>
+        <button type="button" class="primary" onClick=${() => confirmChange(promotionOf(ns, release))}>${t('gray.promote')}</button>`}</div>
     ${withProgress && html`<${DeliveryProgress} ns=${ns} name=${release.keys.length === 1 ? release.keys[0].key : ''} counts=${release} gray=${release.number} />`}
     ${overridingReleases(release, all).map(other => html`<p key=${other.number} class="quiet">${t('gray.above', { n: other.number })}</p>`)}
     ${brief ? html`<details onToggle=${e => setOpen(e.target.open)}><summary>${t('gray.details')}</summary>
         ${open && html`<${Details} ns=${ns} release=${release} />`}</details>`
       : html`<${InstanceTable} clients=${release.clients} />`}
-    ${dialog === 'promote' && html`<${PromoteDialog} ns=${ns} release=${release} onAbort=${() => abort(ns, release.number)} onClose=${close} onDone=${ended} />`}
     ${dialog === 'abort' && html`<${AbortDialog} ns=${ns} release=${release} onClose=${close} onDone=${ended} />`}
     ${dialog === 'widen' && html`<${EditTargetsDialog} ns=${ns} release=${release} onClose=${close} onDone=${() => { close(); onChanged(); }} />`}
   </section>`;

@@ -2,20 +2,19 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Icon } from '../components/icon.js';
-import { lazy, NoPlaceholder } from '../components/lazy.js';
+import { lazy } from '../components/lazy.js';
 import { Skeleton } from '../components/skeleton.js';
-import { ValueDiff } from '../components/value-diff.js';
+import { ValueDiff, versionLabel } from '../components/value-diff.js';
 import { usePermission } from '../hooks/permission.js';
 import { t } from '../i18n.js';
 import { me } from '../identity.js';
 import { keyTarget } from '../logic/access.js';
 import { ABSENT, isText } from '../logic/draft.js';
 import { link, route, setQuery } from '../state.js';
-import { versionLabel } from './conflict.js';
+import { confirmChange, restoreOf } from './change.js';
 import { VersionList } from './version-list.js';
 
 const Blame = lazy(() => import('./blame.js').then(m => m.Blame));
-const RestoreDialog = lazy(() => import('./restore-dialog.js').then(m => m.RestoreDialog), NoPlaceholder);
 
 /** Loads a version. A deletion is returned as ABSENT with its version number. @return {{revision?: any, error?: Error}} */
 function useRevision(ns, name, version) {
@@ -36,9 +35,7 @@ const VersionSelect = ({ name, label, value, revisions, onChange }) => html`<lab
     ${revisions.map(one => html`<option value=${one.version}>${t('key.version', { n: one.version })}</option>`)}
     ${revisions.at(-1)?.version === 1 && html`<option value="0">${t('publish.new')}</option>`}</select></label>`;
 
-function VersionDetails({ ns, name, revisions, version, against, newest, mayWrite, onRestored }) {
-  /** The version in the restore dialog. */
-  const [restoring, setRestoring] = useState(/** @type {any} */ (null));
+function VersionDetails({ ns, name, revisions, version, against, newest, mayWrite }) {
   const after = useRevision(ns, name, version);
   const before = useRevision(ns, name, against);
   const error = after.error ?? before.error;
@@ -52,14 +49,12 @@ function VersionDetails({ ns, name, revisions, version, against, newest, mayWrit
       <${VersionSelect} name="version" label=${t('history.to')} value=${version} revisions=${revisions} onChange=${n => setQuery({ version: n, against: '' }, true)} />
       <button type="button" id="lines" aria-pressed=${String(lines)} onClick=${() => setQuery({ lines: lines ? '' : '1' }, true)}>${t('history.lines')}</button>
       <span class="spacer"></span>
-      ${canRestore && html`<button type="button" id="restore" onClick=${() => setRestoring(back)}>
+      ${canRestore && html`<button type="button" id="restore" onClick=${() => confirmChange(restoreOf(ns, name, back.version))}>
         <${Icon} name="undo" />${t('history.restore', { n: back.version, ns })}</button>`}</div>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${lines ? html`<${Blame} ns=${ns} name=${name} revisions=${revisions.filter(one => one.version <= version)} />`
       : after.revision && before.revision ? html`<${ValueDiff} name=${name} before=${before.revision} after=${after.revision}
         labels=${[versionLabel({ version: against }), t('key.version', { n: version })]} />` : !error && html`<${Skeleton} />`}
-    ${restoring && html`<${RestoreDialog} ns=${ns} name=${name} revision=${restoring} newest=${newest} onClose=${() => setRestoring(null)}
-      onRestored=${made => { setRestoring(null); onRestored(made); }} />`}
   </div>`;
 }
 
@@ -71,7 +66,7 @@ function AuditLink({ ns, name }) {
 }
 
 /** @param gray the key's active gray releases */
-export function KeyHistory({ ns, name, newest, gray, mayWrite, onRestored }) {
+export function KeyHistory({ ns, name, newest, gray, mayWrite }) {
   const [grayEvents, setGrayEvents] = useState(/** @type {any[]} */ ([]));
   const [revisions, setRevisions] = useState(/** @type {any[]|null} */ (null));
   const [error, setError] = useState(/** @type {Error|null} */ (null));
@@ -102,6 +97,6 @@ export function KeyHistory({ ns, name, newest, gray, mayWrite, onRestored }) {
     <div class="history">
       ${list(version)}
       <${VersionDetails} ns=${ns} name=${name} revisions=${revisions} version=${version} against=${against} newest=${newest}
-        mayWrite=${mayWrite} onRestored=${onRestored} />
+        mayWrite=${mayWrite} />
     </div>`;
 }

@@ -2,22 +2,17 @@
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
-import { lazy, NoPlaceholder } from '../components/lazy.js';
 import { Skeleton } from '../components/skeleton.js';
-import { currentValue } from '../hooks/live-values.js';
-import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { formatOf } from '../logic/formats.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { filterKeys, sortNaturally, toKey } from '../logic/keys.js';
-import { stepOf } from '../logic/plan.js';
-import { PREVIEW_BYTES_MAX } from '../logic/preview.js';
+import { isScheduled } from '../logic/rollout.js';
 import { link, route } from '../state.js';
+import { confirmChange, stepsTo } from './change.js';
 import { flagsOf } from './namespaces.js';
 import { EditableValue } from './row-edits.js';
-import { useValuePreviews } from './value-previews.js';
-
-const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.ChangesDialog), NoPlaceholder);
+import { PREVIEW_BYTES_MAX, useValuePreviews } from './value-previews.js';
 
 const PAGE = 200;
 
@@ -27,11 +22,14 @@ const Head = ({ all, selected, onAll }) => html`<thead><tr>
   <th scope="col">${t('keys.key')}</th><th scope="col"><span class="unseen">${t('keys.state')}</span></th><th scope="col">${t('keys.value')}</th>
   <th scope="col" class="num">${t('keys.version')}</th><th scope="col">${t('keys.changed')}</th><th scope="col">${t('keys.by')}</th></tr></thead>`;
 
-function Badges({ flags }) {
-  const { draft, gray } = flags;
-  return html`${draft && html`<span class="badge flat"><${Icon} name=${draft.approvedBy ? 'check' : 'draft'} />${t('flag.draft')}</span> `}
-    ${gray.length > 0 && html`<span class="badge warn"><${Icon} name="gray" />${t('flag.gray')}</span>`}`;
-}
+/** Returns the tone, icon and text of each badge. */
+const badgesOf = ({ draft, gray, rollouts, rejected }) => [
+  rejected > 0 && ['bad', 'refused', t('delivery.n.refused', { n: formatNumber(rejected) })],
+  draft && ['', draft.approvedBy ? 'check' : 'draft', t('flag.draft')],
+  gray.length > 0 && ['warn', 'gray', t('flag.gray')],
+  rollouts.some(rollout => rollout.active && !isScheduled(rollout)) && ['warn', 'gray', t('flag.rollout')],
+  rollouts.some(isScheduled) && ['', 'wait', t('rollout.state.scheduled')],
+].filter(Boolean);
 
 function ValueColumn({ ns, one, previews, edits, mayWrite }) {
   const size = { n: formatNumber(one.bytes) };
@@ -43,28 +41,24 @@ function ValueColumn({ ns, one, previews, edits, mayWrite }) {
 
 /** Reuses its content while nothing in it changes, because the table re-renders after every poll and URL change. */
 function Row({ ns, one, nsState, previews, edits, mayWrite, selected, onSelect }) {
-  const flags = flagsOf(nsState, one.key);
+  const badges = badgesOf(flagsOf(nsState, one.key));
   const format = formatOf(one.key, nsState.formats);
-  const inputs = [one, format, Boolean(flags.draft), flags.draft?.approvedBy, flags.gray.length, previews.audited, previews.valueOf(one), edits.steps.get(one.key), mayWrite, selected];
+  const inputs = [one, format, String(badges), previews.audited, previews.valueOf(one), edits.steps.get(one.key), mayWrite, selected];
   return useMemo(() => html`<tr class=${edits.steps.has(one.key) ? 'edited' : ''}>
     ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected} onChange=${e => onSelect(one.key, e.target.checked)} /></td>`}
     <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${format} /> ${escapeInvisible(one.key)}</a></th>
-    <td><${Badges} flags=${flags} /></td><${ValueColumn} ns=${ns} one=${one} previews=${previews} edits=${edits} mayWrite=${mayWrite} />
+    <td>${badges.map(([tone, icon, text]) => html`<span class="badge ${tone}"><${Icon} name=${icon} />${text}</span> `)}</td><${ValueColumn} ns=${ns} one=${one} previews=${previews} edits=${edits} mayWrite=${mayWrite} />
     <td class="num">${formatNumber(one.version)}</td>
     <td>${one.timeMs ? html`<${Age} ms=${one.timeMs} />` : '–'}</td><td class="cut" title=${one.comment}>${one.author ?? ''}</td></tr>`, inputs);
 }
 
 /** Deletes the selected keys in one release, after showing their values. */
 function SelectionBar({ ns, keys, onClear }) {
-  const [steps, setSteps] = useState(/** @type {import('../logic/plan.js').Step[]|null} */ (null));
-  const { submit, busy, error } = useSubmit(() => Promise.all(keys.map(async key => stepOf(key, await currentValue(ns, key), null))),
-    loaded => setSteps(loaded.filter(step => step.before.version)));
+  const remove = () => confirmChange(stepsTo(ns, keys.map(key => [key, null]))
+    .then(steps => ({ ns, title: t('keys.remove', { n: formatNumber(keys.length), ns }), steps, onDone: onClear })));
   return html`<div class="banner plain" id="chosen">${t('keys.chosen', { n: formatNumber(keys.length) })}
-      <button type="button" class="danger" disabled=${busy} onClick=${submit}>${t('key.delete')}</button>
-      <button type="button" class="plain" onClick=${onClear}>${t('keys.none.chosen')}</button>
-      ${error && html`<span role="alert">${error.message}</span>`}</div>
-    ${steps && html`<${ChangesDialog} to=${ns} title=${t('keys.remove', { n: formatNumber(steps.length), ns })} why="" steps=${steps}
-      onClose=${() => setSteps(null)} onDone=${onClear} />`}`;
+    <button type="button" class="danger" onClick=${remove}>${t('key.delete')}</button>
+    <button type="button" class="plain" onClick=${onClear}>${t('keys.none.chosen')}</button></div>`;
 }
 
 /** @param keys the result of `useKeys` @param edits the result of `useRowEdits` */
@@ -77,7 +71,7 @@ export function KeyTable({ ns, keys: { names, details }, nsState, edits, mayWrit
   const from = Math.min(page, Math.max(0, Math.ceil(matching.length / PAGE) - 1)) * PAGE;
   const { byKey } = details.value;
   const rows = matching.slice(from, from + PAGE).map(name => byKey.get(toKey(name))).filter(Boolean);
-  const previews = useValuePreviews(ns, rows, byKey);
+  const previews = useValuePreviews(ns, rows);
   useEffect(() => setPage(0), [filter]);
   useEffect(() => setSelected(new Set()), [filter, from]);
   if (!names) return html`<${Skeleton} />`;

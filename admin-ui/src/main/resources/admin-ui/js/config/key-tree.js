@@ -76,7 +76,7 @@ function flagged({ drafts, gray }) {
   const flags = new Map();
   const flag = (key, name) => flags.set(key, { ...flags.get(key), [name]: true });
   for (const draft of drafts) flag(draft.key, 'draft');
-  for (const { key } of gray.flatMap(release => release.keys)) flag(key, 'gray');
+  for (const { key } of gray.filter(release => !release.rollout).flatMap(release => release.keys)) flag(key, 'gray');
   return flags;
 }
 

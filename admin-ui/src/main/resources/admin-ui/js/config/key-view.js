@@ -1,5 +1,5 @@
 // The page of one key: editor, versions and delivery status.
-import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import { html, useEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
@@ -17,12 +17,15 @@ import { lineEnd } from '../logic/content.js';
 import { ABSENT, draftOf, isEdited, isText, withContent } from '../logic/draft.js';
 import { formatOf, schemaOf } from '../logic/formats.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { formOf, NO_PLAN } from '../logic/rollout.js';
+import { stepOf } from '../logic/plan.js';
+import { formOf } from '../logic/rollout.js';
 import { link, route, setQuery, toast, unsavedWork } from '../state.js';
 import { ActiveRollouts } from './active-rollouts.js';
+import { closeChange, confirmChange, pendingChange } from './change.js';
+import { NewKeyDialog } from './create-dialogs.js';
 import { KeyHistory } from './key-history.js';
 import { KeySummary } from './key-summary.js';
-import { flagsOf, loadNamespaces, NamespaceLink, namespaceOf, rolloutsOf } from './namespaces.js';
+import { flagsOf, NamespaceLink } from './namespaces.js';
 import { OtherEditors } from './other-editors.js';
 import { useFindings } from './validation.js';
 import { ValueEditor } from './value-editor.js';
@@ -31,8 +34,7 @@ import { ValueEditor } from './value-editor.js';
 
 const KeyDelivery = lazy(() => import('./key-delivery.js').then(m => m.KeyDelivery));
 const GrayReleasePanel = lazy(() => import('./gray-release.js').then(m => m.GrayReleasePanel));
-const PublishDialog = lazy(() => import('./publish-dialog.js').then(m => m.PublishDialog), NoPlaceholder);
-const DeleteDialog = lazy(() => import('./delete-dialog.js').then(m => m.DeleteDialog), NoPlaceholder);
+const ConflictDialog = lazy(() => import('./conflict.js').then(m => m.ConflictDialog), NoPlaceholder);
 
 const TABS = ['value', 'history', 'delivery'];
 
@@ -53,8 +55,8 @@ function Meta({ draft, format, children }) {
 const flash = element => matchMedia('(prefers-reduced-motion: reduce)').matches
   || element?.animate([{ opacity: 0.3 }, { opacity: 1 }], 900);
 
-/** Holds the editor's content. New versions replace it automatically unless it has edits or a dialog is open. */
-function useDraft(newest, busy, editor) {
+/** Holds the editor's content. New versions replace it automatically unless it has edits. */
+function useDraft(newest, editor) {
   const [draft, setDraft] = useState(/** @type {Draft|null} */ (null));
   /** The last version that this user published, which needs no notification. */
   const own = useRef(/** @type {number|null} */ (null));
@@ -63,53 +65,52 @@ function useDraft(newest, busy, editor) {
     if (editor.current) editor.current.value = next.value;
   };
   useEffect(() => {
-    if (!newest || (draft && (busy || isEdited(draft) || newest.version === draft.base.version))) return;
+    if (!newest || (draft && (isEdited(draft) || newest.version === draft.base.version))) return;
     setDraft(draftOf(newest));
     editor.current?.receive(newest.value);
     if (!draft || newest.version === own.current) return;
     flash(editor.current);
     toast(newest.version ? t('key.arrived', { n: newest.version }) : t('key.vanished'));
-  }, [newest, busy]);
+  }, [newest]);
   return { draft, put, type: text => setDraft(old => old && withContent(old, { value: text, encoding: 'utf-8' })), own };
 }
 
 const Breadcrumb = ({ ns, name }) => html`<div class="where"><${NamespaceLink} ns=${ns} /><span aria-hidden="true">/</span>
   <h1 class="mono">${escapeInvisible(name)}</h1></div>`;
 
-/** @param {{ns: string, name: string, nsState: import('./namespaces.js').NamespaceState}} props */
-export function KeyView({ ns, name, nsState }) {
+/** @param {{ns: string, name: string, names: string[]|null, nsState: import('./namespaces.js').NamespaceState}} props */
+export function KeyView({ ns, name, names, nsState }) {
   const [newest, learn, refusal] = useNewest(ns, name);
   const write = usePermission('write', keyTarget(ns, name));
-  const [dialog, setDialog] = useState(/** @type {'publish'|'remove'|null} */ (null));
+  const [renaming, setRenaming] = useState(false);
+  /** The new name of the key, whose page opens after the outcome has been shown. */
+  const [renamed, setRenamed] = useState('');
+  useEffect(() => { if (renamed && !pendingChange.value) location.hash = link('config', ns, renamed); }, [renamed, pendingChange.value]);
+  /** A concurrent version that the user has not resolved yet. */
+  const [theirs, setTheirs] = useState(/** @type {any} */ (null));
   const editor = useRef(/** @type {any} */ (null));
-  const { draft, put, type, own } = useDraft(newest, dialog !== null, editor);
+  const { draft, put, type, own } = useDraft(newest, editor);
   const dirty = draft !== null && isEdited(draft);
-  // The comment, audience and plan are stored here so that they survive closing the publish dialog to resolve conflicts.
-  const [comment, setComment] = useState('');
-  const [choice, setChoice] = useState(/** @type {import('../logic/audience.js').Choice|null} */ (null));
-  const [planForm, setPlanForm] = useState(NO_PLAN);
-  /** The saved draft that was loaded into the editor, if any. */
-  const [saved, setSaved] = useState(/** @type {any} */ (null));
-  const findings = useFindings(ns, name, dirty ? draft : null);
-  const close = () => setDialog(null);
-  const publish = () => {
-    if (choice && isBlank(audienceOf(choice))) setChoice(null);
-    setDialog('publish');
+  /** Survives closing the confirmation, for example to resolve conflicts. */
+  const form = useRef(/** @type {import('./change.js').Form} */ ({}));
+  const { findings } = useFindings(ns, useMemo(() => (dirty && isText(draft) ? [stepOf(name, null, draft)] : []), [dirty, draft?.value]));
+  /** Shows what the server has after a change: the new version, or the base if a draft, gray release or rollout holds the value. */
+  const settle = (base, content) => result => {
+    if (!result.zxid) return put(draftOf(base));
+    const version = content ? { ...result, value: content.value, encoding: content.encoding, version: result.changes[0].version } : { ...ABSENT, zxid: result.zxid };
+    own.current = version.version;
+    learn(version);
+    return put(draftOf(version));
   };
-  const publishGray = () => {
-    setChoice(choice ?? NOTHING_CHOSEN);
-    setPlanForm(NO_PLAN);
-    setDialog('publish');
-  };
+  const review = (edit, more = {}) => confirmChange({
+    ns, title: t('publish.title', { name: `${ns}/${name}` }), steps: [stepOf(name, edit.base.version ? edit.base : null, edit)], form: { ...form.current, ...more },
+    onForm: next => { form.current = next; }, onDone: settle(edit.base, edit), onConflict: version => { closeChange(); setTheirs(version); },
+  });
+  const publish = more => (newest?.version === draft?.base.version ? review(draft, more) : setTheirs(newest));
+  const publishAsBefore = () => publish(form.current.choice && isBlank(audienceOf(form.current.choice)) ? { choice: null } : {});
   useLeaveGuard(name, dirty ? draft : null);
-  useSaveShortcut(() => dirty && write.allowed && publish());
-  useEffect(() => {
-    if (dirty) return;
-    setComment('');
-    setChoice(null);
-    setPlanForm(NO_PLAN);
-    setSaved(null);
-  }, [dirty]);
+  useSaveShortcut(() => dirty && write.allowed && publishAsBefore());
+  useEffect(() => { if (!dirty) form.current = {}; }, [dirty]);
   /** The `edit` parameter focuses the editor. */
   const edits = newest && draft && route.value.query.get('edit');
   useEffect(() => {
@@ -125,10 +126,8 @@ export function KeyView({ ns, name, nsState }) {
     const loaded = await loadDraft(ns, name, newest);
     put(loaded.draft);
     if (!isEdited(loaded.draft)) return;
-    setSaved(loaded.saved);
-    setComment(loaded.saved.comment);
-    setChoice(loaded.saved.first ? choiceOf(loaded.saved.first) : null);
-    setPlanForm(formOf(loaded.saved.plan));
+    const { saved } = loaded;
+    form.current = { saved, comment: saved.comment, choice: saved.first && choiceOf(saved.first), plan: saved.plan && formOf(saved.plan) };
   };
   useEffect(() => {
     if (!taken) return;
@@ -140,26 +139,19 @@ export function KeyView({ ns, name, nsState }) {
   if (!draft || !newest) return html`<${Breadcrumb} ns=${ns} name=${name} />${refused || html`<${Skeleton} />`}`;
 
   const fixed = !write.allowed && write.because !== '';
-  const { draft: proposed, gray } = flagsOf(nsState, name);
+  const { draft: proposed, gray, rollouts } = flagsOf(nsState, name);
   const format = formatOf(name, nsState.formats);
-  /** @param answer the server's response, which omits the value */
-  const changed = (answer, content) => {
-    const made = { ...answer, value: content.value, encoding: content.encoding };
-    own.current = made.version;
-    learn(made);
-    put(draftOf(made));
-  };
-  const published = answer => {
-    changed(answer, draft);
-    if (!namespaceOf(ns)) loadNamespaces(); // the first key creates its namespace
-    toast(t('key.published', { n: answer.version }));
-  };
-  const removed = answer => { close(); changed({ version: 0, zxid: answer.zxid }, ABSENT); };
-  const restored = made => {
-    own.current = made.version;
-    learn(made);
-    toast(t('history.restored', { n: made.version }));
-    setQuery({ tab: 'delivery', version: '', against: '', lines: '' });
+  const removal = stepOf(name, draft.base, null);
+  const remove = () => confirmChange({ ns, title: t('remove.title', { name: `${ns}/${name}` }), note: t('remove.text'), steps: [removal], onDone: settle(draft.base, null) });
+  // After a conflict, overwriting would move the earlier value and discard the concurrent one.
+  const rename = key => confirmChange({
+    ns, title: t('key.rename.title', { name: `${ns}/${name}` }), note: t('key.rename.note'), steps: [stepOf(key, null, draft.base), removal],
+    onDone: result => result.zxid && setRenamed(key), onConflict: () => { closeChange(); toast(t('key.rename.late'), 'bad'); },
+  });
+  const decided = (next, ready) => {
+    put(next);
+    setTheirs(null);
+    if (ready) review(next);
   };
   const shown = currentTab(TABS);
   return html`
@@ -168,25 +160,25 @@ export function KeyView({ ns, name, nsState }) {
       ${(write.allowed || dirty) && html`
         <button id="revert" onClick=${() => put(draftOf(draft.base))} disabled=${!dirty}>${t('key.revert')}</button>`}
       ${write.allowed && html`
-        <button id="publish-some" disabled=${!dirty && draft.base.version > 0} title=${t('key.some.long')} onClick=${publishGray}>${t('key.some')}</button>
+        <button id="publish-some" disabled=${!dirty && draft.base.version > 0} title=${t('key.some.long')} onClick=${() => publish({ choice: form.current.choice ?? NOTHING_CHOSEN, plan: undefined })}>${t('key.some')}</button>
         <button id="publish" class="primary" disabled=${!dirty && draft.base.version > 0} title="Ctrl-S"
-          onClick=${publish}>${t('key.publish', { ns })}</button>
+          onClick=${publishAsBefore}>${t('key.publish', { ns })}</button>
         <${Popup} id="key-menu" icon="more" label=${t('key.menu')} items=${[
-          { id: 'delete', name: t('key.delete'), icon: 'delete', danger: true, disabled: !draft.base.version, act: () => setDialog('remove') }]} />`}
+          { id: 'rename', name: t('key.rename'), icon: 'edit', disabled: dirty || !draft.base.version, act: () => setRenaming(true) },
+          { id: 'delete', name: t('key.delete'), icon: 'delete', danger: true, disabled: !draft.base.version, act: remove }]} />`}
     </div>
     ${refused}
     ${fixed && html`<p id="fixed" class="quiet">${t('key.fixed', { because: write.because })}</p>`}
     <${Meta} draft=${draft} format=${format}>${write.allowed && html`<${OtherEditors} ns=${ns} name=${name} dirty=${dirty} />`}</${Meta}>
     ${proposed && html`<div class="banner plain" id="proposed"><${Icon} name="draft" />${t('key.proposed', { author: proposed.author })}
-      <a href=${`${link('config', ns)}?tab=drafts&look=${encodeURIComponent(name)}`}>${t('key.proposed.see')}</a>
+      <a href=${`${link('config', ns)}?tab=drafts`}>${t('key.proposed.see')}</a>
       ${write.allowed && proposed.kind === 'PUT' && html`<button type="button" id="take-draft" onClick=${() => setQuery({ take: '1' }, true)}>${t('key.proposed.take')}</button>`}
       <${Age} ms=${proposed.timeMs} /></div>`}
-    <${ActiveRollouts} ns=${ns} rollouts=${rolloutsOf(nsState, name)} mayWrite=${write.allowed} onChanged=${nsState.refresh} />
-    ${gray.filter(release => !release.rollout).map(release => html`<${GrayReleasePanel} key=${release.number} brief withProgress=${!newest.version} ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh}
-      onEnded=${() => setQuery({ tab: 'delivery' })} />`)}
+    <${ActiveRollouts} ns=${ns} rollouts=${rollouts} mayWrite=${write.allowed} onChanged=${nsState.refresh} />
+    ${gray.map(release => html`<${GrayReleasePanel} key=${release.number} brief withProgress=${!newest.version} ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write.allowed} onChanged=${nsState.refresh} />`)}
     ${dirty && newest.version !== draft.base.version && html`<div class="banner warn" role="alert">
       ${newest.version ? t('key.behind', { n: newest.version }) : t('key.behind.deleted')}
-      <button onClick=${publish}>${t('key.compare')}</button></div>`}
+      <button onClick=${publishAsBefore}>${t('key.compare')}</button></div>`}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`) }))} shown=${shown} />
     <div class="fill" id="panel-value" role="tabpanel" aria-labelledby="tab-value" hidden=${shown !== 'value'}>
       <${ValueEditor} name=${name} draft=${draft} editor=${editor} format=${format} schema=${schemaOf(name, nsState.formats)} fixed=${fixed} mayWrite=${write.allowed} findings=${findings}
@@ -194,14 +186,11 @@ export function KeyView({ ns, name, nsState }) {
       ${shown === 'value' && newest.version > 0 && html`<${KeySummary} ns=${ns} name=${name} newest=${newest} />`}
     </div>
     <div class="fill" id="panel-history" role="tabpanel" aria-labelledby="tab-history" hidden=${shown !== 'history'}>
-      ${shown === 'history' && html`<${KeyHistory} ns=${ns} name=${name} newest=${newest} gray=${gray} mayWrite=${write.allowed} onRestored=${restored} />`}
+      ${shown === 'history' && html`<${KeyHistory} ns=${ns} name=${name} newest=${newest} gray=${nsState.gray} mayWrite=${write.allowed} />`}
     </div>
     <div class="fill" id="panel-delivery" role="tabpanel" aria-labelledby="tab-delivery" hidden=${shown !== 'delivery'}>
       ${shown === 'delivery' && html`<${KeyDelivery} ns=${ns} name=${name} newest=${newest} />`}
     </div>
-    ${dialog === 'publish' && html`<${PublishDialog} ns=${ns} name=${name} draft=${draft} newest=${newest} findings=${findings} nsState=${nsState}
-      review=${Boolean(namespaceOf(ns)?.review)} onDraft=${put} comment=${comment} onComment=${setComment}
-      choice=${choice} onChoice=${setChoice} planForm=${planForm} onPlanForm=${setPlanForm} saved=${saved} onSaved=${setSaved} onClose=${close} onPublished=${published} />`}
-    ${dialog === 'remove' && html`<${DeleteDialog} ns=${ns} name=${name} shown=${draft.base} newest=${newest}
-      onClose=${close} onRemoved=${removed} />`}`;
+    ${theirs && html`<${ConflictDialog} ns=${ns} name=${name} draft=${draft} theirs=${theirs} onDecided=${decided} onClose=${() => setTheirs(null)} />`}
+    ${renaming && html`<${NewKeyDialog} names=${names} renamed=${name} onClose=${() => setRenaming(false)} onMade=${rename} />`}`;
 }

@@ -1,9 +1,9 @@
 // Loads a saved draft into the editor.
 import * as api from '../api.js';
+import { versionLabel } from '../components/value-diff.js';
 import { t } from '../i18n.js';
 import { ABSENT, canMerge, draftOf, mergeBoth, withContent } from '../logic/draft.js';
 import { toast } from '../state.js';
-import { versionLabel } from './conflict.js';
 
 /**
  * Merges a draft with the versions published since it was saved. If it cannot be merged, it keeps its original base, and the publish

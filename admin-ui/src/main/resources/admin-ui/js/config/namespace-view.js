@@ -47,6 +47,10 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
     await loadNamespaces();
     location.hash = link('config');
   };
+  // A deleted namespace still has releases and deleted keys.
+  if (namespaces.value && !known && names?.length === 0 && shown === 'keys') {
+    return html`<div class="empty"><h1>${t('namespace.absent', { ns })}</h1><p>${t('namespace.absent.text')}</p><a href=${`${link('config', ns)}?tab=deleted`}>${t('deleted.title')}</a></div>`;
+  }
   return html`
     <div class="row"><h1 class="ns" data-color=${colorOf(ns)}>${ns}</h1>
       ${known?.review && html`<span class="badge flat"><${Icon} name="review" />${t('namespace.review')}</span>`}
@@ -72,7 +76,7 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
       ${shown === 'compare' && html`<${CompareNamespaces} ns=${ns} />`}
       ${shown === 'deleted' && html`<${DeletedKeys} ns=${ns} mayWrite=${write} />`}
     </div>
-    <${RowEditsBar} ns=${ns} edits=${edits} onPublished=${nsState.refresh} />
+    <${RowEditsBar} ns=${ns} edits=${edits} />
     ${dialog === 'import' && html`<${ImportDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'settings' && html`<${SettingsDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'remove' && html`<${ConfirmDialog} danger title=${t('namespace.remove.title', { ns })} text=${t('namespace.remove.text')}

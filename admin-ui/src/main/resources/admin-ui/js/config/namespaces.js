@@ -42,23 +42,39 @@ export const rememberNamespace = name => localStorage.setItem(STORED, name);
 
 const POLL_S = 5;
 
-/** Polls the drafts, gray releases, active rollouts and formats of a namespace. `refresh` reloads them immediately. */
+const NONE = /** @type {any[]} */ ([]);
+
+/** Polls the drafts, gray releases, active or failed rollouts, rejected values and formats of a namespace. `refresh` reloads them immediately. */
 export function useNamespaceState(ns) {
   const ask = async () => {
-    const [{ drafts }, { gray }, rollouts, formats] = await Promise.all([api.drafts(ns), api.grayReleases(ns), api.rollouts(ns), api.formats(ns)]);
-    return { drafts, gray, rollouts: rollouts.filter(rollout => rollout.active), formats };
+    const [drafts, gray, attention, formats] = await Promise.all([api.drafts(ns), api.grayReleases(ns), api.attention(ns), api.formats(ns).catch(e => { if (e.status !== 403) throw e; })]);
+    return { ...drafts, ...gray, ...attention, formats };
   };
   const { answer, refresh } = usePolled(ns ? ask : null, POLL_S, [ns]);
-  return { drafts: answer?.drafts ?? [], gray: answer?.gray ?? [], rollouts: answer?.rollouts ?? [], formats: answer?.formats ?? null, refresh };
+  return { drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE, formats: answer?.formats ?? null, refresh };
 }
 
 /** @typedef {ReturnType<typeof useNamespaceState>} NamespaceState */
 
-/** Returns the draft and the gray releases of a key. @param {NamespaceState} nsState @param {string} key */
-export const flagsOf = (nsState, key) => ({
-  draft: nsState.drafts.find(draft => draft.key === key),
-  gray: nsState.gray.filter(release => release.keys.some(one => one.key === key)),
-});
+/** Returns what is pending or wrong for a key. @param {NamespaceState} nsState @param {string} key */
+export function flagsOf(nsState, key) {
+  const includes = change => change.keys.some(one => one.key === key);
+  return {
+    draft: nsState.drafts.find(draft => draft.key === key),
+    gray: nsState.gray.filter(release => !release.rollout && includes(release)),
+    rollouts: nsState.rollouts.filter(includes),
+    rejected: nsState.rejected.find(one => one.key === key)?.instances ?? 0,
+  };
+}
 
-/** Returns the active rollouts that include a key. @param {NamespaceState} nsState @param {string} key */
-export const rolloutsOf = (nsState, key) => nsState.rollouts.filter(rollout => rollout.keys.some(one => one.key === key));
+const DISMISSED = 'latchkey.dismissed';
+const DISMISSED_MAX = 200;
+/** The ended rollouts that were closed in this browser. */
+const dismissed = signal(localStorage.getItem(DISMISSED)?.split('\n') ?? []);
+const idOf = ({ namespace, number, timeMs }) => `${namespace} ${number} ${timeMs}`;
+export const isDismissed = rollout => dismissed.value.includes(idOf(rollout));
+
+export function dismiss(rollout) {
+  dismissed.value = [...dismissed.value, idOf(rollout)].slice(-DISMISSED_MAX);
+  localStorage.setItem(DISMISSED, dismissed.value.join('\n'));
+}

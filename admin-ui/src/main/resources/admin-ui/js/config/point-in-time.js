@@ -13,8 +13,9 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { stepOf } from '../logic/plan.js';
 import { parsePointInTime } from '../logic/point-in-time.js';
 import { link } from '../state.js';
-import { ChangesDialog } from './changes-dialog.js';
+import { confirmChange } from './change.js';
 import { ActiveGrayWarning } from './recipients.js';
+import { inParts } from './submit-change.js';
 import { ValueCells } from './value-cells.js';
 
 /** @typedef {import('../logic/comparison.js').Row} Row */
@@ -22,8 +23,6 @@ import { ValueCells } from './value-cells.js';
 const POLL_S = 5;
 const PAGE = 200;
 const DELETED = 10_000;
-
-const orNone = e => { if (e.status === 404) return []; throw e; };
 
 /** @param {string} at */
 function isFuture(at) {
@@ -50,7 +49,7 @@ function usePointInTime(ns, at) {
     if (newest === null || isFuture(at)) return undefined;
     let left = false;
     const look = async () => {
-      const [{ entries, unknown, gray }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(orNone)]);
+      const [{ entries, unknown, gray }, now] = await Promise.all([api.valuesAt(ns, at), api.values(ns).catch(api.orIfAbsent([]))]);
       const lost = new Set(unknown);
       const rows = compareEntries(entries, now.filter(one => !lost.has(one.key)));
       return { rows, unknown, grayThen: gray, gone: await deletions(ns, rows) };
@@ -96,7 +95,6 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
   const [open, setOpen] = useState('');
   const [whole, setWhole] = useState(false);
   const [shown, setShown] = useState(PAGE);
-  const [restoring, setRestoring] = useState(/** @type {Row[]|null} */ (null));
   if (error) return html`<${Unavailable} error=${error} />`;
   if (!rows) return html`<${Skeleton} />`;
   const when = parsePointInTime(at);
@@ -111,11 +109,15 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
     if (!next.delete(key)) next.add(key);
     return next;
   });
-  const send = (to, signed, steps) => api.restore(to, { ...signed, at, versions: Object.fromEntries(steps.map(step => [step.key, step.before?.version ?? 0])) });
+  const restore = () => confirmChange({
+    ns, title: t('past.restore.title', { ns, time }), form: { comment: t('past.comment', { time }) }, note: back.length === different.length ? t('past.restore.ends') : '',
+    steps: back.map(({ key, entries }) => stepOf(key, entries[1] ?? null, entries[0] ?? null)), onDone: () => { setChosen(new Set()); refresh(); },
+    restore: (signed, steps) => inParts(steps, part => api.restore(ns, { ...signed, at, versions: api.versionsOf(part) })),
+  });
   return html`<div class="row" id="past"><strong role="status">${t(!then.length ? 'past.nothing' : different.length ? 'past.title' : 'past.equal', { time, n: formatNumber(different.length) })}</strong>
       <span class="spacer"></span>
       ${then.length > 0 && html`<label class="choice"><input type="checkbox" name="whole" checked=${whole} onChange=${e => setWhole(e.target.checked)} />${t('past.whole')}</label>`}
-      ${mayWrite && (picked.length > 0 || (then.length > 0 && different.length > 0)) && html`<button type="button" id="go-back" class="primary" onClick=${() => setRestoring(back)}>
+      ${mayWrite && (picked.length > 0 || (then.length > 0 && different.length > 0)) && html`<button type="button" id="go-back" class="primary" onClick=${restore}>
         ${t(picked.length ? 'past.restore' : 'past.restore.all', { n: formatNumber(back.length) })}</button>`}</div>
     <${GrayThen} ...${grayThen} />
     ${gray.map(release => html`<${ActiveGrayWarning} key=${release.number} release=${release} />`)}
@@ -125,9 +127,5 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
         <th scope="col">${t('past.now')}</th><th scope="col">${t('past.since')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
       <tbody>${listed.slice(0, shown).map(row => html`<${Line} key=${row.key} ns=${ns} row=${row} change=${row.entries[1] ?? gone?.get(row.key)} chosen=${chosen.has(row.key)}
         open=${open === row.key} onChoose=${mayWrite && (() => flip(row.key))} onOpen=${() => setOpen(open === row.key ? '' : row.key)} />`)}</tbody></table></div>`}
-    ${listed.length > shown && html`<p><button type="button" onClick=${() => setShown(shown + PAGE)}>${t('timeline.more')}</button></p>`}
-    ${restoring && html`<${ChangesDialog} to=${ns} title=${t('past.restore.title', { ns, time })} why=${t('past.comment', { time })} send=${send}
-      note=${restoring.length === different.length ? t('past.restore.ends') : ''}
-      steps=${restoring.map(({ key, entries }) => stepOf(key, entries[1] ?? null, entries[0] ?? null))} onClose=${() => setRestoring(null)}
-      onDone=${() => { setRestoring(null); setChosen(new Set()); refresh(); }} />`}`;
+    ${listed.length > shown && html`<p><button type="button" onClick=${() => setShown(shown + PAGE)}>${t('timeline.more')}</button></p>`}`;
 }

@@ -17,13 +17,8 @@ const KEYS_SHOWN = 5;
 const idOf = ({ instance, address, prefix }) => `${instance} ${address} ${prefix}`;
 
 async function loadSubscribers(ns) {
-  try {
-    const [{ clients }, { gray }] = await Promise.all([api.clientsOf(ns), api.grayReleases(ns)]);
-    return { clients: clients.filter(client => client.state !== 'offline'), gray };
-  } catch (e) {
-    if (e.status === 404) return { clients: [], gray: [] }; // a namespace does not exist until its first key is published
-    throw e;
-  }
+  const [{ clients }, { gray }] = await Promise.all([api.clientsOf(ns), api.grayReleases(ns)]).catch(api.orIfAbsent([{ clients: [] }, { gray: [] }]));
+  return { clients: clients.filter(client => client.state !== 'offline'), gray };
 }
 
 /** Evaluates a rule on the server with a dry run, again whenever the subscribers change. Returns no `ids` while the rule's result is unknown. */
@@ -44,7 +39,7 @@ function useRuleMatches(ns, keys, audience, subscribers) {
 }
 
 /**
- * Determines the connected instances that receive a change. `ready` is false while a gray release must not start, because its targets are unknown.
+ * Determines the connected instances that receive a change. `ready` is false while they are loading, and while the targets of a gray release are unknown.
  * @param {string} ns @param {string[]} keys
  * @param {{audience?: Audience|null, except?: number}} options `audience`: absent for all instances; `except`: the gray release being promoted or edited
  */
@@ -63,9 +58,13 @@ export function useRecipients(ns, keys, { audience = null, except = 0 } = {}) {
     keys, audience, subscribers, gray, known,
     clients: audience ? subscribers.filter(matches) : recipientsOf(subscribers, keys, gray.filter(release => !release.rollout)),
     error: dryRun.error ?? (answer ? null : error),
-    ready: !audience || (known && !isBlank(audience)),
+    ready: audience ? known && !isBlank(audience) : Boolean(answer || error),
   };
 }
+
+/** A warning that keeps its form from being submitted until the user accepts it. */
+export const Acknowledge = ({ name, text, label = t('audience.nobody.go') }) => html`<div class="banner warn" role="alert">${text}
+  <label class="choice"><input type="checkbox" name=${name} required />${label}</label></div>`;
 
 export const InstanceNames = ({ clients }) => clients.length > 0 && html`<div class="instance-names" tabindex="0" role="group" aria-label=${t('delivery.clients')}>
   ${byApplication(clients).map(([application, names]) => html`<div key=${application}><strong>${application || '–'}:</strong> ${escapeInvisible(names.join(', '))}</div>`)}</div>`;
@@ -85,8 +84,7 @@ function GrayMatches({ of: { audience, clients, subscribers }, withNames }) {
       ${t('audience.matching', { n: formatNumber(clients.length), all: formatNumber(subscribers.length) })}</p>
     ${withNames && html`<${InstanceNames} clients=${clients} />`}
     ${clients.length > 1 && clients.length === subscribers.length && html`<p class="banner warn">${t('audience.everybody')}</p>`}
-    ${!clients.length && html`<div class="banner warn">${t('audience.nobody')}
-      <label class="choice"><input type="checkbox" name="unmatched" required />${t('audience.nobody.go')}</label></div>`}`;
+    ${!clients.length && html`<${Acknowledge} name="unmatched" text=${t('audience.nobody')} />`}`;
 }
 
 /** @param {{of: ReturnType<typeof useRecipients>, withNames?: boolean}} props `withNames` is false if checkboxes already show the instances */
@@ -101,6 +99,3 @@ export function Recipients({ of, withNames = true }) {
       : html`<${ActiveGrayWarning} key=${release.number} release=${release} keys=${of.keys} />`))}
   </div>`;
 }
-
-/** The recipients of a change that is published to all instances. */
-export const AllRecipients = ({ ns, keys, except }) => html`<${Recipients} of=${useRecipients(ns, keys, { except })} />`;

@@ -2,22 +2,19 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
-import { Dialog } from '../components/dialog.js';
 import { Skeleton } from '../components/skeleton.js';
-import { ValueDiff } from '../components/value-diff.js';
-import { usePolled, useSubmit } from '../hooks/requests.js';
+import { ValueDiff, versionLabel } from '../components/value-diff.js';
+import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { withRollouts } from '../logic/rollout.js';
-import { author, link, route, setQuery, toast } from '../state.js';
-import { AuthorCommentFields } from './author-comment-fields.js';
-import { versionLabel } from './conflict.js';
+import { link, route, setQuery } from '../state.js';
+import { confirmChange, rollbackOf } from './change.js';
 import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
 import { GrayEvent, withGrayEvents } from './gray-events.js';
-import { AllRecipients } from './recipients.js';
-import { RolloutEvent, rolloutName, RolloutState } from './rollout-summary.js';
-import { RolloutPanel } from './rollout.js';
+import { rolloutName, RolloutState } from './rollout-summary.js';
+import { RolloutEvent, RolloutPanel } from './rollout.js';
 
 const SHOWN = 50;
 const POLL_S = 5;
@@ -35,40 +32,14 @@ function useRelease(ns, n) {
   return state;
 }
 
-const Changes = ({ changes, back }) => html`${changes.map(change => {
-  const [before, after] = back ? [change.after, change.before] : [change.before, change.after];
-  return html`<section key=${change.key} class="part" aria-label=${change.key}><h2 class="mono">${escapeInvisible(change.key)}</h2>
-    ${before.kept && after.kept ? html`<${ValueDiff} name=${change.key} before=${valueOf(before)} after=${valueOf(after)} labels=${[versionLabel(before), versionLabel(after)]} />`
-      : html`<p class="quiet">${t('releases.gone')}</p>`}</section>`;
-})}`;
-
-function RollbackDialog({ ns, release, onClose, onDone }) {
-  const n = release.number;
-  const [comment, setComment] = useState(t('releases.undo.comment', { n }));
-  const { submit, busy, error } = useSubmit(async () => {
-    await api.undoRelease(ns, n, { author: author.value, comment });
-    toast(t('releases.undone', { n }));
-  }, onDone);
-  return html`<${Dialog} title=${t('releases.undo.title', { n, ns })} onClose=${onClose}><form onSubmit=${submit}>
-    <${Changes} changes=${release.changes} back />
-    <${AllRecipients} ns=${ns} keys=${release.changes.map(change => change.key)} />
-    ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
-    <${AuthorCommentFields} comment=${comment} onComment=${setComment} required />
-    <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button>
-      <button class="primary" type="submit" disabled=${busy}>${t('releases.undo.go', { ns })}</button></div></form></${Dialog}>`;
-}
+const Changes = ({ changes }) => changes.map(({ key, kind, before, after }) => html`<section key=${key} class="part" aria-label=${key}><h2 class="mono">${escapeInvisible(key)}</h2>
+  ${before.kept && after.kept ? html`<${ValueDiff} name=${key} before=${valueOf(before)} after=${valueOf(after)} labels=${[versionLabel(before), kind === 'DELETE' ? t('publish.deleted') : versionLabel(after)]} />`
+    : html`<p class="quiet">${t('releases.gone')}</p>`}</section>`);
 
 /** Shown for the latest release only, because later releases supersede a report. */
 function ReleaseDelivery({ ns, zxid }) {
   const delivery = useDelivery(ns, zxid);
   return delivery && html`<${DeliveryProgress} counts=${delivery} latency=${delivery.latencyMicros} /><${InstanceTable} clients=${delivery.clients} />`;
-}
-
-/** Loads the release before opening the rollback dialog. */
-function RollbackLoader({ ns, n, onClose, onDone }) {
-  const { answer, error } = useRelease(ns, n);
-  useEffect(() => { if (error) { toast(error.message, 'bad'); onClose(); } }, [error]);
-  return answer && html`<${RollbackDialog} ns=${ns} release=${answer} onClose=${onClose} onDone=${onDone} />`;
 }
 
 function ReleaseDetails({ ns, n, newest }) {
@@ -82,10 +53,10 @@ function ReleaseDetails({ ns, n, newest }) {
   </div>`;
 }
 
-/** The authors and approvers of the drafts in a release, and the user who bypassed review. */
+/** The authors and approvers of the drafts in a release, and the user who overrode a policy. */
 const Reviewed = ({ release }) => html`${release.approvedBy && html`<div class="quiet">${t('releases.reviewed',
   { authors: (release.draftedBy ?? []).join(', '), approvers: release.approvedBy.join(', ') })}</div>`}${
-  release.overriddenBy && html`<div class="quiet">${t('releases.overridden', { by: escapeInvisible(release.overriddenBy) })}</div>`}`;
+  release.overriddenBy && html`<div class="quiet">${t(release.reviewBypassed === false ? 'releases.overridden.rollout' : 'releases.overridden', { by: escapeInvisible(release.overriddenBy) })}</div>`}`;
 
 /** The first few keys of a release. */
 const Keys = ({ ns, keys, total }) => html`${keys.slice(0, 3).map(key => html`<a class="mono" href=${link('config', ns, key)}>${escapeInvisible(key)}</a> `)}
@@ -117,7 +88,6 @@ export function Releases({ ns, mayWrite }) {
   const [before, setBefore] = useState(/** @type {{number: number, timeMs: number}[]} */ ([]));
   const { answer, error, refresh } = usePolled(() => loadPage(ns, before.at(-1)?.number), POLL_S, [ns, before.at(-1)]);
   const open = Number(route.value.query.get('release'));
-  const [undoing, setUndoing] = useState(0);
   if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<${Skeleton} />`;
   const fromMs = answer.next ? answer.releases.at(-1)?.timeMs ?? 0 : 0;
@@ -132,12 +102,11 @@ export function Releases({ ns, mayWrite }) {
         <th scope="row" class="num">${release.number}</th><td><${Age} ms=${release.timeMs} /></td><td>${release.author}<${Reviewed} release=${release} /></td>
         <td class="long"><${Keys} ns=${ns} keys=${release.changes.map(change => change.key)} total=${release.changed} /></td>
         <td>${release.kind !== 'CHANGE' && html`<span class="badge flat">${t(`release.${release.kind}`)}</span> `}${release.comment}</td>
-        <td class="row-actions">${mayWrite && html`<button type="button" class="plain undo" aria-label=${`${t('releases.undo')} ${release.number}`} onClick=${() => setUndoing(release.number)}>${t('releases.undo')}</button>`}
+        <td class="row-actions">${mayWrite && html`<button type="button" class="plain undo" aria-label=${`${t('releases.undo')} ${release.number}`} onClick=${() => confirmChange(rollbackOf(ns, release.number, refresh))}>${t('releases.undo')}</button>`}
           <button type="button" class="plain" aria-expanded=${String(open === release.number)} aria-label=${`${t('releases.see')} ${release.number}`}
           onClick=${() => setQuery({ release: open === release.number ? '' : release.number }, true)}>${t('releases.see')}</button></td></tr>
       ${open === release.number && html`<tr key="open"><td colspan="6"><${ReleaseDetails} ns=${ns} n=${release.number} newest=${release === answer.releases[0] && !before.length} /></td></tr>`}`))}</tbody>
   </table></div>
-  ${undoing > 0 && html`<${RollbackLoader} key=${undoing} ns=${ns} n=${undoing} onClose=${() => setUndoing(0)} onDone=${() => { setUndoing(0); refresh(); }} />`}
   ${(before.length > 0 || answer.next) && html`<div class="row">
     <button type="button" disabled=${!before.length} onClick=${() => setBefore(before.slice(0, -1))}>${t('page.previous')}</button>
     <button type="button" disabled=${!answer.next} onClick=${() => setBefore([...before, { number: answer.next, timeMs: fromMs }])}>${t('page.next')}</button></div>`}`;

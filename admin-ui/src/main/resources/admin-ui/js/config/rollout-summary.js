@@ -1,17 +1,15 @@
-// Descriptions of rollout plans, states and events.
+// Descriptions of rollout plans, and of the states of rollouts and drafts.
 import { html } from '../../vendor/ui.js';
+import { Icon } from '../components/icon.js';
 import { formatNumber, formatZonedTime, t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { UNIT_MS, unitOf } from '../logic/rollout.js';
-import { Reason } from './delivery.js';
 
 /** @typedef {import('../logic/rollout.js').Plan} Plan */
 
 const TONES = { running: 'ok', completed: 'ok', scheduled: '', paused: 'warn', 'rolled-back': 'bad' };
-/** The events and causes for which only the server's untranslated summary has the details. */
-const EXPLAINED = new Set(['no-evidence', 'failed', 'cancelled', 'superseded', 'hold-restarted']);
 
-export const stepLabel = step => (step === 'all' ? t('audience.all') : step.endsWith('%') ? step : t('rollout.count', { n: formatNumber(Number(step)) }));
+const stepLabel = step => (step === 'all' ? t('audience.all') : step === 'gate' ? t('rollout.gate') : step.endsWith('%') ? step : t('rollout.count', { n: formatNumber(Number(step)) }));
 
 export const rolloutName = ({ number, steps }) => t(steps.length ? 'rollout.name' : 'rollout.name.scheduled', { n: number });
 
@@ -30,22 +28,28 @@ export const describePlan = ({ steps = [], holdMs = 0, onHarm, exclude = [], at 
   describeExclusions(exclude),
 ].filter(Boolean).join(' · ');
 
-/** The label of the button that submits a plan. @param {boolean} scheduled @param {string} ns */
-export const startLabel = (scheduled, ns) => t(scheduled ? 'rollout.schedule' : 'rollout.start', { ns });
-
 export const toneOf = state => TONES[state] ?? 'warn';
 
 export const RolloutState = ({ state }) => html`<span class="badge ${toneOf(state)}">${t(`rollout.state.${state}`)}</span>`;
 
-/** What happened, to which instances, and why. `unstarted`: whether the rollout has never started. */
-export function RolloutEvent({ event, unstarted = false }) {
-  const { type, cause, key = '', instances = [], reason } = event;
-  if (unstarted && type === 'paused') return html`<span>${t('rollout.event.held')} <span lang="en">(${escapeInvisible(event.summary)})</span></span>`;
-  const harm = cause && type !== 'resumed' && type !== 'scheduled';
-  const values = { step: event.step, n: formatNumber(event.count ?? 0), all: formatNumber(event.total ?? 0), key, names: instances.join(', '), author: event.author };
-  return html`<span>${t(harm && type === 'paused' ? 'rollout.event.halted' : `rollout.event.${type}`, values)}${harm && ` ${t(`rollout.cause.${cause}`, values)}`}${
-    type === 'step' && instances.length > 0 && ` ${escapeInvisible(values.names)}${event.count > instances.length ? ', …' : ''}`}${
-    (EXPLAINED.has(harm ? cause : type) || (type === 'paused' && !harm && event.author === 'server')) && html` <span lang="en">(${escapeInvisible(event.summary)})</span>`}${
-    event.awaiting && ` ${t('rollout.awaiting')}`}${
-    reason && html` “<${Reason} name=${key} text=${reason} />”`}</span>`;
+/** Why the server paused or ended a rollout. */
+export const RolloutCause = ({ event: { cause, key, instances } }) => t(`rollout.cause.${cause}`, { key: key ?? '', names: instances.join(', ') });
+
+export function DraftState({ draft: { outdated, live, declined, approvedBy, approvalsMissing, byProgram } }) {
+  const [tone, text] = outdated ? ['bad', t('drafts.outdated', { n: live })] : declined ? ['bad', t('drafts.declined', declined)] : approvedBy ? ['ok', t('drafts.approved', { by: approvedBy })]
+    : ['warn', approvalsMissing > 0 && t(byProgram ? 'drafts.waits.program' : 'drafts.waits', { n: approvalsMissing })];
+  return text && html`<span class="badge wraps ${tone}">${text}</span>`;
+}
+
+/** The steps of a plan with their progress, and how many instances of each application they reach. */
+export function Steps({ rollout: { steps, step = 0, state, active, reach } }) {
+  const statusOf = n => (n < step || state === 'completed' ? 'done' : n > step ? 'ahead' : active ? 'current' : 'stopped');
+  const icons = { done: 'applied', current: 'right', stopped: 'close' };
+  return html`<ol class="steps" aria-label=${t('rollout.steps')}>${steps.map((text, i) => {
+    const status = statusOf(i + 1);
+    return html`<li key=${i} class=${status} aria-current=${status === 'current' ? 'step' : undefined}>${icons[status] && html`<${Icon} name=${icons[status]} />`}${stepLabel(text)}${
+      state && status !== 'current' && html`<span class="unseen">: ${t(`rollout.step.${status}`)}</span>`}
+      <span class="reach">${reach?.steps.find(one => one.step === text)?.applications
+        .map(one => t('rollout.reach', { name: one.application || '–', n: formatNumber(one.instances), all: formatNumber(one.total) })).join(' · ')}</span></li>`;
+  })}</ol>`;
 }

@@ -4,16 +4,21 @@ import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Icon } from '../components/icon.js';
+import { Skeleton } from '../components/skeleton.js';
+import { contentOf } from '../components/value.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
-import { formatNumber, formatRecent, t } from '../i18n.js';
+import { formatNumber, formatRecent, formatZonedTime, t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { naturalSortKey } from '../logic/keys.js';
-import { formatCountdown, isScheduled } from '../logic/rollout.js';
-import { author, link } from '../state.js';
+import { stepOf } from '../logic/plan.js';
+import { formatCountdown, formOf, isScheduled } from '../logic/rollout.js';
+import { author } from '../state.js';
+import { confirmChange, stepsTo } from './change.js';
 import { Reason } from './delivery.js';
 import { ChangeList } from './gray-release.js';
+import { namespaceUrl } from './namespaces.js';
 import { InstanceNames } from './recipients.js';
-import { describePlan, RolloutEvent, rolloutName, RolloutState, stepLabel, toneOf } from './rollout-summary.js';
+import { describePlan, RolloutCause, rolloutName, RolloutState, Steps, toneOf } from './rollout-summary.js';
 
 const RUNNING_POLL_S = 1;
 const IDLE_POLL_S = 3;
@@ -38,19 +43,25 @@ function useRollout(ns, summary, onChanged) {
     if (rollout.state === state) return;
     setState(rollout.state);
     refresh(); // applies the new polling interval
-    onChanged();
+    onChanged?.();
   }, [rollout.state]);
   return { rollout, error, refresh };
 }
 
-function Steps({ rollout: { steps, step, state, active } }) {
-  const statusOf = n => (n < step || state === 'completed' ? 'done' : n > step ? 'ahead' : active ? 'current' : 'stopped');
-  const icons = { done: 'applied', current: 'right', stopped: 'close' };
-  return html`<ol class="steps" aria-label=${t('rollout.steps')}>${steps.map((text, i) => {
-    const status = statusOf(i + 1);
-    return html`<li key=${i} class=${status} aria-current=${status === 'current' ? 'step' : undefined}>${icons[status] && html`<${Icon} name=${icons[status]} />`}${stepLabel(text)}${
-      status !== 'current' && html`<span class="unseen">: ${t(`rollout.step.${status}`)}</span>`}</li>`;
-  })}</ol>`;
+/** The events and causes for which only the server's untranslated summary has the details. */
+const EXPLAINED = new Set(['no-evidence', 'failed', 'cancelled', 'superseded', 'hold-restarted']);
+
+/** What happened, to which instances, and why. `unstarted`: whether the rollout has never started. */
+export function RolloutEvent({ event, unstarted = false }) {
+  const { type, cause, key = '', instances = [], reason } = event;
+  if (unstarted && type === 'paused') return html`<span>${t('rollout.event.held')} <span lang="en">(${escapeInvisible(event.summary)})</span></span>`;
+  const harm = cause && type !== 'resumed' && type !== 'scheduled';
+  const values = { step: event.step, n: formatNumber(event.count ?? 0), all: formatNumber(event.total ?? 0), names: instances.join(', '), author: event.author };
+  return html`<span>${cause !== 'gate' || !harm ? t(harm && type === 'paused' ? 'rollout.event.halted' : `rollout.event.${type}`, values) : ''}${harm && html` <${RolloutCause} event=${event} />`}${
+    type === 'step' && instances.length > 0 && ` ${escapeInvisible(values.names)}${event.count > instances.length ? ', …' : ''}`}${
+    (EXPLAINED.has(harm ? cause : type) || (type === 'paused' && !harm && event.author === 'server')) && html` <span lang="en">(${escapeInvisible(event.summary)})</span>`}${
+    event.awaiting && ` ${t('rollout.awaiting')}`}${
+    reason && html` “<${Reason} name=${key} text=${reason} />”`}</span>`;
 }
 
 function Progress({ rollout: { state, selected, applied, total, holdRemainingMs } }) {
@@ -79,24 +90,46 @@ const Caveats = ({ rollout: { active, unobservable = [], anonymous = 0, mayStill
 const EventLog = ({ events, unstarted }) => html`<ol class="rollout-events" tabindex="0" aria-label=${t('rollout.events')}>${events.map((event, i) => html`<li key=${i}>
   <span class="quiet">${formatRecent(event.timeMs)}</span> <${RolloutEvent} event=${event} unstarted=${unstarted} /></li>`).reverse()}</ol>`;
 
+/** Publishes the values to all instances now, unless the rollout has moved on since it was displayed. @return {import('./change.js').Change} */
+const promotionOf = (ns, rollout) => ({
+  ns, title: t('rollout.promote.title', { name: rolloutName(rollout) }), form: { comment: rollout.comment },
+  steps: rollout.changes.map(({ key, before, after }) => stepOf(key, contentOf(before), contentOf(after))),
+  stored: {
+    gray: rollout.gray, rollout: rollout.number, needsOverride: policy => policy.review || policy.required,
+    send: async signed => api.release(ns, (await api.controlRollout(ns, rollout.number, 'promote', { ...signed, version: rollout.version })).release),
+  },
+});
+
+/** Only an unedited retry keeps the approval of the failed rollout. @return {Promise<import('./change.js').Change>} */
+async function retryOf(ns, rollout, editable) {
+  const { steps, holdMs, onHarm, exclude } = rollout;
+  const plan = { steps, holdMs, onHarm, exclude };
+  const send = async signed => ({ rollout: (await api.controlRollout(ns, rollout.number, 'retry', signed)).number });
+  return {
+    ns, editable, title: t('rollout.retry.title', { name: rolloutName(rollout) }), form: { comment: rollout.comment, plan: formOf(plan) },
+    steps: await stepsTo(ns, rollout.changes.map(({ key, after }) => [key, contentOf(after)])), stored: editable ? undefined : { send, plan: () => plan },
+  };
+}
+
 function Controls({ ns, rollout, onDone }) {
   const [aborting, setAborting] = useState(false);
   /** The automatically paused rollout, as it was when the user chose to resume it. */
   const [accepting, setAccepting] = useState(/** @type {any} */ (null));
-  const resume = seen => api.resumeRollout(ns, seen.number, seen.version, author.value);
+  const resume = seen => api.controlRollout(ns, seen.number, 'resume', { version: seen.version, author: author.value });
   const paused = rollout.state === 'paused';
   const scheduled = isScheduled(rollout);
-  const toggle = useSubmit(() => (paused ? resume(rollout) : api.pauseRollout(ns, rollout.number, author.value)), onDone);
+  const toggle = useSubmit(() => (paused ? resume(rollout) : api.controlRollout(ns, rollout.number, 'pause', { author: author.value })), onDone);
   const close = () => { setAborting(false); setAccepting(null); };
   const done = () => { close(); onDone(); };
   const name = rolloutName(rollout);
   // Resuming against the evidence accepts the step, so it requires confirmation.
-  const onToggle = paused && rollout.outcome?.cause && rollout.outcome.cause !== 'failed' ? () => setAccepting(rollout) : toggle.submit;
+  const onToggle = paused && rollout.outcome?.cause && !['failed', 'gate'].includes(rollout.outcome.cause) ? () => setAccepting(rollout) : toggle.submit;
   return html`${toggle.error && html`<span class="banner bad" role="alert">${toggle.error.message}</span>`}
-    ${rollout.state !== 'scheduled' && html`<button type="button" name="pause" aria-disabled=${String(toggle.busy)} onClick=${onToggle}>${t(paused ? 'rollout.resume' : 'rollout.pause')}</button>`}
+    <button type="button" name="promote" disabled=${!rollout.changes} onClick=${() => confirmChange(promotionOf(ns, rollout))}>${t('rollout.promote')}</button>
+    ${rollout.state !== 'scheduled' && html`<button type="button" name="pause" aria-disabled=${String(toggle.busy)} onClick=${onToggle}>${t(!paused ? 'rollout.pause' : rollout.outcome?.cause === 'gate' ? 'rollout.continue' : 'rollout.resume')}</button>`}
     <button type="button" name="abort" class="danger" onClick=${() => setAborting(true)}>${t('rollout.abort')}</button>
     ${aborting && html`<${ConfirmDialog} danger title=${t('rollout.abort.title', { name })} go=${t('rollout.abort')} onClose=${close} onDone=${done}
-      act=${() => api.abortRollout(ns, rollout.number, author.value)} text=${t(scheduled ? 'rollout.abort.scheduled' : 'gray.abort.text')}>
+      act=${() => api.controlRollout(ns, rollout.number, 'abort', { author: author.value })} text=${t(scheduled ? 'rollout.abort.scheduled' : 'gray.abort.text')}>
       ${rollout.changes && html`<${ChangeList} changes=${rollout.changes} reverse=${!scheduled} />`}
       <${InstanceNames} clients=${(rollout.instances ?? []).filter(one => one.selected)} /></${ConfirmDialog}>`}
     ${accepting && html`<${ConfirmDialog} title=${t('rollout.accept.title', { name })} go=${t('rollout.accept')} act=${() => resume(accepting)} onClose=${close} onDone=${done}
@@ -115,33 +148,40 @@ function useFocusAfterEnd(active) {
 }
 
 /**
- * @param summary the rollout as it was listed
+ * @param summary the rollout as it was listed, or only its number
  * @param onChanged called when its state changes
  * @param onDismiss offered after the rollout has ended
- * @param expanded whether the event log is initially open
+ * @param expanded whether a schedule shows more than one line
  */
 export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, onChanged, onDismiss }) {
   const { rollout, error, refresh } = useRollout(ns, summary, onChanged);
   const { state, active, steps, outcome } = rollout;
+  const [open, setOpen] = useState(expanded);
+  const focus = useFocusAfterEnd(active);
+  if (!state) return error ? html`<p class="banner bad" role="alert">${error.message}</p>` : html`<${Skeleton} />`;
+  const names = escapeInvisible(listNames(rollout.keys.map(one => one.key)));
   const name = rolloutName(rollout);
   const started = active && !isScheduled(rollout);
   return html`<div class="rollout" data-state=${state}>
-    <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${useFocusAfterEnd(active)}>
+    <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${focus}>
       <span class="row" role="status"><strong>${name}</strong> <${RolloutState} state=${state} />${started && html` <span>${t('rollout.step', { n: Math.max(1, rollout.step), all: steps.length })}</span>`}</span>
-      <span class="spacer"></span>
+      ${state === 'scheduled' ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${formatZonedTime(Date.parse(rollout.at))}</span></span>
+        <button type="button" name="details" class="plain" aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>${t('rollout.details')}</button>` : html`<span class="spacer"></span>`}
+      ${rollout.retryable && rollout.changes && mayWrite && [false, true].map(edit => html`<button type="button" name=${edit ? 'edit' : 'retry'}
+        onClick=${() => confirmChange(retryOf(ns, rollout, edit))}>${t(edit ? 'rollout.retry.edit' : 'rollout.retry')}</button>`)}
       ${active && mayWrite && html`<${Controls} ns=${ns} rollout=${rollout} onDone=${refresh} />`}
       ${!active && onDismiss && html`<button type="button" name="dismiss" onClick=${onDismiss}>${t('close')}</button>`}
     </div>
-    <div class="rollout-body">
+    <div class="rollout-body" hidden=${state === 'scheduled' && !open && !error}>
       ${error && html`<p class="banner bad" role="alert">${t('rollout.outdated', { reason: error.message })}</p>`}
       ${outcome && html`<p class="banner ${toneOf(state)} outcome" role="status"><${RolloutEvent} event=${outcome} unstarted=${!rollout.gray} />
-        ${rollout.release > 0 && html`<a href=${`${link('config', ns)}?tab=releases&release=${rollout.release}`}>${t('rollout.release', { n: rollout.release })}</a>`}</p>`}
-      ${rollout.changes?.length ? html`<${ChangeList} changes=${rollout.changes} />` : html`<p class="mono">${escapeInvisible(listNames(rollout.keys.map(one => one.key)))}</p>`}
+        ${rollout.release > 0 && html`<a href=${`${namespaceUrl(ns)}?tab=releases&release=${rollout.release}`}>${t('rollout.release', { n: rollout.release })}</a>`}</p>`}
+      ${rollout.changes?.length ? html`<${ChangeList} changes=${rollout.changes} />` : html`<p class="mono">${names}</p>`}
       <p class="quiet">${describePlan(rollout, false)} · ${rollout.author} · <${Age} ms=${rollout.timeMs} />${rollout.comment && ` · “${rollout.comment}”`}</p>
       ${steps.length > 0 && html`<${Steps} rollout=${rollout} />`}
       ${started && rollout.instances && html`<${Progress} rollout=${rollout} />${rollout.instances.length > 0 && html`<${Instances} instances=${rollout.instances} />`}`}
       <${Caveats} rollout=${rollout} />
-      ${rollout.events && html`<details open=${expanded}><summary>${t('rollout.events')}</summary><${EventLog} events=${rollout.events} unstarted=${!rollout.gray} /></details>`}
+      ${rollout.events && html`<details><summary>${t('rollout.events')}</summary><${EventLog} events=${rollout.events} unstarted=${!rollout.gray} /></details>`}
     </div>
   </div>`;
 }

@@ -1,14 +1,12 @@
 // Values that are edited in the key table and published together.
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
-import { lazy, NoPlaceholder } from '../components/lazy.js';
 import { useValues } from '../components/value.js';
 import { useLeaveGuard, useSaveShortcut } from '../hooks/unsaved-edits.js';
 import { formatNumber, t } from '../i18n.js';
 import { isText } from '../logic/draft.js';
 import { stepOf } from '../logic/plan.js';
 import { link } from '../state.js';
-
-const ChangesDialog = lazy(() => import('./changes-dialog.js').then(m => m.ChangesDialog), NoPlaceholder);
+import { confirmChange } from './change.js';
 
 /** The unpublished edits of a namespace, by key. Each is based on the version that the user saw when editing began. */
 export function useRowEdits(ns) {
@@ -25,34 +23,34 @@ export function useRowEdits(ns) {
 }
 
 /** Publishes all edits as one release, or discards them. */
-export function RowEditsBar({ ns, edits, onPublished }) {
-  const [open, setOpen] = useState(false);
-  useSaveShortcut(() => setOpen(edits.steps.size > 0));
-  if (!edits.steps.size) return null;
+export function RowEditsBar({ ns, edits }) {
   const n = formatNumber(edits.steps.size);
-  return html`<div class="banner warn" id="edits" role="status">${t('edits.count', { n })}<span class="spacer"></span>
-      <button type="button" id="discard-edits" onClick=${edits.clear}>${t('key.revert')}</button>
-      <button type="button" id="publish-edits" class="primary" title="Ctrl-S" onClick=${() => setOpen(true)}>${t('key.publish', { ns })}</button></div>
-    ${open && html`<${ChangesDialog} to=${ns} title=${t('edits.title', { n, ns })} why="" steps=${[...edits.steps.values()]}
-      onClose=${() => setOpen(false)} onDone=${() => { setOpen(false); edits.clear(); onPublished(); }} />`}`;
+  const publish = () => confirmChange({ ns, title: t('edits.title', { n, ns }), steps: [...edits.steps.values()], onDone: edits.clear });
+  useSaveShortcut(() => edits.steps.size > 0 && publish());
+  return edits.steps.size > 0 && html`<div class="banner warn" id="edits" role="status">${t('edits.count', { n })}<span class="spacer"></span>
+    <button type="button" id="discard-edits" onClick=${edits.clear}>${t('key.revert')}</button>
+    <button type="button" id="publish-edits" class="primary" title="Ctrl-S" onClick=${publish}>${t('key.publish', { ns })}</button></div>`;
 }
 
-/** Records each keystroke as an edit, so that nothing depends on how the field loses the focus. Escape restores the initial text. */
+/**
+ * Records each keystroke as an edit, so that nothing depends on how the field loses the focus. Escape restores the initial text. It is a text
+ * area, because an input would replace pasted line breaks with spaces.
+ */
 function RowInput({ name, initial, masked, onInput, onEnd }) {
   const field = useRef(/** @type {any} */ (null));
   const [text] = useState(initial);
   useLayoutEffect(() => { field.current.focus(); field.current.select(); }, []);
   const onKeyDown = event => {
-    if (event.isComposing || !['Enter', 'Escape'].includes(event.key)) return;
+    if (event.isComposing || event.shiftKey || !['Enter', 'Escape'].includes(event.key)) return;
     event.preventDefault();
     if (event.key === 'Escape') onInput(text);
     onEnd(true);
   };
-  return html`<input ref=${field} class="mono ${masked ? 'masked' : ''}" aria-label=${t('key.editor', { name })} defaultValue=${text} autocomplete="off" spellcheck=${false}
-    onInput=${e => onInput(e.target.value)} onKeyDown=${onKeyDown} onBlur=${() => onEnd(false)} />`;
+  return html`<textarea ref=${field} rows=${Math.min(8, initial.split('\n').length)} class="mono ${masked ? 'masked' : ''}" aria-label=${t('key.editor', { name })} defaultValue=${text} autocomplete="off" spellcheck=${false}
+    onInput=${e => onInput(e.target.value)} onKeyDown=${onKeyDown} onBlur=${() => onEnd(false)}></textarea>`;
 }
 
-/** A value that is edited in place. An input cannot hold line breaks, so a multi-line value opens in the editor instead. */
+/** A value that is edited in place. A multi-line value opens in the editor instead, unless that would discard other edits. Only the editor preserves CR. */
 export function EditableValue({ ns, current, edits, mayWrite }) {
   const { key } = current;
   const step = edits.steps.get(key);
@@ -71,7 +69,7 @@ export function EditableValue({ ns, current, edits, mayWrite }) {
   }
   if (!mayWrite || !isText(current)) return html`<span class="cut">${values[0]}</span>${reveal}`;
   const edit = () => {
-    if (!step && /[\r\n]/.test(current.value)) location.hash = `${link('config', ns, key)}?edit=1`;
+    if (!step && (edits.steps.size ? /\r/ : /[\r\n]/).test(current.value)) location.hash = `${link('config', ns, key)}?edit=1`;
     else setBase(step?.before ?? current);
   };
   return html`<button type="button" ref=${button} class="plain edit-value" title=${t('edits.edit', { key })} onClick=${edit} onKeyDown=${e => e.key === 'F2' && edit()}>

@@ -1,33 +1,36 @@
-// Validates a value on the server while the user types.
+// Validates values on the server with a dry run.
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { t } from '../i18n.js';
-import { isText } from '../logic/draft.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { splitIntoReleases } from '../logic/plan.js';
 
 /** @typedef {{key: string, format: string, line: number, column: number, path: string, message: string}} Finding */
 
 const DEBOUNCE_MS = 500;
-/** @type {Finding[]} */
-const NONE = [];
+/** `enforced`: whether the server would reject the values. */
+const VALID = { findings: /** @type {Finding[]} */ ([]), enforced: false };
 
-/** @param {import('../logic/content.js').Content|null} content null if the value is unedited @return {Finding[]} */
-export function useFindings(ns, name, content) {
-  const [state, setState] = useState({ of: '', findings: NONE });
-  const text = content && isText(content) ? content.value : null;
-  useEffect(() => {
-    if (text === null) return undefined;
-    const stop = new AbortController();
-    const update = findings => stop.signal.aborted || setState({ of: text, findings });
-    const timer = setTimeout(() => api.publishRelease(ns, { changes: [{ key: name, value: text }], dryRun: true }, stop.signal)
-      .then(answer => update(answer.warnings ?? NONE), e => update(e.body?.findings ?? NONE)), DEBOUNCE_MS);
-    return () => { clearTimeout(timer); stop.abort(); };
-  }, [text]);
-  // keep the previous findings until the next response, so that markers do not flicker
-  return text === null ? NONE : state.findings;
+/** Ignores other errors, which the write itself reports. */
+async function validate(ns, steps, signal) {
+  const parts = await Promise.all(splitIntoReleases(steps).map(part => api.publishRelease(ns, { changes: api.toChanges(part).map(change => ({ ...change, ifVersion: undefined })), dryRun: true }, signal)
+    .catch(e => e.body ?? {})));
+  return { findings: parts.flatMap(part => part.findings ?? part.warnings ?? []), enforced: parts.some(part => part.findings) };
 }
 
-/** @param {{findings: Finding[], onShow?: (finding: Finding) => void}} props `onShow` moves the cursor to a finding */
-export const FindingList = ({ findings, onShow }) => html`<ul class="findings">${findings.map(finding => {
+/** Keeps the previous findings until the next response, so that they do not flicker. @param {import('../logic/plan.js').Step[]} steps must be memoized */
+export function useFindings(ns, steps) {
+  const [state, setState] = useState({ of: /** @type {any} */ (null), ...VALID });
+  useEffect(() => {
+    const stop = new AbortController();
+    const timer = setTimeout(() => validate(ns, steps.filter(step => step.after), stop.signal).then(found => stop.signal.aborted || setState({ of: steps, ...found })), state.of ? DEBOUNCE_MS : 0);
+    return () => { clearTimeout(timer); stop.abort(); };
+  }, [steps]);
+  return { ...(steps.length ? state : VALID), known: state.of === steps };
+}
+
+/** @param {{findings: Finding[], withKeys?: boolean, onShow?: (finding: Finding) => void}} props `onShow` moves the cursor to a finding */
+export const FindingList = ({ findings, withKeys, onShow }) => html`<ul class="findings">${findings.map(finding => {
   const text = finding.line ? t('finding.at', finding) : `${finding.path || '/'}: ${finding.message}`;
-  return html`<li>${onShow && finding.line ? html`<button type="button" class="plain" onClick=${() => onShow(finding)}>${text}</button>` : text}</li>`;
+  return html`<li>${withKeys && `${escapeInvisible(finding.key)}: `}${onShow && finding.line ? html`<button type="button" class="plain" onClick=${() => onShow(finding)}>${text}</button>` : text}</li>`;
 })}</ul>`;

@@ -1,19 +1,20 @@
 // Loads the values for the key table.
 import { useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
-import { fetchRanges, PREVIEW_BYTES_MAX } from '../logic/preview.js';
 import { isAudited } from './read-audit.js';
 
+/** Lists do not load larger values. */
+export const PREVIEW_BYTES_MAX = 16_384;
 /** Keeps typing in the filter from starting requests for each letter. */
 const DEBOUNCE_MS = 100;
 const RETRY_MS = 5000;
 
 /**
  * Loads the values of the visible keys, once per version. Loads nothing if reads are audited.
- * @param {string} ns @param {any[]} visible key metadata @param {Map<string, any>} all metadata by key
+ * @param {string} ns @param {any[]} visible key metadata
  * @return {{audited: boolean, error: Error|null, valueOf: (one: any) => any}}
  */
-export function useValuePreviews(ns, visible, all) {
+export function useValuePreviews(ns, visible) {
   const values = useMemo(() => new Map(), [ns]);
   const [state, setState] = useState({ audited: false, error: /** @type {Error|null} */ (null) });
   const isCurrent = one => values.get(one.key)?.timeMs >= one.timeMs && values.get(one.key).version >= one.version;
@@ -21,16 +22,10 @@ export function useValuePreviews(ns, visible, all) {
     let stopped = false;
     const load = async () => {
       if (await isAudited(ns)) return setState({ audited: true, error: null });
-      const wanted = new Set(visible.filter(one => one.bytes <= PREVIEW_BYTES_MAX && !isCurrent(one)).map(one => one.key));
-      const ranges = wanted.size ? fetchRanges([...all.values()].sort((a, b) => (a.key < b.key ? -1 : 1)), wanted) : [];
-      for (const range of ranges) {
-        if (stopped) break;
-        const { entries, next } = await api.valuesAfter(ns, range);
-        for (const entry of entries) if (wanted.has(entry.key)) values.set(entry.key, entry);
-        if (next && entries.length < range.limit) ranges.push({ after: next, limit: range.limit - entries.length }); // the response reached its size limit
-        setState({ audited: false, error: null });
-      }
-      return undefined;
+      const found = await api.valuesOf(ns, visible.filter(one => one.bytes <= PREVIEW_BYTES_MAX && !isCurrent(one)).map(one => one.key));
+      if (stopped) return undefined;
+      for (const [key, entry] of found) values.set(key, entry);
+      return setState({ audited: false, error: null });
     };
     const attempt = () => load().catch(error => {
       if (stopped) return;

@@ -19,7 +19,8 @@ function RangePicker({ hours, span, whole, end, onChoose }) {
     const at = time && latestTimeOfDay(time, end);
     if (at) onChoose(side === 'from' ? selectRange(at, span.to) : selectRange(span.from, at));
   };
-  const time = side => html`<input type="time" name=${side} required aria-label=${t(`span.${side}`)} value=${formatMinute(span[side])} onChange=${e => choose(side, e.target.value)} />`;
+  // A time input would use the operating system's clock format, unlike every other time on the page.
+  const time = side => html`<input size="5" pattern="([01]?\\d|2[0-3]):[0-5]\\d" name=${side} required aria-label=${t(`span.${side}`)} key=${formatMinute(span[side])} defaultValue=${formatMinute(span[side])} onChange=${e => e.target.reportValidity() && choose(side, e.target.value)} />`;
   return html`<div class="row" id="span" role="group" aria-label=${t('span.title')}>
     ${HOURS.map(n => html`<button type="button" aria-pressed=${String(whole && n === hours)} onClick=${() => setQuery({ hours: n === HOURS.at(-1) ? '' : n, span: '' }, true)}>${t('span.hours', { n })}</button>`)}
     ${time('from')}–${time('to')}

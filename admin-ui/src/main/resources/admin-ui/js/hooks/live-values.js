@@ -73,8 +73,7 @@ export function useKeys(ns) {
   useEffect(() => {
     if (!ns) return undefined;
     const { stop } = keepInSync(ns, {
-      // a namespace does not exist until its first key is published
-      read: signal => api.keys(ns, signal).catch(e => { if (e.status === 404) return []; throw e; }),
+      read: signal => api.keys(ns, signal).catch(api.orIfAbsent([])),
       onRead: (keys, since) => {
         details.value = withChanges(new Map(keys.map(one => [one.key, one])), since);
         setState({ ns, names: applyEvents(toKeyList(keys.map(one => one.key)), since) });
@@ -95,8 +94,7 @@ export function useKeys(ns) {
 }
 
 /** Loads the current version of a key, or ABSENT. */
-export const currentValue = (ns, name, signal) =>
-  api.value(ns, name, signal).catch(e => { if (e.status === 404) return ABSENT; throw e; });
+const currentValue = (ns, name, signal) => api.value(ns, name, signal).catch(api.orIfAbsent(ABSENT));
 
 const valueOf = change => (change.deleted ? { ...ABSENT, zxid: change.zxid } : change);
 const zxid = value => BigInt(value?.zxid ?? 0);

@@ -34,7 +34,7 @@ export function usePolled(ask, seconds, deps = []) {
     return () => { newest = 0; clearTimeout(timer); document.removeEventListener('visibilitychange', look); };
   }, [question, turn]);
   const { answer = null, error = null, at } = state.question === question ? state : {};
-  return { answer, error, at, refresh: () => setTurn(turn + 1) };
+  return { answer, error, at, refresh: () => setTurn(old => old + 1) };
 }
 
 /**

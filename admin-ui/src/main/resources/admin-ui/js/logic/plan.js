@@ -4,13 +4,13 @@ import { sameContent } from './draft.js';
 
 /** @typedef {import('./content.js').Content} Content */
 /**
- * `after` is null for a deletion.
- * @typedef {{key: string, kind: 'new'|'changed'|'same'|'gone', before: (Content & {version: number})|null, after: Content|null}} Step
+ * `after` is null for a deletion. `late` marks a key that has changed since the values were chosen.
+ * @typedef {{key: string, kind: 'new'|'changed'|'same'|'gone', before: (Content & {version: number, author?: string})|null, after: Content|null, late?: boolean}} Step
  */
 
 /** @param {string} key @param {Step['before']} before @param {Content|null} after @return {Step} */
 export const stepOf = (key, before, after) =>
-  ({ key, kind: !after ? 'gone' : !before ? 'new' : sameContent(before, after) ? 'same' : 'changed', before, after });
+  ({ key, kind: !after ? before ? 'gone' : 'same' : !before ? 'new' : sameContent(before, after) ? 'same' : 'changed', before, after });
 
 /** Metadata that operating systems and tools add to folders and archives. @param {string} path */
 const isSystemFile = path => /(^|\/)(\.DS_Store|Thumbs\.db|__MACOSX(\/|$)|\.git(\/|$))/.test(path);

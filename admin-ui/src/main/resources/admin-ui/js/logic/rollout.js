@@ -13,7 +13,7 @@ export const UNIT_MS = { seconds: 1000, minutes: 60_000, hours: 3_600_000 };
 export const NO_PLAN = { stepped: false, steps: '1, 25%, all', hold: '5', unit: 'minutes', onHarm: 'rollback', exclude: [], scheduled: false, at: '' };
 
 const STEPS_MAX = 10;
-const STEP = /^(all|[1-9]\d{0,5}|([1-9]\d?|100)%)$/;
+const STEP = /^(all|gate|[1-9]\d{0,5}|([1-9]\d?|100)%)$/;
 
 /** Returns the steps, ending with `all`, or null if the text is invalid. @param {string} text */
 export function parseSteps(text) {
@@ -23,26 +23,27 @@ export function parseSteps(text) {
   return valid ? [...steps, 'all'] : null;
 }
 
-/** @param {PlanForm} form */
-export const hasPlan = form => form.stepped || form.scheduled;
+/** Whether a local time exists. One that daylight saving time skips would silently become a later one. @param {string} at */
+export const isLocalTime = at => !Number.isNaN(Date.parse(at)) && toInputValue(Date.parse(at)).startsWith(at.replace(/(T\d\d:\d\d).*/, '$1'));
 
 /**
- * Returns the plan, or undefined for an immediate release. Throws if the form is invalid, so that a mistake is never published to all instances.
- * @param {PlanForm} form @return {Plan|undefined}
+ * Returns the plan, undefined for an immediate release, or null if the form is invalid. Empty steps opt out of the plan of the namespace.
+ * @param {PlanForm} form @return {Plan|undefined|null}
  */
 export function planOf(form) {
-  if (!hasPlan(form)) return undefined;
-  const steps = parseSteps(form.steps);
-  if (form.stepped && !steps) throw new RangeError(`invalid steps: ${form.steps}`);
+  if (!form.stepped && !form.scheduled) return undefined;
+  const steps = form.stepped ? parseSteps(form.steps) : [];
+  if (!steps || (form.scheduled && !isLocalTime(form.at))) return null;
   return {
-    ...(form.stepped && steps ? { steps, holdMs: holdMsOf(form), onHarm: form.onHarm } : {}),
+    steps,
+    ...(form.stepped ? { holdMs: holdMsOf(form), onHarm: form.onHarm } : {}),
     ...(form.stepped && form.exclude.length ? { exclude: form.exclude } : {}),
     ...(form.scheduled ? { at: new Date(form.at).toISOString() } : {}),
   };
 }
 
 /** @param {PlanForm} form */
-export const holdMsOf = form => Math.round(Number(form.hold) * UNIT_MS[form.unit]);
+const holdMsOf = form => Math.round(Number(form.hold) * UNIT_MS[form.unit]);
 
 /** Returns the largest unit in which a duration is a whole number. @param {number} ms @return {keyof typeof UNIT_MS} */
 export const unitOf = ms => (ms % UNIT_MS.hours === 0 ? 'hours' : ms % UNIT_MS.minutes === 0 ? 'minutes' : 'seconds');

@@ -1,12 +1,14 @@
 // The Configuration page: the key tree on the left, and the selected namespace or key on the right.
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { Icon } from '../components/icon.js';
+import { lazy, NoPlaceholder } from '../components/lazy.js';
 import { Skeleton } from '../components/skeleton.js';
+import { pendingChange } from '../config/change.js';
 import { NewKeyDialog, NewNamespaceDialog } from '../config/create-dialogs.js';
 import { KeyTree } from '../config/key-tree.js';
 import { KeyView } from '../config/key-view.js';
 import { NamespaceView } from '../config/namespace-view.js';
-import { colorOf, lastNamespace, loadNamespaces, rememberNamespace, useNamespaces, useNamespaceState } from '../config/namespaces.js';
+import { colorOf, lastNamespace, loadNamespaces, namespaceOf, rememberNamespace, useNamespaces, useNamespaceState } from '../config/namespaces.js';
 import { loadWhenIdle } from '../editor/preload.js';
 import { useKeys } from '../hooks/live-values.js';
 import { usePermission } from '../hooks/permission.js';
@@ -14,6 +16,8 @@ import { t } from '../i18n.js';
 import { filterKeys } from '../logic/keys.js';
 import { withQuery } from '../logic/routes.js';
 import { link, route, setQuery, useTitle } from '../state.js';
+
+const ChangeDialog = lazy(() => import('../config/change-dialog.js').then(m => m.ChangeDialog), NoPlaceholder);
 
 /** Navigates while preserving the sidebar's filter and open folders. */
 const go = (parts, more = {}) => {
@@ -60,6 +64,7 @@ export function ConfigPage() {
   const { names } = keys;
   // a namespace has no drafts or gray releases until it exists
   const nsState = useNamespaceState(namespaces?.some(one => one.name === ns) ? ns : '');
+  useEffect(() => { if (names && namespaces && !namespaceOf(ns)) loadNamespaces(); }, [names]); // the first key creates its namespace
   useEffect(() => { if (asked) rememberNamespace(asked); }, [asked]);
   useEffect(() => { if (names) loadWhenIdle(); }, [names === null]);
   useTitle(key ?? '', ns, t('nav.config'));
@@ -72,16 +77,18 @@ export function ConfigPage() {
   }, [wanted]);
   const close = () => setDialog(null);
   const all = namespaces ?? [];
+  const change = pendingChange.value;
   const newKey = () => setDialog('key');
   return html`<div class="config">
     <${Sidebar} ns=${ns} namespaces=${ns && !all.some(one => one.name === ns) ? [...all, { name: ns }] : all} names=${names} refusal=${keys.error}
       selected=${key} nsState=${nsState} onNewNamespace=${() => setDialog('namespace')} onNewKey=${newKey} />
     <section class="work own" data-color=${colorOf(ns)} aria-label=${key ?? t('config.title')}>
-      ${key ? html`<${KeyView} key=${`${ns}/${key}`} ns=${ns} name=${key} nsState=${nsState} />`
+      ${key ? html`<${KeyView} key=${`${ns}/${key}`} ns=${ns} name=${key} names=${names} nsState=${nsState} />`
         : ns ? html`<${NamespaceView} key=${ns} ns=${ns} keys=${keys} nsState=${nsState} onNewKey=${newKey} />`
           : html`<${NoNamespaces} namespaces=${namespaces} onNewNamespace=${() => setDialog('namespace')} />`}
     </section>
-    ${dialog === 'namespace' && html`<${NewNamespaceDialog} onClose=${close} onMade=${name => { loadNamespaces(); go([name]); }} />`}
+    ${change && html`<${ChangeDialog} key=${change.id} change=${change} rollouts=${nsState.rollouts} onChanged=${nsState.refresh} />`}
+    ${dialog === 'namespace' && html`<${NewNamespaceDialog} onClose=${close} onMade=${name => loadNamespaces().then(() => go([name]))} />`}
     ${dialog === 'key' && html`<${NewKeyDialog} names=${names} onClose=${close} onMade=${name => go([ns, name], { edit: 1 })} />`}
   </div>`;
 }

@@ -1,4 +1,4 @@
-// The Clients page: sessions with their addresses, locks and subscriptions.
+// The Clients page: sessions and HTTP subscribers with their addresses, locks and subscriptions.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
@@ -46,15 +46,15 @@ function Row({ session: s, signIn, nodes, part, onEnd }) {
     <td><${Locks} locks=${s.holds} /></td><td><${Locks} locks=${s.waits} /></td>
     <${Reads} prefixes=${s.reads} />
     ${nodes && html`<td class="mono"><${Few} all=${nodesOf(s)} of=${path => html`<a href=${`${link('tree')}?path=${encodeURIComponent(path)}`}>${nameLabel(path)}</a> `} /></td>`}
-    <td class="whole">${t('seconds', { n: formatNumber(s.timeoutMs / 1000) })}</td>
-    <td class="row-actions">${onEnd && html`<button type="button" class="plain danger" aria-label=${`${t('sessions.end')} ${s.application || s.id}`}
+    <td class="whole">${s.instance ? 'HTTP' : t('seconds', { n: formatNumber(s.timeoutMs / 1000) })}</td>
+    <td class="row-actions">${onEnd && !s.instance && html`<button type="button" class="plain danger" aria-label=${`${t('sessions.end')} ${s.application || s.id}`}
       onClick=${() => onEnd(s)}>${t('sessions.end')}</button>`}</td>
   </tr>`;
 }
 
 export function SessionsPage() {
   useTitle(t('nav.sessions'));
-  const { answer, error, refresh } = usePolled(api.sessions, POLL_S);
+  const { answer, error, refresh } = usePolled(api.clients, POLL_S);
   const [ending, setEnding] = useState(/** @type {any} */ (null));
   /** Expanded applications. */
   const [open, setOpen] = useState(/** @type {string[]} */ ([]));

@@ -33,7 +33,7 @@ const locks = async words => (await api.findLocks(parseFencingToken(words), 'wai
     || matchesAllWords(words, lock.name, ...[...lock.holders, ...lock.queue].flatMap(entry => [entry.owner, entry.session])))
   .map(lock => ({ icon: 'locks', text: lock.name, more: lock.holders[0]?.owner || '', href: link('locks', lock.path) }));
 
-const sessions = async words => (await api.sessions()).sessions.filter(one => matchesAllWords(words, one.id, one.address, one.user, one.application))
+const sessions = async words => (await api.clients()).sessions.filter(one => matchesAllWords(words, one.id, one.address, one.user, one.application))
   .map(one => ({ icon: 'sessions', text: one.application || one.address || one.id, more: one.id, href: `${link('sessions')}?filter=${encodeURIComponent(one.id)}` }));
 
 const services = async words => (await api.services({ q: words })).services.map(one => ({

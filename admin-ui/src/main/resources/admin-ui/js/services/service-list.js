@@ -27,7 +27,7 @@ function Instances({ name, path }) {
   const { answer, error, at } = usePolled(() => api.services({ name, instances: INSTANCES_MAX }), POLL_S, [name]);
   const service = answer?.services.find(one => one.path === path);
   if (!service) return html`<p class="quiet">${error?.message ?? t('loading')}</p>`;
-  return html`<table class="instances">
+  return html`<table class="registrations">
     <thead><tr><th scope="col">${t('services.address')}</th><th scope="col">${t('sessions.id')}</th><th scope="col">${t('services.registered')}</th>
       <th scope="col">${t('services.metadata')}</th></tr></thead>
     <tbody>${service.instances.map(one => html`<tr key=${`${one.session} ${one.sinceMs} ${one.address}`}>

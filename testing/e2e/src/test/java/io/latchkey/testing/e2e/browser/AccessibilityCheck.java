@@ -35,7 +35,7 @@ final class AccessibilityCheck {
         browser.screenshot(screenshot + "-narrow");
         browser.resize(820, 1100);
         browser.screenshot(screenshot + "-middle");
-        browser.resize(1280, 860);
+        browser.resize(1366, 768);
         browser.screenshot(screenshot);
     }
 

@@ -81,7 +81,7 @@ class AdminUiIT extends BrowserTestBase {
         browser.click("dialog button.primary");
         browser.see(".toast", "is the leader.");
         browser.see("table td", "leader");
-        browser.seeNoMore(".attention", "");
+        browser.seeNoMore(".attention li", "");
         browser.click(".heading button");
         browser.fill("dialog input[name=serverId]", "1");
         browser.fill("dialog input[name=address]", "127.0.0.1:1");
@@ -124,9 +124,8 @@ class AdminUiIT extends BrowserTestBase {
         browser.click("#restore");
         browser.seeDiff("max=20", "max=10");
         browser.screenshot("restore");
-        browser.click("#restore-now");
+        browser.click("#publish-now");
         browser.see("main .badge", "Version 3");
-        browser.see("#panel-delivery");
         browser.click("#tab-value");
         browser.seeWritten("max=10");
     }
@@ -286,7 +285,7 @@ class AdminUiIT extends BrowserTestBase {
         browser.see("main .badge", "edited");
         browser.tabTo("#publish", true);
         browser.press(Keys.ENTER);
-        browser.see("dialog");
+        browser.see("#publish-now:enabled");
         browser.tabTo("dialog input[name=author]", false);
         browser.press(Keys.chord(Keys.CONTROL, "a"), "Bo", Keys.ENTER);
         browser.see("main .badge", "Version 2");

@@ -3,6 +3,7 @@ package io.latchkey.testing.e2e.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.testing.e2e.Waiting;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -41,7 +43,10 @@ public final class Browser implements AutoCloseable {
     /** Chromium as it is built for tests. The script of that name on the PATH leaves it running when it is ended. */
     private static final Path WITHOUT_WINDOWS = Path.of("/usr/lib/chromium/chromium-headless-shell");
 
-    private static final Duration PATIENCE = Waiting.DEADLINE;
+    /** {@code -Dbrowser.timeout=SECONDS} makes a test that is being written fail sooner. */
+    private static final Duration PATIENCE =
+            Duration.ofSeconds(Long.getLong("browser.timeout", Waiting.DEADLINE.toSeconds()));
+
     private static final int PRESSES_MAX = 20;
     /** Between questions of ours that the page doesn't wait for itself. */
     private static final Duration LOOK_AGAIN = Duration.ofMillis(40);
@@ -100,7 +105,7 @@ public final class Browser implements AutoCloseable {
                 .build();
         this.driver = new ChromeDriver(service, options);
         driver.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
-        driver.manage().window().setSize(new Dimension(1280, 860));
+        driver.manage().window().setSize(new Dimension(1366, 768));
     }
 
     /** Loads a page, for somebody whose hand is on the mouse. */
@@ -352,6 +357,25 @@ public final class Browser implements AutoCloseable {
         driver.manage().deleteAllCookies();
     }
 
+    /** Delays every response, or none if the latency is 0. */
+    void setLatency(int milliseconds) {
+        driver.executeCdpCommand("Network.enable", Map.of());
+        driver.executeCdpCommand(
+                "Network.emulateNetworkConditions",
+                Map.of("offline", false, "latency", milliseconds, "downloadThroughput", -1, "uploadThroughput", -1));
+    }
+
+    /** With {@code -Ddocs.update}, replaces an image of the documentation with the current view. */
+    void illustrate(String name) throws IOException {
+        if (System.getProperty("docs.update") != null) {
+            Object data = driver.executeCdpCommand("Page.captureScreenshot", Map.of("format", "webp", "quality", 75))
+                    .get("data");
+            Files.write(
+                    Repository.ROOT.resolve("docs/images/" + name + ".webp"),
+                    Base64.getDecoder().decode((String) data));
+        }
+    }
+
     void resize(int width, int height) {
         driver.manage().window().setSize(new Dimension(width, height));
     }
@@ -525,7 +549,8 @@ public final class Browser implements AutoCloseable {
                     && entry.getMessage().contains("403");
             boolean replaced = entry.getMessage().contains("/delivery?")
                     && entry.getMessage().contains("404");
-            boolean expected = replaced || newKey || over || refused || keyless || late || wrongPassword;
+            boolean invalid = entry.getMessage().contains("status of 422");
+            boolean expected = invalid || replaced || newKey || over || refused || keyless || late || wrongPassword;
             if (entry.getLevel().intValue() >= Level.WARNING.intValue() && !expected) {
                 complaints.add(entry.getMessage());
             }

@@ -2,6 +2,7 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -20,12 +21,28 @@ final class ConcurrentEditor {
     private final HttpClient client = HttpClient.newHttpClient();
     private final String namespaces;
 
+    private final String authorization;
+
     ConcurrentEditor(String api) {
-        this.namespaces = api + "/api/v1/namespaces/";
+        this(api + "/api/v1/namespaces/", "");
+    }
+
+    private ConcurrentEditor(String namespaces, String authorization) {
+        this.namespaces = namespaces;
+        this.authorization = authorization;
+    }
+
+    ConcurrentEditor as(String user, String password) {
+        return new ConcurrentEditor(
+                namespaces,
+                "Basic "
+                        + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
     }
 
     private HttpResponse<byte[]> ask(HttpRequest.Builder request) throws IOException, InterruptedException {
-        return client.send(request.build(), BodyHandlers.ofByteArray());
+        return client.send(
+                (authorization.isEmpty() ? request : request.header("Authorization", authorization)).build(),
+                BodyHandlers.ofByteArray());
     }
 
     private HttpRequest.Builder key(String namespace, String key) {
@@ -91,16 +108,20 @@ final class ConcurrentEditor {
         assertThat(answer.statusCode()).isEqualTo(200);
     }
 
-    /** Sends JSON as a user, to a path relative to {@code /api/v1/}. */
-    void putAs(String user, String password, String path, String json) throws IOException, InterruptedException {
-        String credentials =
-                Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    /**
+     * Sends a request that must succeed.
+     *
+     * @param path relative to {@code /api/v1/}
+     * @param json with single quotes instead of double quotes
+     */
+    JsonObject send(String method, String path, String json) throws IOException, InterruptedException {
         HttpResponse<byte[]> response =
                 ask(HttpRequest.newBuilder(URI.create(namespaces).resolve("../" + path))
-                        .header("Authorization", "Basic " + credentials)
                         .header("Content-Type", "application/json")
-                        .PUT(BodyPublishers.ofString(json)));
-        assertThat(response.statusCode()).isEqualTo(200);
+                        .method(method, BodyPublishers.ofString(json.replace('\'', '"'))));
+        String body = new String(response.body(), StandardCharsets.UTF_8);
+        assertThat(response.statusCode()).as(body).isBetween(200, 201);
+        return new JsonObject(body);
     }
 
     byte[] bytes(String namespace, String key) throws IOException, InterruptedException {

@@ -284,10 +284,11 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.see("#gray-then", "pod-1");
         checkAccessibility("past-gray");
         browser.click("#go-back");
-        browser.see("#plan tr", "20 → 10");
+        browser.see(".plan tr", "20 → 10");
         browser.see("dialog .gray-remains", "Gray release 2 is still active");
         browser.see("#recipients .instance-names", "orders: pod-1, pod-3, pod-4");
-        browser.click("#carry-now");
+        browser.click("#publish-now");
+        browser.see("#arriving", "not all instances use the change");
         browser.see("#past", "no changes since");
         assertThat(received("pool.max")).containsExactly("10", "77", "10", "10");
     }
@@ -312,12 +313,12 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.click("#sides thead input");
         browser.click("#sides input[aria-label='url']");
         browser.click(".copy-to", "Copy 4 to shop-prod");
-        browser.see("#plan tr", "3000 → 30000");
-        browser.see("#plan tr", "true → true␣");
+        browser.see(".plan tr", "3000 → 30000");
+        browser.see(".plan tr", "true → true␣");
         browser.see("#recipients", "orders: pod-1, pod-2, pod-3, pod-4");
         checkAccessibility("promotion");
-        browser.click("#carry-now");
-        browser.see(".toast", "Published to shop-prod: 4");
+        browser.click("#publish-now");
+        browser.see("#arriving", "Published to shop-prod, and applied by all instances");
         assertThat(received("timeout")).containsOnly("30000");
         assertThat(received("url")).containsOnly("jdbc:prod");
     }
@@ -355,8 +356,8 @@ class ConfirmationsIT extends BrowserTestBase {
         checkAccessibility("secrets");
         browser.click("dialog .compare .reveal");
         browser.seeDiff("hunter3", "hunter4");
-        browser.click("#carry-now");
-        browser.see(".toast", "Published to vault");
+        browser.click("#publish-now");
+        browser.see("#arriving", "Published to vault");
         assertThat(received("app.yaml")).containsOnly("user: ann\npassword: hunter4\n");
     }
 
@@ -365,30 +366,32 @@ class ConfirmationsIT extends BrowserTestBase {
         subscribe("rows", "a", "1", "b", "2", "c", "3");
         open("config/rows");
         browser.click("#keys button[title='Edit a']");
-        browser.see("#keys input.mono:focus");
+        browser.see("#keys textarea:focus");
         browser.press("10", Keys.ENTER);
         browser.see("#keys button[title='Edit a']:focus", "1 → 10");
         browser.tabTo("#keys button[title='Edit b']", false);
         browser.press(Keys.F2);
-        browser.see("#keys input.mono:focus");
+        browser.see("#keys textarea:focus");
         browser.press("20");
         browser.click("#keys button[title='Edit c']");
-        browser.see("#keys input[aria-label='Value of c']:focus");
+        browser.see("#keys textarea[aria-label='Value of c']:focus");
         browser.press("30", Keys.ESCAPE);
         browser.see("#edits", "2 unpublished edits");
         checkAccessibility("row-edits");
 
         others.publish("rows", "b", "7");
         browser.click("#publish-edits");
-        browser.see("#plan tr", "2 → 20");
-        browser.click("#carry-now");
-        browser.see("dialog .banner.warn", "modified concurrently");
-        browser.see("#plan tr", "7 → 20");
+        browser.see(".plan tr", "2 → 20");
+        browser.click("#publish-now");
+        browser.see("dialog .banner.warn", "Later changes by another user: b");
+        browser.see(".plan tr", "7 → 20");
         assertThat(received("a")).containsOnly("1");
-        browser.click("#carry-now");
+        browser.click("dialog input[name=overwrite]");
+        browser.click("#publish-now");
+        browser.click("#arrived");
         browser.seeNoMore("#edits", "");
         browser.click("#tab-releases");
-        browser.see("#releases tbody tr:first-child", "a b");
+        browser.see("#releases tbody tr:first-child", "a");
         assertThat(List.of(received("a"), received("b"), received("c")))
                 .extracting(Set::copyOf)
                 .containsExactly(Set.of("10"), Set.of("20"), Set.of("3"));
@@ -410,8 +413,8 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.click("#keys thead input");
         browser.click("#chosen button.danger");
         browser.see("dialog h2", "Delete 11 keys");
-        browser.see("#plan tr", "1 → (none)");
-        browser.click("#carry-now");
+        browser.see(".plan tr", "1 → (none)");
+        browser.click("#publish-now");
         browser.see("#panel-keys .empty", "No keys match");
         assertThat(received("item-229")).containsOnly("(none)");
         assertThat(received("item-21")).containsOnly("1");

@@ -64,13 +64,14 @@ class EditingIT extends BrowserTestBase {
         browser.fill("dialog input[name=author]", "Ann");
         others.publish("race", "doomed", "two");
         browser.see("dialog .banner", "version 2"); // the page has heard of it: now it could name that version
-        browser.click("dialog button.danger");
-        browser.see("dialog input[name=seen]");
-        browser.seeDiff("one", "two");
+        browser.click("#publish-now");
+        browser.see("dialog input[name=overwrite]");
+        browser.see(".plan tr", "two → (none)");
+        browser.see("dialog .sides", "(deleted)");
         assertThat(others.text("race", "doomed")).isEqualTo("two");
         browser.screenshot("delete-newer");
-        browser.click("dialog input[name=seen]");
-        browser.click("dialog button.danger");
+        browser.click("dialog input[name=overwrite]");
+        browser.click("#publish-now");
         browser.see("main", "Not published");
         assertThat(others.has("race", "doomed")).isFalse();
     }
@@ -82,6 +83,7 @@ class EditingIT extends BrowserTestBase {
         browser.append(" two");
         browser.click("#publish");
         browser.fill("dialog input[name=author]", "Ann");
+        browser.see("#publish-now:enabled");
         browser.run("window.fetch = () => Promise.reject(new TypeError('Failed to fetch'));");
         browser.click("#publish-now");
         browser.see("dialog .banner", "is not responding");
@@ -126,14 +128,14 @@ class EditingIT extends BrowserTestBase {
         browser.click("#key-menu");
         browser.click("#delete");
         browser.fill("dialog input[name=author]", "Ann");
-        browser.click("dialog button.danger");
+        browser.click("#publish-now");
         browser.see("main", "Not published");
         open("config/lost?tab=deleted");
         browser.screenshot("deleted-keys");
         browser.click("#deleted button[aria-label='Restore… db/url']");
         browser.see("dialog h2", "Restore version 1 of lost/db/url");
-        browser.click("#restore-now");
-        browser.see(".toast", "Restored as version 3");
+        browser.click("#publish-now");
+        browser.see(".toast", "Published to lost");
         browser.see("main .empty", "No deleted keys");
         assertThat(others.text("lost", "db/url")).isEqualTo("jdbc:one");
     }
@@ -227,6 +229,7 @@ class EditingIT extends BrowserTestBase {
         browser.click(".versions button", "Version 1");
         browser.click("#restore");
         browser.seeDiff("2", "1");
+        browser.see("#publish-now:enabled");
         browser.press("too many connections", Keys.ENTER);
         browser.see("main .badge", "Version 3");
         browser.click("#tab-history");
@@ -306,7 +309,7 @@ class EditingIT extends BrowserTestBase {
         browser.see(".compare", "5 bytes");
         browser.screenshot("bytes");
         browser.click("#restore");
-        browser.click("#restore-now");
+        browser.click("#publish-now");
         browser.see("main .badge", "Version 3");
         assertThat(others.bytes("exact", "logo.png")).isEqualTo(before);
     }

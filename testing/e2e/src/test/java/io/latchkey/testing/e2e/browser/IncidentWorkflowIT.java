@@ -48,18 +48,24 @@ class IncidentWorkflowIT extends BrowserTestBase {
         browser.click("dialog .ticks label", "risk-3");
         browser.see("#matching", "1 of 10 connected instances matches");
         browser.fill("dialog input[name=author]", "Ann");
+        browser.see("#publish-now:enabled");
         browser.press(Keys.ENTER);
         browser.see("#arriving", "1 of 1 targeted instance has 250");
         browser.click("#arriving button.primary", "Publish to all");
-        browser.click("dialog form button[type=submit]", "Publish to all");
-        browser.see("#panel-delivery", "10 of 10 instances have 250");
+        browser.click("#publish-now");
+        browser.see("#arriving", "10 of 10 instances have 250");
+        browser.press(Keys.ENTER);
         browser.click("#tab-history");
         browser.see(".versions", "100 → 250");
         browser.see(".versions", "Ben · “as agreed”");
         browser.click(".versions button", "Version 1");
         browser.click("#restore");
         browser.see("dialog input[name=comment]:focus");
+        browser.see("#publish-now:enabled");
         browser.press("too slow", Keys.ENTER);
+        browser.see("#arriving", "applied by all instances");
+        browser.press(Keys.ENTER);
+        browser.seeNoMore("dialog", "");
         browser.see("main .badge", "Version 3");
         assertThat(others.text("risk", "back-off.ms")).isEqualTo("100");
     }

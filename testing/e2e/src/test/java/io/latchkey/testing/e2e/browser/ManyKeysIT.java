@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -51,6 +52,26 @@ class ManyKeysIT extends BrowserTestBase {
 
     private void measure(String what, Browser.Act act) throws Exception {
         measured.put(what, browser.processorMillis(act));
+    }
+
+    @Test
+    void the_first_page_of_naturally_sorted_keys_takes_few_requests() throws Exception {
+        for (int from = 0; from < 20 * BATCH; from += BATCH) {
+            others.publishTogether(
+                    "items",
+                    IntStream.range(from, from + BATCH)
+                            .mapToObj(i -> "item-" + i)
+                            .toList());
+        }
+
+        open("config/items");
+        browser.see("#keys button[title='Edit item-199']", "1");
+
+        assertThat(
+                        (Long)
+                                browser.run(
+                                        "return performance.getEntriesByType('resource').filter(one => /items.(keys|values)/.test(one.name)).length"))
+                .isBetween(3L, 4L);
     }
 
     @Test

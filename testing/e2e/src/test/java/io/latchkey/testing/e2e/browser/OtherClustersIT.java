@@ -46,7 +46,7 @@ class OtherClustersIT {
             browser.click("#sides button[aria-label='Copy pool.max to orders']");
             browser.seeDiff("10", "20");
             browser.fill("dialog input[name=author]", "Ann");
-            browser.click("#carry-now");
+            browser.click("#publish-now");
             browser.see(".toast", "Published to orders");
             assertThat(here.text("orders", "pool.max")).isEqualTo("20");
 
@@ -59,7 +59,7 @@ class OtherClustersIT {
             browser.see(".toast", "Saved as drafts in staging/orders");
             browser.click("#sides input[aria-label='pool.max']");
             browser.click(".copy-to", "Copy 1 to staging/orders");
-            browser.click("#carry-now");
+            browser.click("#publish-now");
             browser.see("#sides", "retries");
             browser.seeNoMore("#sides", "pool.max");
 

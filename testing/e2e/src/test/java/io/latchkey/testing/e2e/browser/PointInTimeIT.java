@@ -41,21 +41,23 @@ class PointInTimeIT extends BrowserTestBase {
         browser.click("#go-back", "Restore 1");
         browser.seeDiff("60", "20");
         browser.fill("dialog input[name=author]", "Dan");
+        browser.see("#publish-now:enabled");
         browser.press(Keys.TAB, "too many");
         publish("night", "pool.max", "70", "Eve", "nobody has seen this yet");
         browser.press(Keys.ENTER);
-        browser.see("dialog .banner.warn", "modified concurrently by Eve");
+        browser.see("dialog .banner.warn", "Later changes by Eve");
         browser.seeDiff("70", "20");
         browser.screenshot("past-late");
         assertThat(others.text("night", "pool.max")).isEqualTo("70");
-        browser.click("#carry-now");
+        browser.click("dialog input[name=overwrite]");
+        browser.click("#publish-now");
         browser.see("#past", "2 differences");
         assertThat(others.text("night", "pool.max")).isEqualTo("20");
         assertThat(others.has("night", "made")).isTrue();
 
         browser.click("#go-back", "Restore all 2");
         browser.see("dialog", "0 changed, 1 new, 1 deleted");
-        browser.click("#carry-now");
+        browser.click("#publish-now");
         browser.see("#past", "no changes since");
         assertThat(others.text("night", "gone")).isEqualTo("x");
         assertThat(others.has("night", "made")).isFalse();

@@ -90,8 +90,8 @@ class ReleasesIT extends BrowserTestBase {
         assertThat(others.text("shop", "pool.max")).isEqualTo("10");
 
         browser.click("#arriving button.primary", "Publish to all");
-        browser.click("dialog form button[type=submit]", "Publish to all");
-        browser.seeNoMore("dialog", "");
+        browser.click("#publish-now");
+        browser.click("#arrived");
         browser.see("main .badge", "Version 2");
         browser.click("#tab-delivery");
         browser.see("#panel-delivery", "10 of 10 instances have 20");
@@ -102,7 +102,8 @@ class ReleasesIT extends BrowserTestBase {
         browser.click(".versions button", "Version 1");
         browser.click("#restore");
         browser.seeDiff("20", "10");
-        browser.click("#restore-now");
+        browser.click("#publish-now");
+        browser.click("#arrived");
         browser.see("main .badge", "Version 3");
         browser.click("#tab-delivery");
         browser.see("#panel-delivery", "10 of 10 instances have 10");
@@ -123,15 +124,15 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#arriving button.primary", "Publish to all");
         browser.seeDiff("20", "50");
         others.publish("incident", "pool.max", "5".getBytes(StandardCharsets.UTF_8), "Ben", "nothing above!");
-        browser.click("dialog form button[type=submit]", "Publish to all");
-        browser.see("dialog .gray-change .banner", "Ben published version 2");
+        browser.click("#publish-now");
+        browser.see("dialog .banner", "Later changes by Ben");
         browser.seeDiff("5", "50");
-        browser.see("dialog form button[type=submit]", "Publish anyway");
         browser.screenshot("gray-conflict");
         assertThat(others.text("incident", "pool.max")).isEqualTo("5");
-        browser.click("#keep-published");
-        browser.see(".toast", "was aborted");
-        assertThat(others.text("incident", "pool.max")).isEqualTo("5");
+        browser.click("dialog input[name=overwrite]");
+        browser.click("#publish-now");
+        browser.see("main .badge", "Version 3");
+        assertThat(others.text("incident", "pool.max")).isEqualTo("50");
     }
 
     @Test
@@ -201,13 +202,14 @@ class ReleasesIT extends BrowserTestBase {
                 Files.writeString(folder.resolve("other.txt"), "after").toString(),
                 Files.writeString(folder.resolve("new.txt"), "你好").toString());
         browser.load("#import-files", paths);
-        browser.see("dialog", "1 changed, 1 new, 1 unchanged");
-        browser.click("#plan button[aria-expanded]");
+        browser.see("dialog", "1 changed, 1 new");
+        browser.see("dialog", "skipped: 1");
+        browser.click(".plan button[aria-expanded]");
         browser.seeDiff("before", "after");
         browser.screenshot("import");
         browser.fill("dialog input[name=author]", "Ann");
-        browser.click("#import-now");
-        browser.see(".toast", "Imported: 2");
+        browser.click("#publish-now");
+        browser.see(".toast", "Published to files: 2");
         assertThat(others.text("files", "new.txt")).isEqualTo("你好");
         assertThat(others.text("files", "other.txt")).isEqualTo("after");
         browser.click("#tab-releases");
@@ -215,8 +217,8 @@ class ReleasesIT extends BrowserTestBase {
         browser.see(".release", "other.txt");
         browser.screenshot("release");
         browser.click("#releases .undo");
-        browser.click("dialog button.primary");
-        browser.see(".toast", "was rolled back");
+        browser.click("#publish-now");
+        browser.see("#releases .badge", "rollback");
         assertThat(others.text("files", "other.txt")).isEqualTo("before");
         assertThat(others.has("files", "new.txt")).isFalse();
     }
@@ -234,9 +236,8 @@ class ReleasesIT extends BrowserTestBase {
         assertThat(others.text("drafts", "limit")).isEqualTo("1");
         browser.see("#proposed a ~ time"); // as it gets longer each second, it would push the link away from the mouse
         browser.click("#proposed a");
-        browser.click("#drafts input");
-        browser.screenshot("drafts");
-        browser.click("#publish-drafts");
+        browser.see("#drafts .plan", "1 → 2");
+        browser.click("#drafts button[name=publish]");
         browser.seeDiff("1", "2");
         browser.click("dialog button.primary");
         browser.see("main .empty", "No drafts");
@@ -254,10 +255,9 @@ class ReleasesIT extends BrowserTestBase {
         browser.see("#proposed", "Ann");
         others.publish("late", "pool", "max=9\nmin=1\n");
         open("config/late?tab=drafts");
-        browser.click("#drafts input");
         browser.see("main .banner", "These keys were published after");
         browser.screenshot("draft-outdated");
-        browser.click("#drafts th a", "pool");
+        browser.click("#drafts .merge", "pool");
         browser.see(".toast", "merged with the current version 2");
         browser.seeWritten("name=x");
         browser.seeWritten("max=9");
@@ -287,12 +287,13 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#sides .row-actions button");
         browser.seeDiff("max: 25", "max: 10");
         browser.click("#sides thead input");
-        browser.screenshot("compare");
+        browser.see(".copy-to", "Copy 1 to live"); // the filter hides the other selected row
+        browser.click(".kind:first-child");
         browser.click(".copy-to", "Copy 2 to live");
         browser.see("dialog h2", "Copy 2 keys from staging to live");
         browser.fill("dialog input[name=author]", "Ann");
         browser.screenshot("compare-copy");
-        browser.click("#carry-now", "Publish to live");
+        browser.click("#publish-now", "Publish to live");
         browser.see("main .empty", "have the same keys and values");
         assertThat(others.text("live", "pool.yaml")).isEqualTo("min: 1\nmax: 25\n");
         assertThat(others.text("live", "feature")).isEqualTo("on");
@@ -322,8 +323,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.see(".toast", "Saved as drafts in marks: 1");
         assertThat(others.text("marks", "pool")).isEqualTo("max=1\n");
         browser.click("#tab-drafts");
-        browser.click("#drafts input");
-        browser.click("#publish-drafts");
+        browser.click("#drafts button[name=publish]");
         browser.see("dialog input[name=marked]:invalid");
         browser.press(Keys.ESCAPE);
     }
@@ -345,7 +345,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#sides button[aria-label='Copy pool.yaml to till-staging']");
         browser.seeDiff("max: 10", "max: 25");
         browser.fill("dialog input[name=author]", "Ann");
-        browser.click("#carry-now");
+        browser.click("#publish-now");
         browser.see("#sides button[aria-label='Copy pool.yaml to till-production']");
         assertThat(others.text("till-staging", "pool.yaml")).isEqualTo("min: 1\nmax: 25\n");
         browser.click("#sides thead input");

@@ -115,10 +115,12 @@ class RolloutsIT extends BrowserTestBase {
         subscribe("good");
         openPublishDialog("good", "20");
         chooseSteps("half", "seconds");
-        browser.click("#publish-now");
-        browser.see("dialog input[name=steps]:invalid:focus");
+        browser.see("dialog input[name=steps]:invalid");
+        browser.see("#publish-now:disabled");
+        browser.fill("dialog input[name=steps]", "10, 50, 100");
+        browser.see("dialog .banner:has([name=uncanaried]:invalid)", "reaches all 4 connected instances");
         browser.fill("dialog input[name=steps]", "1 50%");
-        browser.see("#steps-preview", "1 instance → 50% → All instances");
+        browser.see("#steps-preview li:nth-child(2)", "orders: 2 of 4");
         checkAccessibility("rollout-plan");
         browser.click("#publish-now", "Start rollout");
 
@@ -154,6 +156,7 @@ class RolloutsIT extends BrowserTestBase {
         browser.see("#releases .rollout-row", "Rolled back at step 1. " + name + " rejected pool.max");
         browser.seeNoMore("#releases", "Gray release");
         browser.click("#releases .rollout-row button", "Details");
+        browser.click("#releases summary");
         browser.see("#releases .rollout-events", "Step 1 selected 1 of 4 instances. " + name);
         checkAccessibility("rollout-history");
         speak("zh", "配置");
@@ -161,7 +164,7 @@ class RolloutsIT extends BrowserTestBase {
         checkAccessibility("rollout-history-zh");
         speak("en", "Configuration");
         open("home");
-        browser.see("#timeline li", "Rollout 1 reverted");
+        browser.see("#timeline li", "Rollout 1 ended automatically");
     }
 
     @Test
@@ -169,19 +172,21 @@ class RolloutsIT extends BrowserTestBase {
         subscribe("rows");
         open("config/rows");
         browser.click("#keys button[title='Edit pool.max']");
-        browser.see("#keys input.mono:focus");
+        browser.see("#keys textarea:focus");
         browser.press("20", Keys.ENTER);
         browser.click("#publish-edits");
         browser.see("#recipients", "4 of 4");
         chooseSteps("1", "hours");
-        browser.click("#carry-now", "Start rollout");
+        browser.click("#publish-now", "Start rollout");
         awaitCanary("20");
+        closeDialog();
+        browser.see("#keys .badge", "rollout");
         checkAccessibility("rollout-namespace");
         others.publishTogether(
                 "rows", IntStream.range(0, 60).mapToObj(i -> "z" + i).toList());
         browser.see("#keys tbody tr:last-child", "z59");
-        for (int width : List.of(360, 1280)) {
-            browser.resize(width, 860);
+        for (int width : List.of(360, 1366)) {
+            browser.resize(width, 768);
             assertThat(browser.run("""
                     document.querySelector('#keys tbody tr:last-child').scrollIntoView({ behavior: 'instant' });
                     const abort = document.querySelector('button[name=abort]'), box = abort.getBoundingClientRect();
@@ -258,8 +263,9 @@ class RolloutsIT extends BrowserTestBase {
     void the_reviewer_sees_the_plan_and_publishing_the_draft_starts_the_rollout() throws Exception {
         subscribe("reviewed");
         others.makeAdministrator("ann", PASSWORD);
-        others.putAs("ann", PASSWORD, "access/users/ben", "{\"password\":\"" + PASSWORD + "\",\"roles\":[\"editor\"]}");
-        others.putAs("ann", PASSWORD, "namespaces/reviewed/settings", "{\"review\":true}");
+        ConcurrentEditor ann = others.as("ann", PASSWORD);
+        ann.send("PUT", "access/users/ben", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
+        ann.send("PUT", "namespaces/reviewed/settings", "{'review': true}");
         signIn("ben");
         openPublishDialog("reviewed", "20");
         chooseSteps("1, 50%", "hours");
@@ -267,25 +273,23 @@ class RolloutsIT extends BrowserTestBase {
         browser.click("#take-draft");
         browser.see("main .badge", "edited");
         browser.click("#publish");
-        browser.see("#steps-preview", "1 instance → 50% → All instances. This takes at least 3 hours");
+        browser.see("#steps-preview", "This takes at least 3 hours");
         browser.click("dialog button", "Cancel");
         browser.click("#revert");
 
         signIn("ann");
         open("config/reviewed?tab=drafts");
-        browser.click("#drafts input[aria-label='pool.max']");
-        browser.click("#approve");
-        browser.see("#draft-plan", "1 instance → 50% → All instances · Hold 1 hour per step · Roll back on failure");
+        browser.click("#drafts button[name=approve]");
+        browser.see("#stored-plan", "1 instance → 50% → All instances · Hold 1 hour per step · Roll back on failure");
         browser.seeDiff("10", "20");
         checkAccessibility("rollout-review");
         browser.click("dialog button[type=submit]", "Approve");
         browser.see("#drafts", "approved by ann");
-        browser.click("#drafts input[aria-label='pool.max']");
-        browser.click("#publish-drafts");
+        browser.click("#drafts button[name=publish]");
         browser.click("dialog button[type=submit]", "Start rollout");
 
         awaitCanary("20");
-        browser.see("main .rollout-header", "Step 1 of 3");
+        browser.see("#arriving .rollout-header", "Step 1 of 3");
     }
 
     private void signIn(String user) {

@@ -43,10 +43,10 @@ class ServicesIT extends BrowserTestBase {
             browser.press(Keys.ENTER);
 
             browser.click("#services button", "shop.Stock");
-            browser.see("#services .instances", "dubbo://10.0.0.3:20880");
-            browser.see("#services .instances", Long.toHexString(provider.getSessionId()));
+            browser.see("#services .registrations", "dubbo://10.0.0.3:20880");
+            browser.see("#services .registrations", Long.toHexString(provider.getSessionId()));
             browser.click("#services summary");
-            browser.see("#services .instances", "version=1.0");
+            browser.see("#services .registrations", "version=1.0");
             browser.screenshot("services");
 
             browser.click("#services a", PROVIDERS);

@@ -134,12 +134,13 @@ class UnsavedEditsIT extends BrowserTestBase {
         browser.seeDiff("two", "one");
         browser.fill("dialog input[name=author]", "Ann");
         others.publish("kept", "restored", "three");
-        browser.click("#restore-now");
-        browser.see("dialog .banner", "Nothing was restored, because another user published version 3");
+        browser.click("#publish-now");
+        browser.see("dialog .banner", "Later changes by another user");
         browser.seeDiff("three", "one");
         browser.screenshot("restore-late");
         assertThat(others.text("kept", "restored")).isEqualTo("three");
-        browser.click("#restore-now");
+        browser.click("dialog input[name=overwrite]");
+        browser.click("#publish-now");
         browser.see("main .badge", "Version 4");
         assertThat(others.text("kept", "restored")).isEqualTo("one");
     }

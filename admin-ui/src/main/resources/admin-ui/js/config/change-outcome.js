@@ -1,0 +1,39 @@
+// What the instances did with a change that the server has accepted.
+import { html, useEffect, useRef } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { usePolled } from '../hooks/requests.js';
+import { formatNumber, t } from '../i18n.js';
+import { totalCount } from '../logic/delivery.js';
+import { closeChange, confirmChange, rollbackOf } from './change.js';
+import { DeliveryProgress, InstanceTable, useDelivery } from './delivery.js';
+import { GrayReleasePanel } from './gray-release.js';
+import { RolloutPanel } from './rollout.js';
+
+const GRAY_POLL_S = 1;
+
+function Release({ change: { ns, steps }, result }) {
+  const report = useDelivery(ns, result.zxid);
+  const all = report ? totalCount(report) : 0;
+  const [tone, state] = report?.refused ? ['bad', 'rejected'] : !report || report.pending ? ['plain', 'pending'] : report.applied === all ? ['ok', 'applied'] : ['warn', 'partly'];
+  const only = steps.length === 1 && steps[0].after ? { name: steps[0].key, value: steps[0].after } : {};
+  return html`<p class="banner ${tone} outcome" role="status">${t(`change.outcome.${state}`, { ns, n: formatNumber(report?.refused ?? 0), all: formatNumber(all) })}
+      ${state === 'rejected' && result.number && html`<button type="button" name="undo" onClick=${() => confirmChange(rollbackOf(ns, result.number))}>${t('releases.undo')}</button>`}</p>
+    ${report && html`<${DeliveryProgress} ns=${ns} ...${only} counts=${report} latency=${report.latencyMicros} /><${InstanceTable} clients=${report.clients} />`}`;
+}
+
+function Gray({ ns, number }) {
+  const { answer, refresh } = usePolled(() => api.grayReleases(ns), GRAY_POLL_S);
+  const release = answer?.gray.find(one => one.number === number);
+  return release ? html`<${GrayReleasePanel} ns=${ns} release=${release} all=${answer.gray} onChanged=${refresh} onAborted=${closeChange} />` : html`<p>${t('gray.name', { n: number })}</p>`;
+}
+
+/** @param {{change: import('./change.js').Change, result: import('./submit-change.js').Result}} props */
+export function Outcome({ change, result }) {
+  const close = useRef(/** @type {any} */ (null));
+  useEffect(() => close.current.focus({ preventScroll: true }), []); // so that Enter closes the dialog
+  return html`<div class="change-form" id="arriving"><div class="fill change-body" tabindex="0" role="group" aria-label=${t('tab.delivery')}>${
+    result.rollout ? html`<${RolloutPanel} expanded ns=${change.ns} summary=${{ number: result.rollout }} />`
+      : result.gray ? html`<${Gray} ns=${change.ns} number=${result.gray} />` : html`<${Release} change=${change} result=${result} />`}</div>
+    <div class="actions"><button type="button" id="arrived" ref=${close} onClick=${closeChange}>${t('close')}</button>
+      ${result.rollout && html`<span class="quiet">${t('rollout.continues')}</span>`}</div></div>`;
+}

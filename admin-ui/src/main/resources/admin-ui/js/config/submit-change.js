@@ -1,0 +1,40 @@
+// Sends a confirmed change to the endpoint that its form selects.
+import * as api from '../api.js';
+import { splitIntoReleases } from '../logic/plan.js';
+
+/** @typedef {import('../logic/plan.js').Step} Step */
+/** A release, the number of a rollout or gray release, or drafts. @typedef {{zxid?: string, number?: number, changes?: any[], rollout?: number, gray?: number, drafts?: any[]}} Result */
+/**
+ * An action on drafts, a gray release or a rollout.
+ * @typedef {object} Stored
+ * @property {(signed: import('./change.js').Signed, steps: Step[], plan: any) => Promise<Result>} send
+ * @property {string} [label] of the button
+ * @property {boolean} [approves] whether it only approves the values
+ * @property {boolean} [conditional] whether `send` is conditional on the versions of the keys, so that it can be repeated after a conflict
+ * @property {(policy: any) => boolean} [needsOverride]
+ * @property {(policy: any, override: boolean) => any} [plan]
+ * @property {any} [audience]
+ * @property {number} [gray] the gray release that it publishes
+ * @property {number} [rollout] the rollout that it publishes
+ */
+
+/** Sends the parts that each fit in one release, and returns the last response. @param {Step[]} steps @param {(part: Step[]) => Promise<any>} send */
+export async function inParts(steps, send) {
+  let result;
+  for (const part of splitIntoReleases(steps)) result = await send(part);
+  return result;
+}
+
+/** Saves drafts, replacing exactly those that the user was shown. */
+export const saveDrafts = (ns, { author, comment }, steps, { first, plan, replaced }) => inParts(steps, part => api.saveDrafts(ns, {
+  author, comment, first, plan, changes: api.toChanges(part), versions: Object.fromEntries(replaced.map(draft => [draft.key, draft.version])),
+}));
+
+/** @return {Promise<Result>} */
+export async function publish(ns, signed, steps, { first, plan }) {
+  if (plan) return { rollout: (await api.startRollout(ns, { ...plan, ...signed, changes: api.toChanges(steps) })).number };
+  if (first) return { gray: (await api.startGray(ns, { ...first, ...signed, changes: api.toChanges(steps) })).number };
+  const parts = splitIntoReleases(steps);
+  if (parts.length > 1) await api.preflight(ns, parts);
+  return inParts(steps, part => api.publishRelease(ns, { ...signed, changes: api.toChanges(part) }));
+}
