@@ -41,6 +41,7 @@ import io.latchkey.cli.files.DiffCommand;
 import io.latchkey.cli.files.ExportCommand;
 import io.latchkey.cli.files.ImportCommand;
 import io.latchkey.cli.files.SyncCommand;
+import io.latchkey.cli.kubernetes.ReconcileCommand;
 import io.latchkey.cli.locks.ElectCommand;
 import io.latchkey.cli.locks.LockCommand;
 import io.latchkey.cli.locks.LocksCommand;
@@ -204,6 +205,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         cluster.put("services", ServicesCommand::new);
         cluster.put("members", MembersCommand::new);
         cluster.put("leader", LeaderCommand::new);
+        cluster.put("reconcile", ReconcileCommand::new);
         cluster.put("webhooks", WebhooksCommand::new);
         Map<String, Supplier<Object>> security = group(groups, "Security commands");
         security.put("login", LoginCommand::new);

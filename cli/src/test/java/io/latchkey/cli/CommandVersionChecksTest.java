@@ -66,6 +66,7 @@ class CommandVersionChecksTest {
             webhooks add: none, since it only creates new ones
             webhooks remove: none, since a webhook never changes
             webhooks test: none, since it changes nothing
+            reconcile: the version of the members and the UID of the pod that it has read
             leader transfer: none, since it names who is to lead
             lock: none, since a lock has one holder
             elect: none, since one of them leads

@@ -1,0 +1,5 @@
+/** The command that the Helm chart runs as a Job to restart servers and change the membership. */
+@NullMarked
+package io.latchkey.cli.kubernetes;
+
+import org.jspecify.annotations.NullMarked;
