@@ -1,4 +1,4 @@
-# Exposes the HTTP API and admin UI at latchkey:8080. Requires ../tls and an existing user; otherwise servers do not start.
+# Exposes the HTTP API and admin UI at latchkey:8080. Requires ../tls, and ../auth or an existing user.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -20,6 +20,7 @@
         <include>README.txt</include>
         <include>conf/**</include>
         <include>Dockerfile</include>
+        <include>helm/**</include>
         <include>kubernetes/**</include>
         <include>systemd/**</include>
         <include>monitoring/**</include>

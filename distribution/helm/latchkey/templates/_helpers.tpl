@@ -1,0 +1,101 @@
+{{/* Name of the StatefulSet and the client Service, and prefix of all other names. */}}
+{{- define "latchkey.name" -}}
+{{- $name := ternary .Release.Name (printf "%s-latchkey" .Release.Name) (contains "latchkey" .Release.Name) -}}
+{{- if not (regexMatch "^[a-z][-a-z0-9]{0,51}$" $name) -}}
+{{- fail (printf "the release name results in the Service name '%s', which must start with a letter and have at most 52 letters, digits and hyphens; choose another release name" $name) -}}
+{{- end -}}
+{{- $name -}}
+{{- end }}
+
+{{- define "latchkey.releaseLabels" -}}
+app.kubernetes.io/name: latchkey
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- define "latchkey.serverLabels" -}}
+{{ include "latchkey.releaseLabels" . }}
+app.kubernetes.io/component: server
+{{- end }}
+
+{{- define "latchkey.labels" -}}
+{{ include "latchkey.releaseLabels" . }}
+app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/managed-by: {{ .Release.Service }}
+helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
+{{- end }}
+
+{{- define "latchkey.authSecret" -}}
+{{ .Values.auth.existingSecret | default (printf "%s-auth" (include "latchkey.name" .)) }}
+{{- end }}
+
+{{- define "latchkey.tlsSecret" -}}
+{{ .Values.tls.existingSecret | default (printf "%s-tls" (include "latchkey.name" .)) }}
+{{- end }}
+
+{{/* The names that the certificate must cover, as a JSON array. */}}
+{{- define "latchkey.dnsNames" -}}
+{{- $name := include "latchkey.name" . -}}
+{{- $service := printf "%s.%s" $name .Release.Namespace -}}
+{{- list $name $service (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) (printf "*.%s-servers" $name) "localhost" | toJson -}}
+{{- end }}
+
+{{/* The ports for applications, as a JSON object of numbers by name. */}}
+{{- define "latchkey.ports" -}}
+{{- $ports := dict "client-tls" 2281 "http" 8080 -}}
+{{- if .Values.plaintextClients -}}
+{{- $_ := set $ports "client" 2181 -}}
+{{- end -}}
+{{- if .Values.settings | dig "http" "clientsOf" "" | toString | contains "nacos" -}}
+{{- $_ := set $ports "nacos" (.Values.settings | dig "http" "nacosGrpcPort" 9080) -}}
+{{- end -}}
+{{- toJson $ports -}}
+{{- end }}
+
+{{/* The fields that the servers' pods and the Job's pod share. */}}
+{{- define "latchkey.pod" -}}
+enableServiceLinks: false
+securityContext: {{ toJson .Values.podSecurityContext }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets: {{ toJson . }}
+{{- end }}
+{{- with .Values.nodeSelector }}
+nodeSelector: {{ toJson . }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations: {{ toJson . }}
+{{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
+{{- end }}
+
+{{- define "latchkey.container" -}}
+image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: {drop: [ALL]}
+{{- end }}
+
+{{/* latchkey.yaml. The 'settings' value can override the defaults, but not the settings that the manifests depend on. */}}
+{{- define "latchkey.settings" -}}
+{{- $tls := dict "tlsCertificate" "/etc/latchkey/tls/tls.crt" "tlsKey" "/etc/latchkey/tls/tls.key" -}}
+{{- $fixed := dict
+  "bootstrap" (dict "adminUser" .Values.auth.adminUser "adminPasswordFile" "/etc/latchkey/auth/admin-password")
+  "data" (dict "dir" "/var/lib/latchkey/data")
+  "client" (dict "address" "0.0.0.0" "port" (ternary 2181 "none" .Values.plaintextClients) "tlsPort" 2281)
+  "http" (merge (dict "enabled" true "address" "0.0.0.0" "port" 8080 "healthPort" 8081 "adminKeyFile" "/etc/latchkey/auth/admin-key") $tls)
+  "peers" (merge (dict "address" "0.0.0.0" "cluster" (include "latchkey.name" .) "secretFile" "/etc/latchkey/auth/peer-secret" "tlsAuthority" "/etc/latchkey/tls/ca.crt") $tls)
+-}}
+{{- range $section, $settings := $fixed -}}
+{{- range $key, $_ := $settings -}}
+{{- if hasKey (get $.Values.settings $section | default dict) $key -}}
+{{- fail (printf "settings.%s.%s must not be set, because the chart manages it" $section $key) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- /* Many clients may come from one node's address. */ -}}
+{{- $defaults := dict "client" (dict "maxPerAddress" 0 "signInRequired" true) -}}
+{{- mergeOverwrite $defaults (deepCopy .Values.settings) $fixed | toYaml -}}
+{{- end }}

@@ -1,0 +1,231 @@
+package io.latchkey.testing.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.LatchkeyCommand;
+import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
+import io.latchkey.server.ProcessContext;
+import io.latchkey.server.settings.ResolvedSettings;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.server.settings.SettingsLoader;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Lints and renders the Helm chart. {@code bin/test --kubernetes} installs it. */
+@Tag("e2e")
+class HelmChartTest {
+    private static final Path CHART = Repository.DISTRIBUTION.resolve("helm/latchkey");
+    private static final Path KUSTOMIZE = Repository.DISTRIBUTION.resolve("kubernetes");
+    private static final String KUBERNETES_VERSION = "--kube-version=1.31.0";
+    private static final String ALL_OPTIONS = "ingress.enabled=true,ingress.host=latchkey.example,alerts.enabled=true,"
+            + "networkPolicy.enabled=true,podMonitor.enabled=true,podMonitor.tokenSecret=metrics,antiAffinity=required,"
+            + "tls.certManager.issuerRef.name=ca,plaintextClients=true,settings.http.clientsOf={nacos}";
+
+    @TempDir
+    private Path dir;
+
+    private String run(int exitCode, String... command) throws Exception {
+        Tools.require(command[0]);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("KUBECONFIG", dir.resolve("none").toString());
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(exitCode);
+        return output;
+    }
+
+    private String template(int exitCode, String release, String values) throws Exception {
+        return run(exitCode, "helm", "template", release, CHART.toString(), KUBERNETES_VERSION, "--set=" + values);
+    }
+
+    private Manifests render(String values) throws Exception {
+        return Manifests.parse(template(0, "latchkey", values));
+    }
+
+    private static Object at(JsonObject object, String pointer) {
+        Object value = JsonPointer.from(pointer).queryJson(object);
+        assertThat(value).as(pointer).isNotNull();
+        return value;
+    }
+
+    private ResolvedSettings settings(Manifests chart) throws Exception {
+        String text =
+                (String) at(chart.one("StatefulSet"), "/spec/template/metadata/annotations/latchkey.io~1settings");
+        String peers = (String) at(chart.one("ConfigMap"), "/data/servers");
+        return SettingsLoader.load(
+                Files.writeString(dir.resolve("latchkey.yaml"), text),
+                Map.of("LATCHKEY_ID", "1", "LATCHKEY_PEERS_SERVERS", peers),
+                Map.of());
+    }
+
+    @Test
+    void the_chart_passes_lint_with_and_without_its_options() throws Exception {
+        for (String values : List.of("replicas=3", ALL_OPTIONS)) {
+            assertThat(run(0, "helm", "lint", "--strict", CHART.toString(), KUBERNETES_VERSION, "--set=" + values))
+                    .contains("0 chart(s) failed");
+        }
+    }
+
+    @Test
+    void the_default_is_three_servers_that_require_tls_and_authentication() throws Exception {
+        Manifests chart = render("");
+        ResolvedSettings settings = settings(chart);
+        assertThat(chart.objects().stream().map(object -> object.getString("kind")))
+                .doesNotContain("Ingress", "NetworkPolicy", "PodMonitor", "PrometheusRule", "Certificate");
+        assertThat(at(chart.one("StatefulSet"), "/spec/replicas")).isEqualTo(3);
+        assertThat(at(chart.one("StatefulSet"), "/spec/updateStrategy/type")).isEqualTo("OnDelete");
+        assertThat(Manifests.names(chart.container().getJsonArray("ports"))).doesNotContain("client");
+        assertThat(settings.get(Settings.CLIENT_SIGN_IN_REQUIRED)).isTrue();
+        assertThat(settings.find(Settings.BOOTSTRAP_ADMIN_PASSWORD_FILE)).isNotNull();
+    }
+
+    @Test
+    void the_chart_agrees_with_the_kustomize_manifests() throws Exception {
+        String files = dir.toRealPath().relativize(KUSTOMIZE.toRealPath()).toString();
+        Files.writeString(
+                dir.resolve("kustomization.yaml"),
+                "resources: [%1$s/three]\ncomponents: [%1$s/tls, %1$s/auth, %1$s/http]".formatted(files));
+        Manifests manifests = Manifests.parse(run(0, "kubectl", "kustomize", dir.toString()));
+        Manifests chart = render("plaintextClients=true");
+
+        String pod = "/spec/template/spec/";
+        for (String pointer : List.of(
+                "/metadata/name",
+                "/spec/serviceName",
+                "/spec/replicas",
+                "/spec/ordinals",
+                "/spec/podManagementPolicy",
+                "/spec/volumeClaimTemplates/0/metadata/name",
+                "/spec/volumeClaimTemplates/0/spec",
+                pod + "automountServiceAccountToken",
+                pod + "enableServiceLinks",
+                pod + "securityContext",
+                pod + "containers/0/securityContext",
+                pod + "containers/0/livenessProbe/httpGet",
+                pod + "containers/0/readinessProbe",
+                pod + "containers/0/resources/limits")) {
+            assertThat(at(chart.one("StatefulSet"), pointer))
+                    .as(pointer)
+                    .isEqualTo(at(manifests.one("StatefulSet"), pointer));
+        }
+        assertThat(chart.container().getJsonArray("ports"))
+                .containsExactlyInAnyOrderElementsOf(manifests.container().getJsonArray("ports"));
+        assertThat(servicePorts(chart)).containsExactlyInAnyOrderElementsOf(servicePorts(manifests));
+        assertThat(at(chart.one("PodDisruptionBudget"), "/spec/maxUnavailable"))
+                .isEqualTo(at(manifests.one("PodDisruptionBudget"), "/spec/maxUnavailable"));
+
+        ResolvedSettings expected =
+                SettingsLoader.load(KUSTOMIZE.resolve("base/latchkey.yaml"), manifests.environment(1), Map.of());
+        ResolvedSettings actual = settings(chart);
+        List<Setting<?>> different = new ArrayList<>(Settings.ALL);
+        different.removeIf(
+                setting -> String.valueOf(actual.find(setting)).equals(String.valueOf(expected.find(setting))));
+        assertThat(different.stream().map(Setting::name))
+                .containsExactlyInAnyOrder(
+                        "bootstrap.adminPasswordFile",
+                        "peers.secretFile",
+                        "http.adminKeyFile",
+                        "client.signInRequired");
+    }
+
+    private static List<String> servicePorts(Manifests manifests) {
+        List<String> ports = new ArrayList<>();
+        for (JsonObject service : manifests.all("Service")) {
+            for (JsonObject port :
+                    Manifests.objects(service.getJsonObject("spec").getJsonArray("ports"))) {
+                ports.add(at(service, "/metadata/name") + ":" + at(port, "/port") + " to " + at(port, "/targetPort"));
+            }
+        }
+        return ports;
+    }
+
+    @Test
+    void the_chart_has_the_bundled_alerts() throws Exception {
+        String alerts = Files.readString(Repository.DISTRIBUTION.resolve("monitoring/alerts.yaml"));
+        assertThat(at(render(ALL_OPTIONS).one("PrometheusRule"), "/spec"))
+                .as("copy distribution/monitoring/alerts.yaml to distribution/helm/latchkey/files")
+                .isEqualTo(Manifests.parse(alerts).objects().get(0));
+    }
+
+    @Test
+    void cert_manager_is_asked_for_the_names_of_the_generated_certificate() throws Exception {
+        String pem = (String) at(render("auth.existingSecret=mine").one("Secret"), "/data/tls.crt");
+        X509Certificate generated = (X509Certificate) CertificateFactory.getInstance("X.509")
+                .generateCertificate(
+                        new ByteArrayInputStream(Base64.getDecoder().decode(pem)));
+        JsonObject requested = render(ALL_OPTIONS).one("Certificate").getJsonObject("spec");
+        assertThat(requested.getJsonArray("dnsNames"))
+                .contains("latchkey.default", "*.latchkey-servers")
+                .containsExactlyElementsOf(generated.getSubjectAlternativeNames().stream()
+                        .map(name -> name.get(1))
+                        .toList());
+    }
+
+    @Test
+    void scaling_does_not_change_the_pod_template() throws Exception {
+        assertThat(at(render("replicas=5").one("StatefulSet"), "/spec/template"))
+                .isEqualTo(at(render("replicas=1").one("StatefulSet"), "/spec/template"));
+    }
+
+    @Test
+    void settings_override_the_defaults_and_open_the_nacos_port() throws Exception {
+        Manifests chart = render(ALL_OPTIONS + ",settings.client.signInRequired=false");
+        assertThat(settings(chart).get(Settings.CLIENT_SIGN_IN_REQUIRED)).isFalse();
+        assertThat(chart.port("nacos")).isEqualTo(9080);
+        assertThat(servicePorts(chart)).contains("latchkey:9080 to nacos");
+    }
+
+    @Test
+    void the_jobs_run_valid_commands_and_are_not_selected_as_servers() throws Exception {
+        Manifests chart = Manifests.parse(template(0, "orders", ""));
+        ProcessContext context =
+                new ProcessContext(Map.of(), "", dir, InputStream.nullInputStream(), List::of, end -> {});
+        assertThat(chart.all("Job")).hasSize(2).allSatisfy(job -> {
+            Manifests template = new Manifests(List.of(job.copy().put("kind", "StatefulSet")));
+            String[] args = template.container().getJsonArray("args").stream().toArray(String[]::new);
+            assertThat(LatchkeyCommand.commandLine(context, args)
+                            .parseArgs(args)
+                            .subcommand()
+                            .matchedPositionalValue(0, ""))
+                    .isEqualTo("orders-latchkey");
+            assertThat(template.podLabels()
+                            .getMap()
+                            .entrySet()
+                            .containsAll(chart.podLabels().getMap().entrySet()))
+                    .isFalse();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            latchkey | replicas=2                                              | replicas
+            latchkey | replica=3                                               | replica
+            latchkey | settings.client.port=2181                               | settings.client.port must not be set
+            latchkey | ingress.enabled=true                                    | ingress.host must be set
+            latchkey | podMonitor.enabled=true                                 | podMonitor.tokenSecret must be set
+            latchkey | tls.certManager.issuerRef.kind=Issuer                   | issuerRef.name must be set
+            latchkey | tls.existingSecret=a,tls.certManager.issuerRef.name=b   | must not both be set
+            a.b      | replicas=3                                              | choose another release name
+            """)
+    void invalid_values_are_rejected(String release, String values, String message) throws Exception {
+        assertThat(template(1, release, values)).contains(message);
+    }
+}
