@@ -29,6 +29,11 @@ class ReleaseTest {
             "CHANGELOG.md",
             "docs/use/spring.md",
             "distribution/monitoring/alerts.yaml",
+            "distribution/helm/latchkey/Chart.yaml",
+            "distribution/helm/latchkey/values.yaml",
+            "distribution/helm/latchkey/files/alerts.yaml",
+            "distribution/helm/latchkey/templates/_helpers.tpl",
+            "distribution/helm/latchkey/templates/monitoring.yaml",
             "admin-ui/vendor/admin-ui.cdx.json",
             "integrations/python/latchkey.py",
             "integrations/python/pyproject.toml",
@@ -94,7 +99,7 @@ class ReleaseTest {
 
     @Test
     void release_is_reproducible_and_contains_its_version_and_project_url() throws Exception {
-        Stream.of("git", "python3").forEach(Tools::require);
+        Stream.of("git", "helm", "python3").forEach(Tools::require);
         assertThat(Files.writeString(dir.resolve("mvn"), MAVEN).toFile().setExecutable(true))
                 .isTrue();
         for (String file : COMMITTED) {
@@ -124,6 +129,13 @@ class ReleaseTest {
                 .doesNotContain("SNAPSHOT");
         assertThat(files.get("latchkey-1.0.0.tar.gz"))
                 .contains("runbook_url: https://example.org/latchkey/blob/v1.0.0/docs/run/runbook.md#latchkeydown")
+                .doesNotContain("latchkey.invalid");
+        String chart = "out/one/latchkey-chart-1.0.0.tgz";
+        assertThat(run(0, "helm", "template", chart, "--kube-version=1.31.0", "--set=alerts.enabled=true"))
+                .contains(
+                        "latchkey-1.0.0",
+                        "version\":\"1.0.0",
+                        "https://example.org/latchkey/blob/v1.0.0/docs/run/runbook.md")
                 .doesNotContain("latchkey.invalid");
         assertThat(files.get("release-notes.md"))
                 .startsWith("# Latchkey 1.0.0\n")
