@@ -123,12 +123,12 @@ class LockCleanupTest {
     private void assertNoLeak(int locks) throws Exception {
         int empty = node.tree().nodeCount();
         use(0, WARM_UP);
-        settle(empty);
+        awaitCleanup(empty);
         IdleUsage before = idleUsage();
         int threadsBefore = Thread.getAllStackTraces().size();
         LiveObjects.count(dir.resolve("before"));
         use(WARM_UP, locks);
-        settle(before.znodes());
+        awaitCleanup(before.znodes());
         IdleUsage after = idleUsage();
         int threadsAfter = Thread.getAllStackTraces().size();
         LiveObjects.count(dir.resolve("after"));
@@ -145,7 +145,7 @@ class LockCleanupTest {
     }
 
     /** Waits until the containers are deleted and a snapshot covers the journal. */
-    private void settle(int znodes) throws Exception {
+    private void awaitCleanup(int znodes) throws Exception {
         until("the tree is as it was", () -> node.tree().nodeCount() <= znodes);
         long zxid = node.zxid();
         until("a snapshot has been taken", () -> {

@@ -32,7 +32,7 @@ class DeletedNamespaceTest {
     }
 
     @Test
-    void an_old_release_does_not_use_versions_that_restarted_after_a_purge() {
+    void release_from_before_a_purge_does_not_resolve_to_reused_key_versions() {
         admin.ok("PUT", SHOP + "/keys/a", "old-1");
         admin.ok("PUT", SHOP + "/keys/a", "old-2");
         admin.ok("DELETE", SHOP + "/keys/a", "");

@@ -60,7 +60,7 @@ class IoUringDiskIoTest {
     /** Runs the action on the next event loop, in round-robin order. */
     private <T> T onLoop(Callable<T> action) {
         Promise<T> result = Promise.promise();
-        ((VertxInternal) vertx).createEventLoopContext().runOnContext(here -> {
+        ((VertxInternal) vertx).createEventLoopContext().runOnContext(ignored -> {
             try {
                 result.complete(action.call());
             } catch (Exception e) {

@@ -44,7 +44,7 @@ final class LoadedEventLoopServer extends LoadedServer {
 
     @Override
     protected void submit(ReplicatedServer server, Submission write, ReplyTo pending) {
-        loop.runOnContext(here -> super.submit(server, write, pending));
+        loop.runOnContext(ignored -> super.submit(server, write, pending));
     }
 
     @Override

@@ -75,7 +75,7 @@ class WritePrioritiesTest {
     }
 
     @Test
-    void a_purge_can_record_itself_even_if_it_frees_less() {
+    void purge_marker_is_admitted_at_the_data_limit() {
         assertThat(submit(create(ReservedPath.DELETED_KEYS, CreateMode.PERSISTENT, 10)))
                 .isTrue();
         assertThat(submit(new Request.SetData(ReservedPath.DELETED_KEYS, new byte[40], Request.ANY_VERSION)))
@@ -124,7 +124,7 @@ class WritePrioritiesTest {
     }
 
     @Test
-    void acls_and_wide_names_are_charged() {
+    void acls_and_non_latin_paths_count_toward_tree_memory() {
         max = Long.MAX_VALUE;
         long before = tree.memoryBytes();
         submit(new Request.Create("/" + "\u4e2d".repeat(2_000), null, acl(50_000), CreateMode.PERSISTENT));

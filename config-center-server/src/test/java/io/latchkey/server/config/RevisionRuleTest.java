@@ -56,7 +56,7 @@ class RevisionRuleTest {
     }
 
     @Test
-    void a_publish_by_a_plain_client_leaves_a_revision_with_its_session() {
+    void direct_znode_write_creates_a_revision_attributed_to_its_session() {
         leader.open(7).create("/config/app/pool");
         assertThat(history(POOL)).containsExactly("1 PUT x");
         Revision newest = configTree().newest(POOL);
@@ -149,7 +149,7 @@ class RevisionRuleTest {
     }
 
     @Test
-    void a_multi_leaves_a_revision_for_each_of_its_ops_or_none() {
+    void multi_creates_one_revision_per_op_and_none_if_it_fails() {
         leader.multi(
                 new Request.Create("/config/app/pool", new byte[] {'a'}, Acl.OPEN, CreateMode.PERSISTENT),
                 new Request.SetData("/config/app/pool", new byte[] {'b'}, 0),
@@ -163,7 +163,7 @@ class RevisionRuleTest {
     }
 
     @Test
-    void ephemerals_leave_a_revision_when_their_session_ends() {
+    void session_expiry_creates_a_delete_revision_for_an_ephemeral_key() {
         leader.open(0x1f).create("/config/app/pool", CreateMode.EPHEMERAL);
         leader.submit(Submission.ofServer(new Request.ExpireSession(0x1f)));
         assertThat(history(POOL)).containsExactly("2 DELETE", "1 PUT x");
@@ -265,9 +265,9 @@ class RevisionRuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {":", "~"})
-    void longest_keys_have_a_history(String piece) {
+    void longest_keys_have_a_history(String character) {
         int maxLength = 4_096 - "/config/n/".length();
-        String key = piece.repeat(maxLength / piece.length() - 1) + "k";
+        String key = character.repeat(maxLength / character.length() - 1) + "k";
         leader.submit(new Request.Create("/config/n", null, Acl.OPEN, CreateMode.PERSISTENT));
         leader.create("/config/n/" + key);
         assertThat(configTree().history(new ConfigKey("n", key))).hasSize(1);

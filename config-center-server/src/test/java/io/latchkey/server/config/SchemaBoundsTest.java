@@ -43,7 +43,7 @@ class SchemaBoundsTest {
     }
 
     @Test
-    void patterns_without_a_linear_form_stop_at_the_limit() {
+    void backtracking_only_patterns_stop_at_the_cpu_time_limit() {
         assertThat(error(pattern("(?!-)" + HOST), BAD_HOST, SHORT)).contains("CPU time");
         assertThat(error(pattern("^(?!-)x+" + "(|)".repeat(80) + "y"), "xx", SHORT))
                 .contains("CPU time");
@@ -54,7 +54,7 @@ class SchemaBoundsTest {
     }
 
     @Test
-    void exponential_and_circular_references_stop() {
+    void exponential_and_circular_references_fail_with_an_error() {
         JsonObject definitions = new JsonObject().put("d60", new JsonObject().put("type", "number"));
         for (int i = 0; i < 60; i++) {
             JsonObject next = new JsonObject().put("$ref", "#/$defs/d" + (i + 1));
@@ -68,7 +68,7 @@ class SchemaBoundsTest {
     }
 
     @Test
-    void stored_patterns_keep_their_meaning() {
+    void schema_patterns_match_like_java_regular_expressions() {
         List<String> patterns = List.of(
                 "^(?=.*\\d)(?!x)\\w+$",
                 "^(a|b)\\1$",

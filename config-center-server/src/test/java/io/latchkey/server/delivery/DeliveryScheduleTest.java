@@ -39,7 +39,7 @@ class DeliveryScheduleTest {
      *
      * @param server 0 if the client is disconnected
      */
-    private record ClientState(int server, ConfigSubscriber who, SubscriberPresence presence, long zxid) {}
+    private record ClientState(int server, ConfigSubscriber subscriber, SubscriberPresence presence, long zxid) {}
 
     /** Three servers and one random schedule. */
     private static final class Simulation {
@@ -85,24 +85,24 @@ class DeliveryScheduleTest {
         /** A client that is connected elsewhere moves. Its old server detects that only afterward. */
         private void connect(int client, int server) {
             ClientState before = clients.get(client);
-            ConfigSubscriber who = new ConfigSubscriber(
+            ConfigSubscriber subscriber = new ConfigSubscriber(
                     client, 1, "shop", "", "app", "i" + client, "10.0.0." + connections++, Map.of());
-            tables.get(server).joined(who, connections);
-            clients.put(client, new ClientState(server, who, SubscriberPresence.CONNECTED, 0));
+            tables.get(server).joined(subscriber, connections);
+            clients.put(client, new ClientState(server, subscriber, SubscriberPresence.CONNECTED, 0));
             if (before != null && before.server() != 0 && before.server() != server) {
                 now++;
-                tables.get(before.server()).unregister(before.who(), false);
+                tables.get(before.server()).unregister(before.subscriber(), false);
             }
         }
 
         private void disconnect(int client, ClientState state, boolean clean) {
             if (state != null && state.presence() == SubscriberPresence.CONNECTED) {
-                tables.get(state.server()).unregister(state.who(), clean);
+                tables.get(state.server()).unregister(state.subscriber(), clean);
                 clients.put(
                         client,
                         new ClientState(
                                 0,
-                                state.who(),
+                                state.subscriber(),
                                 clean ? SubscriberPresence.LEFT : SubscriberPresence.LOST,
                                 state.zxid()));
             }
@@ -110,8 +110,8 @@ class DeliveryScheduleTest {
 
         private void acknowledge(int client, ClientState state) {
             if (state != null && state.presence() == SubscriberPresence.CONNECTED) {
-                tables.get(state.server()).acknowledge(state.who(), ++zxid, 1, List.of());
-                clients.put(client, new ClientState(state.server(), state.who(), state.presence(), zxid));
+                tables.get(state.server()).acknowledge(state.subscriber(), ++zxid, 1, List.of());
+                clients.put(client, new ClientState(state.server(), state.subscriber(), state.presence(), zxid));
             }
         }
 

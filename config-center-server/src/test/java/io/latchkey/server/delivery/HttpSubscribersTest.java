@@ -48,7 +48,7 @@ class HttpSubscribersTest {
             int id = i + 1;
             servers.get(i).subscribers.expire();
             servers.get(i).table.evictExpired();
-            servers.get(i).gossip.pendingMessages(3, 1).forEach(piece -> receiver.onMessage(id, piece));
+            servers.get(i).gossip.pendingMessages(3, 1).forEach(message -> receiver.onMessage(id, message));
         }
         return observer.of(DataTree.empty(), "orders").stream()
                 .map(entry -> entry.receipt().presence() + " " + entry.receipt().zxid())

@@ -129,10 +129,10 @@ class ApplicationPermissionsTest {
             client.latch("shop/ready").countDown();
             client.barrier("shop/gate").set();
             client.barrier("shop/gate").remove();
-            Attendance alone = client.doubleBarrier("shop/race", 1)
+            Attendance attendance = client.doubleBarrier("shop/race", 1)
                     .enter(Duration.ofMinutes(2))
                     .orElseThrow();
-            assertThat(alone.leave(Duration.ofMinutes(2))).isTrue();
+            assertThat(attendance.leave(Duration.ofMinutes(2))).isTrue();
             client.group("shop/workers")
                     .join(new byte[0])
                     .leave()

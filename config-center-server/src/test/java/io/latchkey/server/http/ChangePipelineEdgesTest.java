@@ -118,7 +118,7 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void only_a_small_rollback_exceeds_the_default_namespace_limit() {
+    void only_a_small_rollback_may_exceed_the_default_namespace_limit() {
         ok(server.put(SHOP + "/keys/a", "x".repeat(CORRECTION_BYTES_MAX + 1)));
         ok(server.put(SHOP + "/keys/a", "x".repeat(CORRECTION_BYTES_MAX)));
         ok(server.put(SHOP + "/keys/a", "bad"));
@@ -128,7 +128,7 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void only_a_small_emergency_publish_exceeds_the_default_namespace_limit() {
+    void only_a_small_emergency_publish_may_exceed_the_default_namespace_limit() {
         ok(server.post(SHOP + "/gray", changes(11, "bad").put("percent", 1)));
         fillNamespace();
         assertFull(server.post(SHOP + "/releases", changes(11, "good")));
@@ -155,7 +155,7 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void a_restore_that_ends_a_rollout_exceeds_the_default_namespace_limit() {
+    void restore_that_ends_a_rollout_may_exceed_the_default_namespace_limit() {
         ok(server.post(SHOP + "/rollouts", changes(1, "bad").put("steps", JsonArray.of("1"))));
         ok(server.post(
                 SHOP + "/gray",
@@ -236,7 +236,7 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void below_level_5_a_draft_has_the_version_that_earlier_servers_derive_from_its_znode() {
+    void recreated_draft_restarts_at_version_1_below_feature_level_5() {
         otherMemberHasLevel(4);
         assertThat(saveAndDiscardDraft()).isEqualTo(1);
         assertThat(saveAndDiscardDraft()).isEqualTo(1);
@@ -252,7 +252,7 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
-    void below_level_5_a_purge_keeps_the_release_counter() {
+    void purge_keeps_the_release_counter_below_feature_level_5() {
         ok(server.delete(SHOP + "/keys/a"));
         ok(server.delete(SHOP));
         otherMemberHasLevel(4);

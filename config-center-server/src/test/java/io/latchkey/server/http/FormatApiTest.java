@@ -177,7 +177,7 @@ class FormatApiTest {
             stock.multi(List.of(created("b.json", "{}"), created("c.toml", "c = 1")));
             // Writes keep their order, although the first takes longest to validate.
             List<Stat> order = new CopyOnWriteArrayList<>();
-            CountDownLatch answered = new CountDownLatch(3);
+            CountDownLatch completed = new CountDownLatch(3);
             for (String value : List.of("a: [" + "1, ".repeat(50_000) + "1]", "a: 2", "a: 3")) {
                 stock.setData(
                         "/config/everywhere/app.yaml",
@@ -185,11 +185,11 @@ class FormatApiTest {
                         -1,
                         (code, path, context, stat) -> {
                             order.add(stat);
-                            answered.countDown();
+                            completed.countDown();
                         },
                         null);
             }
-            answered.await();
+            completed.await();
             assertThat(order).extracting(Stat::getVersion).containsExactly(2, 3, 4);
             assertThat(stock.getData("/config/everywhere/app.yaml", false, null))
                     .isEqualTo("a: 3".getBytes());

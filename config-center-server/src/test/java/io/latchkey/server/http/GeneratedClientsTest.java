@@ -73,7 +73,7 @@ class GeneratedClientsTest {
     Path dir;
 
     @Test
-    void a_java_client_compiles_and_works() throws Exception {
+    void generated_java_client_compiles_and_calls_the_server() throws Exception {
         Files.writeString(dir.resolve("Program.java"), PROGRAM);
         List<Path> sources = new ArrayList<>(List.of(dir.resolve("Program.java")));
         try (Stream<Path> files = Files.walk(CLIENTS.resolve("java/src/main/java"))) {

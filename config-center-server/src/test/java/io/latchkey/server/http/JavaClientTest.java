@@ -190,7 +190,7 @@ class JavaClientTest {
     }
 
     @Test
-    void a_default_may_be_null() throws Exception {
+    void typed_config_value_accepts_a_null_default() throws Exception {
         try (ConfigView view = client.view("nothing").ready(LONG)) {
             assertThat(Optional.ofNullable(view.get("none", Integer.class, null)))
                     .isEmpty();

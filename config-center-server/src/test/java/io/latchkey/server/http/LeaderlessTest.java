@@ -171,7 +171,7 @@ class LeaderlessTest {
     }
 
     @Test
-    void a_stream_opened_without_a_leader_starts_with_a_resync_when_there_is_one() {
+    void stream_opened_without_a_leader_starts_with_a_resync_after_the_election() {
         try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             engine.commitElsewhere(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
             engine.serve();
@@ -186,7 +186,7 @@ class LeaderlessTest {
      * rest.
      */
     @Test
-    void a_stream_resumed_ahead_of_this_server_waits_for_it() {
+    void stream_resumed_ahead_of_the_server_waits_for_it_to_catch_up() {
         engine.serve();
         server.namespace("app");
         server.publish("app", "key", "v");

@@ -132,7 +132,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     @Tag("access-19")
-    void the_locks_are_released_early_once_a_local_holder_has_read_the_loss() throws Exception {
+    void revoked_lease_releases_its_locks_early_once_a_local_holder_is_notified() throws Exception {
         String user = somebody("reading", "lock shop/");
         long start = System.nanoTime();
         String lease = lease(user, LONG_MS);
@@ -174,7 +174,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("access-19")
-    void a_holder_that_has_not_read_the_loss_keeps_its_lock_for_the_ttl(boolean disconnects) throws Exception {
+    void revoked_lease_keeps_its_locks_for_the_ttl_if_the_holder_is_not_notified(boolean disconnects) throws Exception {
         String name = "silent-" + disconnects;
         String user = somebody(name, "lock shop/");
         String lease = lease(user, SHORT_MS);

@@ -82,7 +82,7 @@ class MemoryApiTest {
     }
 
     @Test
-    void current_values_survive_and_the_history_continues() {
+    void purging_old_versions_keeps_current_values_and_version_numbers() {
         server.publish("app", "gone", "again");
 
         free(new JsonObject().put("oldVersions", true));

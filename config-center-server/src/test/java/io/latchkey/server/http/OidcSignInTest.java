@@ -401,12 +401,12 @@ class OidcSignInTest {
     @Test
     @Tag("access-14")
     void password_sign_in_works_while_the_provider_is_down() throws IOException {
-        try (HttpTestServer alone = startServer("http://127.0.0.1:" + Ports.free())) {
-            HttpResponse<String> rejected = alone.get("/api/v1/access/provider");
+        try (HttpTestServer withoutProvider = startServer("http://127.0.0.1:" + Ports.free())) {
+            HttpResponse<String> rejected = withoutProvider.get("/api/v1/access/provider");
             assertThat(json(rejected).getString("detail")).contains("passwords and access tokens still work");
             String basic = Base64.getEncoder().encodeToString(("ann:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-            HttpResponse<String> me =
-                    alone.send(alone.request("/api/v1/access/me").header("Authorization", "Basic " + basic));
+            HttpResponse<String> me = withoutProvider.send(
+                    withoutProvider.request("/api/v1/access/me").header("Authorization", "Basic " + basic));
             assertThat(json(me).getString("name")).isEqualTo("ann");
         }
     }

@@ -113,9 +113,9 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         assertThat(late.statusCode()).as("it has turned out since who joe is").isEqualTo(409);
         user("joe", sameAs(null));
         user("ann", sameAs("joe"));
-        HttpResponse<String> alone = put(USERS + "ann", sameAs("ann"), admin);
-        assertThat(alone.statusCode()).as("nobody parts from himself").isEqualTo(409);
-        assertThat(json(alone).getString("detail"))
+        HttpResponse<String> selfUnlink = put(USERS + "ann", sameAs("ann"), admin);
+        assertThat(selfUnlink.statusCode()).as("nobody parts from himself").isEqualTo(409);
+        assertThat(json(selfUnlink).getString("detail"))
                 .contains("ann and joe are your own accounts", "another administrator");
         assertThat(put(USERS + "ann", sameAs(null), "Bearer " + KEY).statusCode())
                 .isEqualTo(200);

@@ -35,7 +35,7 @@ class RequestRevocationTest extends AuthenticatedServerTestBase {
 
     @ParameterizedTest
     @ValueSource(strings = {ORDERS + "/events", "/api/v1/locks/events"})
-    void an_event_stream_ends_with_the_reason(String path) {
+    void sign_out_closes_an_event_stream_with_the_reason(String path) {
         String reader = somebody("reader", "read orders/", "read lock:");
         Stream<String> events = server.client()
                 .sendAsync(request(path, reader), BodyHandlers.ofLines())
@@ -48,7 +48,7 @@ class RequestRevocationTest extends AuthenticatedServerTestBase {
     }
 
     @Test
-    void a_long_poll_and_a_delivery_wait_fail() {
+    void disabling_a_user_fails_a_long_poll_and_a_delivery_wait_with_401() {
         String poller = somebody("poller", "read orders/");
         String zxid = json(get(ORDERS + "/changes", poller)).getString("zxid");
         CompletableFuture<HttpResponse<String>> poll = server.client()

@@ -79,8 +79,8 @@ abstract class RolloutApiTestBase extends AuthenticatedServerTestBase {
     List<ConfigView> fleet(String namespace, int size) throws Exception {
         publish(namespace, "max", "1");
         if (token == null) {
-            JsonObject wanted = body("'name': 'fleet', 'roles': ['admin']");
-            token = ok(post("/api/v1/access/tokens", wanted, admin)).getString("token");
+            JsonObject tokenRequest = body("'name': 'fleet', 'roles': ['admin']");
+            token = ok(post("/api/v1/access/tokens", tokenRequest, admin)).getString("token");
         }
         List<ConfigView> views = new ArrayList<>();
         for (int i = 0; i < size; i++) {

@@ -177,8 +177,8 @@ class RolloutEndingTest extends AuthenticatedServerTestBase {
     void signing_out_with_tokens_lists_the_schedules_of_the_revoked_tokens() {
         send(HttpMethod.PUT, "tokens", "");
         ok(put(USERS + "tina", user("admin"), admin));
-        JsonObject wanted = JsonObject.of("name", "job", "roles", JsonArray.of("admin"));
-        String token = json(ok(post("/api/v1/access/tokens", wanted, basic("tina", PASSWORD))))
+        JsonObject tokenRequest = JsonObject.of("name", "job", "roles", JsonArray.of("admin"));
+        String token = json(ok(post("/api/v1/access/tokens", tokenRequest, basic("tina", PASSWORD))))
                 .getString("token");
         ok(post(
                 API + "tokens/rollouts",

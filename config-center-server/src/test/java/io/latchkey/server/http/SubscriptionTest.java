@@ -227,8 +227,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void subscribers_that_cannot_acknowledge_are_counted_even_after_a_change_has_consumed_their_watch()
-            throws Exception {
+    void zookeeper_watchers_and_event_streams_count_as_anonymous_subscribers() throws Exception {
         server.publish("anonymous", "max", "1");
         ZooKeeper zooKeeper = new ZooKeeper("127.0.0.1:" + server.clientPort(), 40_000, event -> {});
         try {

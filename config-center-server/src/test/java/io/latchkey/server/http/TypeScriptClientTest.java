@@ -95,7 +95,7 @@ class TypeScriptClientTest {
     }
 
     @Test
-    void the_program_calls_every_operation() throws IOException {
+    void typescript_test_program_has_a_call_for_every_operation() throws IOException {
         String program = Files.readString(SOURCE.resolve("program.ts"));
         JsonObject paths = OpenApiDocument.parse(Files.readString(DOCUMENT)).getJsonObject("paths");
         List<String> missing = new ArrayList<>();

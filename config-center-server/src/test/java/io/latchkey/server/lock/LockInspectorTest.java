@@ -56,7 +56,7 @@ class LockInspectorTest {
     }
 
     @Test
-    void readers_hold_together_and_wait_behind_a_writer() {
+    void leading_readers_share_the_lock_and_later_ones_queue_after_a_writer() {
         node("/locks/a");
         for (String entry : List.of(
                 "r-__READ__0000000001", "s-__READ__0000000002", "w-__WRIT__0000000003", "t-__READ__0000000004")) {

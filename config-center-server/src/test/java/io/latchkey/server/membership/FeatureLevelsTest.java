@@ -25,13 +25,13 @@ class FeatureLevelsTest {
                 "2 | \"users\": true, \"dataBytesMax\": 1000",
                 "7 | \"users\": true, \"dataBytesMax\": 1000, \"featureLevel\": 7"
             })
-    void the_status_of_every_release_yields_its_level(int level, String fields) {
+    void feature_level_is_derived_from_the_status_of_every_release(int level, String fields) {
         byte[] status = ("{\"role\": \"FOLLOWING\", " + fields + "}").getBytes(UTF_8);
         assertThat(ServerStatus.decode(status).featureLevel()).isEqualTo(level);
     }
 
     @Test
-    void the_level_follows_the_lowest_member_up_and_down() {
+    void cluster_feature_level_is_the_lowest_member_level() {
         features.reported().put(2, Feature.SUPPORTED_LEVEL + 1);
         assertThat(features.level(THREE)).as("server 3 is unknown").isZero();
 

@@ -29,7 +29,7 @@ class ClusterEventsTest {
     }
 
     @Test
-    void a_start_and_the_first_leader_are_events() {
+    void server_start_and_first_leader_are_recorded() {
         observe(-1, Set.of(), Set.of());
         observe(-1, THREE, Set.of(2));
         observe(3, THREE, Set.of(2, 3));

@@ -156,7 +156,7 @@ class ChangingPeersTest extends PeerSocketTestBase {
     }
 
     @Test
-    void a_server_that_moved_is_found_at_its_new_address() throws Exception {
+    void server_with_a_changed_address_is_dialed_at_the_new_one() throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
         start(config(1, TRUST, 1), one);

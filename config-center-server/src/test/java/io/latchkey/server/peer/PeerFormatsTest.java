@@ -221,7 +221,7 @@ class PeerFormatsTest {
     }
 
     @Test
-    void repeated_warnings_are_counted_instead_of_printed() {
+    void repeated_warnings_are_suppressed_and_counted() {
         long[] now = {0};
         Logger logger = new LoggerContext().getLogger("quiet");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();

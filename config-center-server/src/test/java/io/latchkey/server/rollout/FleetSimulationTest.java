@@ -29,7 +29,7 @@ class FleetSimulationTest {
     @Test
     @Tag("long")
     @Timeout(7_200)
-    void many_fleets_have_no_violation() {
+    void ten_thousand_random_fleets_violate_no_safety_or_liveness_property() {
         assertThat(violations(System.getProperty("fleet.seeds", "1-10000"))).isEmpty();
     }
 

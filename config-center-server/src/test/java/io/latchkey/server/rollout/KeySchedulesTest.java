@@ -120,7 +120,7 @@ class KeySchedulesTest {
     }
 
     @Test
-    void a_second_change_requires_the_support_of_every_server() {
+    void second_scheduled_change_of_a_key_requires_support_from_every_server() {
         assertThat(schedule(KEY, "on", 1, "", "server 2 is too old")).isTrue();
         assertThat(schedule(KEY, "off", 2, "", "server 2 is too old")).isFalse();
     }

@@ -78,7 +78,7 @@ class RolloutGateTest {
     }
 
     @Test
-    void where_rollouts_are_required_a_resume_excuses_a_canary_but_skips_no_hold() {
+    void resuming_a_required_rollout_after_a_hung_canary_does_not_skip_the_hold() {
         shop.commit(new NamespaceSettingsWrite(
                 "shop", NamespaceSettings.DEFAULT, null, null, any -> new RolloutSettings(null, true), -1, ""));
         shop.reactions = subscriber ->

@@ -130,7 +130,7 @@ class RolloutPolicyTest {
 
     /** fluxcd/flagger#616 */
     @Test
-    void an_urgent_revert_reaches_the_canaries_without_any_step() {
+    void direct_publish_supersedes_the_rollout_and_reaches_all_instances() {
         shop.start("50%,all").runToHold(1);
         shop.publish("urgent");
         shop.run(TICK_MS);
@@ -183,7 +183,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void a_canary_that_crashes_before_the_next_observation_is_not_counted_as_another_instance() {
+    void canary_that_crashes_before_the_next_evaluation_still_causes_a_rollback() {
         shop.reactions = subscriber -> Reaction.CRASHES;
         shop.failAfterMs = 0;
         shop.start("1,all");
@@ -259,7 +259,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void a_step_with_too_many_names_selects_by_percentage() {
+    void step_with_too_many_instance_names_selects_by_percentage() {
         shop = new SimulatedRollout(2_100).start("50%,all");
         IntStream.range(0, 4).forEach(i -> shop.add("small", "small-" + i));
         shop.runToHold(1);
@@ -403,8 +403,7 @@ class RolloutPolicyTest {
 
     @ParameterizedTest
     @CsvSource({"NEEDS_RESTART,''", "NEEDS_RESTART,-new", "UNCONFIRMED,''", "UNCONFIRMED,-new"})
-    void a_canary_that_needs_a_restart_is_named_and_its_successor_continues_the_rollout(
-            Reaction reaction, String suffix) {
+    void canary_that_needs_a_restart_pauses_the_rollout_until_its_successor_starts(Reaction reaction, String suffix) {
         shop.reactions = subscriber -> reaction;
         shop.start("1,50%,all");
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
@@ -432,7 +431,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void loading_the_values_before_a_start_is_not_an_exit() {
+    void startup_loader_disconnect_is_not_counted_as_an_instance_exit() {
         shop.start("all").runToHold(1);
         for (Instance old : List.copyOf(shop.fleet)) {
             old.stop(true);
@@ -452,7 +451,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void a_parent_with_its_own_name_is_selected_last() {
+    void labelled_parent_process_is_selected_last() {
         shop = new SimulatedRollout(1);
         IntStream.range(0, 20)
                 .forEach(i -> shop.add(
@@ -470,7 +469,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void leader_changes_do_not_renew_the_replacements() {
+    void leader_change_does_not_reset_the_canary_replacement_limit() {
         shop.reactions = subscriber -> Reaction.EXITS;
         shop.restarter = subscriber -> shop.failLeader(instance -> false);
         shop.start("1,all");

@@ -115,7 +115,7 @@ class RolloutScheduleTest {
     }
 
     @Test
-    void any_mix_of_events_reaches_an_outcome_and_leaves_no_value_behind() {
+    void random_events_end_the_rollout_with_all_instances_on_the_published_value() {
         forEachSeed(run -> {
             for (int i = 0; i < TICKS; i++) {
                 run.injectClusterFault();

@@ -78,7 +78,8 @@ class ReceiverResponseTest {
             FEISHU   | 200 | {"code":0                                  | HTTP 200 with no result code    | false
             FEISHU   | 204 | ''                                         | HTTP 204 with no result code    | false
             """)
-    void the_body_can_report_an_error(WebhookFormat format, int status, String body, String error, boolean rejected) {
+    void error_in_the_response_body_fails_the_attempt_depending_on_the_format(
+            WebhookFormat format, int status, String body, String error, boolean rejected) {
         ReceiverResponse response = new ReceiverResponse(status, MultiMap.caseInsensitiveMultiMap());
         response.append(Buffer.buffer(body));
 

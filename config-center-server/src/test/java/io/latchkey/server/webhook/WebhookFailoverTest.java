@@ -37,7 +37,7 @@ class WebhookFailoverTest extends ThreeServerTestBase {
     }
 
     @Test
-    void an_unacknowledged_event_is_repeated_with_its_id_after_a_leader_change_and_a_full_restart() throws Exception {
+    void unacknowledged_event_is_resent_with_its_id_after_failover_and_restart() throws Exception {
         try (WebhookReceiver receiver = new WebhookReceiver()) {
             JsonObject webhook = new JsonObject().put("name", "ci").put("url", receiver.url("ci"));
             secret = json(send(1, "POST", WEBHOOKS, webhook.encode(), "Authorization", BY_KEY))

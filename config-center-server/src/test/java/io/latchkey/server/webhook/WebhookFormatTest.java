@@ -135,14 +135,14 @@ class WebhookFormatTest {
                 "a\u2028b",
                 "a\u202Eb"
             })
-    void markup_is_replaced(String markup) {
+    void chat_text_sanitizing_replaces_markup_and_mentions(String markup) {
         assertThat(ChatText.of(JsonObject.of("text", "key " + markup + " ")))
                 .doesNotContain(markup)
                 .doesNotContainPattern("[@<>&\\[\\]*~`#{}]");
     }
 
     @Test
-    void ordinary_names_and_times_are_unchanged() {
+    void chat_text_sanitizing_keeps_ordinary_key_names_and_timestamps() {
         String text = "shop: rollout 1 scheduled for 2027-01-02T08:00:00Z (ann): db/max_pool-size, 10% of 10.0.0.7:80";
 
         assertThat(ChatText.of(JsonObject.of("text", text))).isEqualTo("Latchkey: " + text);

@@ -145,7 +145,7 @@ class WebhookQueueTest {
     }
 
     @Test
-    void a_requested_pause_is_stored_and_outlasts_its_event() {
+    void retry_after_delay_is_stored_and_outlasts_an_abandoned_event() {
         publish(2);
         AttemptResult throttled = AttemptResult.ofStatus(429).withRetryAfter(30_000);
         commit(queue().recordAttempt(1, throttled, NOW_MS));

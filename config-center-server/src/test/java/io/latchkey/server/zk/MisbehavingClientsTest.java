@@ -225,7 +225,7 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    void when_the_engine_is_full_requests_wait_in_order_instead_of_failing() throws IOException {
+    void full_engine_queues_requests_in_order_instead_of_failing_them() throws IOException {
         EngineConfig narrow = narrowEngine();
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, DEFAULT_LIMITS, 2), narrow);
                 RawClient a = RawClient.opened(node.port());

@@ -248,14 +248,14 @@ class PushTest {
     @Test
     void resubscribing_after_an_aborted_gray_release_restores_the_base_value() throws Exception {
         create("/config/shop/a", "1");
-        GrayTargeting here = new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL);
+        GrayTargeting localhostOnly = new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL);
         ConfigKey key = new ConfigKey("shop", "a");
         List<GrayRelease.Item> other =
                 List.of(new GrayRelease.Item(key, "2".getBytes(StandardCharsets.UTF_8), GrayRelease.Item.ANY));
         long held;
         try (RawClient client = subscriber()) {
             subscribe(client, "/config/shop", -1);
-            change(new GrayWrite.Start("shop", here, 0, other, 0));
+            change(new GrayWrite.Start("shop", localhostOnly, 0, other, 0));
             Push gray = push(client);
             assertThat(gray.keys()).hasToString("[a@-2=2]");
             held = gray.zxid();

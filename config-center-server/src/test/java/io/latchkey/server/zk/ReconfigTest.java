@@ -68,7 +68,7 @@ class ReconfigTest {
     }
 
     @Test
-    void a_watch_on_the_configuration_fires() throws Exception {
+    void reconfig_triggers_a_watch_on_the_config_znode() throws Exception {
         CountDownLatch changed = new CountDownLatch(1);
         admin.getConfig(event -> changed.countDown(), new Stat());
         admin.reconfigure(null, null, ONE, 0, new Stat());

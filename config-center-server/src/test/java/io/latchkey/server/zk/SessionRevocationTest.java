@@ -40,8 +40,8 @@ class SessionRevocationTest extends ThreeServerTestBase {
     private final Map<Integer, Path> dataDirs = new HashMap<>();
 
     @Override
-    protected Map<Setting<?>, String> settings(int id, Path folder) {
-        dataDirs.put(id, folder.resolve("node-" + id));
+    protected Map<Setting<?>, String> settings(int id, Path dir) {
+        dataDirs.put(id, dir.resolve("node-" + id));
         return Map.of();
     }
 

@@ -28,7 +28,7 @@ class WatchMemoryTest {
     }
 
     @Test
-    void a_leaking_client_is_stopped_and_others_can_still_watch() {
+    void client_that_leaks_watches_is_limited_and_others_can_still_watch() {
         Watcher leaking = new Watcher(1);
         int watches = 0;
         while (table.admissionError("/leak/" + watches, leaking) == null) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RequestMetadataTest {
     @Test
-    void the_encoding_is_the_one_that_released_leaders_read() {
+    void metadata_encoding_is_compatible_with_released_leaders() {
         RequestMetadata metadata =
                 new RequestMetadata("192.0.2.1", "http", "UI", "cli", "00-1", "CHANGE 0 -1 true", 42);
 
@@ -29,7 +29,7 @@ class RequestMetadataTest {
     }
 
     @Test
-    void absent_fields_add_nothing() {
+    void absent_metadata_adds_no_ids_to_the_caller() {
         assertThat(RequestMetadata.ofTrace(null).addTo(Caller.SERVER)).isEqualTo(Caller.SERVER);
     }
 }

@@ -27,7 +27,7 @@ class OidcClusterTest extends ThreeServerTestBase {
     private FakeOidcProvider idp;
 
     @Override
-    protected Map<Setting<?>, String> settings(int id, Path folder) throws Exception {
+    protected Map<Setting<?>, String> settings(int id, Path dir) throws Exception {
         idp = idp == null ? new FakeOidcProvider() : idp;
         Map<Setting<?>, String> settings = new HashMap<>(idp.settings("dev=editor, support=viewer"));
         settings.put(Settings.CLIENT_SIGN_IN_REQUIRED, "true");
