@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** OIDC users, some of whom also have local accounts. The test acts as the browser. */
+/** OIDC users, with and without a local account. The test acts as the browser. */
 class OidcUsersTest extends AuthenticatedServerTestBase {
     private static final String TILL = "/api/v1/namespaces/till";
 

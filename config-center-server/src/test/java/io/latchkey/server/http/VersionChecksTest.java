@@ -15,15 +15,15 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nothing newer is overwritten unseen: each change can say which version its author has looked at, and is refused if
- * somebody was faster; or it replaces nothing that could be newer, and the table says why.
+ * No write overwrites a newer version unnoticed. Each write either accepts the version that its author has seen and
+ * fails after a concurrent update, or cannot replace anything newer, for the reason that the table gives.
  */
 class VersionChecksTest extends AuthenticatedServerTestBase {
     private static final String NS = "/api/v1/namespaces/{namespace}";
     private static final String API = "/api/v1/namespaces/seen/";
 
-    /** The changes that carry no version, each with the reason. */
-    private static final Map<String, String> WITHOUT = table("""
+    /** The writes that carry no version, each with the reason. */
+    private static final Map<String, String> EXEMPT = table("""
             PUT    /api/v1/namespaces/{namespace}                      makes it; one that is there stays as it is
             DELETE /api/v1/namespaces/{namespace}                      is refused while there are keys
             PUT    /api/v1/namespaces/{namespace}/editors/{key}        changes nothing that is kept
@@ -53,9 +53,9 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             DELETE /api/v1/clusters/{cluster}/{operation}              passes on what the other cluster asks for
             """);
 
-    private record Late(String carries, Supplier<HttpResponse<String>> change) {}
+    private record StaleWrite(String carries, Supplier<HttpResponse<String>> change) {}
 
-    private final Map<String, Late> late = new TreeMap<>();
+    private final Map<String, StaleWrite> staleWrites = new TreeMap<>();
 
     private static Map<String, String> table(String text) {
         return text.lines()
@@ -81,14 +81,14 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
         return new JsonObject().put(name, value);
     }
 
-    /** Somebody has seen version 1 of a key, and somebody else has published version 2. */
+    /** Publishes versions 1 and 2 of a key, so that version 1 is stale. */
     private String raced(String key) {
         done(HttpMethod.PUT, API + "keys/" + key, of("v", 1));
         done(HttpMethod.PUT, API + "keys/" + key, of("v", 2));
         return key;
     }
 
-    /** Somebody has seen version 1 of a draft, and somebody else has saved version 2. */
+    /** Saves versions 1 and 2 of a draft, so that version 1 is stale. */
     private String proposed(String key) {
         done(HttpMethod.PUT, API + "drafts/" + raced(key), of("v", 3));
         done(HttpMethod.PUT, API + "drafts/" + key, of("v", 4));
@@ -100,20 +100,24 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
     }
 
     private int gray(String key) {
-        JsonObject wish = of("percent", 10).put("changes", new JsonArray().add(change(key)));
-        return done(HttpMethod.POST, API + "gray", wish).getInteger("number");
+        JsonObject requestBody = of("percent", 10).put("changes", new JsonArray().add(change(key)));
+        return done(HttpMethod.POST, API + "gray", requestBody).getInteger("number");
     }
 
     private void add(String method, String path, String carries, Supplier<HttpResponse<String>> change) {
-        late.put(method + " " + path, new Late(carries, change));
+        staleWrites.put(method + " " + path, new StaleWrite(carries, change));
     }
 
     private void keys() {
         String[] one = {"If-Match", "\"1\""};
-        for (String way : new String[] {"/keys/{key}", "/value"}) {
-            String at = way.startsWith("/k") ? "keys/" : "value?key=";
-            add("PUT", NS + way, "If-Match", () -> send(HttpMethod.PUT, API + at + raced("put"), of("v", 3), one));
-            add("DELETE", NS + way, "If-Match", () -> send(HttpMethod.DELETE, API + at + raced("rm"), of("v", 3), one));
+        for (String template : new String[] {"/keys/{key}", "/value"}) {
+            String at = template.startsWith("/k") ? "keys/" : "value?key=";
+            add("PUT", NS + template, "If-Match", () -> send(HttpMethod.PUT, API + at + raced("put"), of("v", 3), one));
+            add(
+                    "DELETE",
+                    NS + template,
+                    "If-Match",
+                    () -> send(HttpMethod.DELETE, API + at + raced("rm"), of("v", 3), one));
         }
         add(
                 "POST",
@@ -135,7 +139,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
         });
     }
 
-    private void besideKeys() {
+    private void namespaceResources() {
         String[] one = {"If-Match", "\"1\""};
         add(
                 "PUT",
@@ -215,12 +219,13 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             JsonObject seen = of(raced("restored"), 1);
             return send(HttpMethod.POST, API + "restore", of("at", "1").put("versions", seen));
         });
-        for (String what : new String[] {"settings", "formats"}) {
-            add("PUT", NS + "/" + what, "version", () -> {
+        for (String resource : new String[] {"settings", "formats"}) {
+            add("PUT", NS + "/" + resource, "version", () -> {
                 raced("any");
-                int seen = done(HttpMethod.GET, API + what, new JsonObject()).getInteger("version");
-                done(HttpMethod.PUT, API + what, new JsonObject());
-                return send(HttpMethod.PUT, API + what, of("version", seen));
+                int seen =
+                        done(HttpMethod.GET, API + resource, new JsonObject()).getInteger("version");
+                done(HttpMethod.PUT, API + resource, new JsonObject());
+                return send(HttpMethod.PUT, API + resource, of("version", seen));
             });
         }
     }
@@ -256,7 +261,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
                 () -> send(HttpMethod.DELETE, written("/b") + "&version=0", of("v", 3)));
     }
 
-    /** Somebody has seen version 0 of a znode, and somebody else has set its data. */
+    /** Creates a znode and sets its data, so that version 0 is stale. */
     private String written(String path) {
         String znode = "/api/v1/tree?path=" + path;
         done(HttpMethod.PUT, znode, of("v", 1));
@@ -264,26 +269,26 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
         return znode;
     }
 
-    /** Locks are held by leases and tokens, which no two changes share. */
-    private static boolean isOfLocks(Endpoint endpoint) {
+    /** Lock operations are guarded by leases and fencing tokens instead of versions. */
+    private static boolean isLockOperation(Endpoint endpoint) {
         return endpoint.template().matches("/api/v1/(leases|locks|elections|semaphores|rwlocks).*");
     }
 
     @Test
-    void whoever_was_faster_is_not_overwritten() {
+    void every_write_rejects_a_stale_version_or_is_listed_as_exempt() {
         keys();
-        besideKeys();
+        namespaceResources();
         others();
-        Map<String, String> changes = new TreeMap<>(WITHOUT);
-        late.forEach((operation, one) -> changes.put(operation, one.carries()));
+        Map<String, String> changes = new TreeMap<>(EXEMPT);
+        staleWrites.forEach((operation, one) -> changes.put(operation, one.carries()));
         assertThat(ApiOperations.ALL.stream()
                         .filter(Endpoint::writes)
                         .filter(endpoint -> endpoint.template().startsWith("/api/v1/"))
-                        .filter(endpoint -> !isOfLocks(endpoint))
+                        .filter(endpoint -> !isLockOperation(endpoint))
                         .map(endpoint -> endpoint.method() + " " + endpoint.template()))
                 .as("each change is in the table, and no other")
                 .containsExactlyInAnyOrderElementsOf(changes.keySet());
-        late.forEach((operation, one) -> {
+        staleWrites.forEach((operation, one) -> {
             HttpResponse<String> response = one.change().get();
             assertThat(response.statusCode())
                     .as(operation + ": " + response.body())
