@@ -132,10 +132,10 @@ scenario("calls time out without a server", async ({ name, connect, proxy }) => 
   await Promise.all(checks.map((call) => assert.rejects(call, latchkey.UnavailableError)));
 });
 
-scenario("the deprecated option patience sets the retry timeout", async ({ name }) => {
-  assert.throws(() => new latchkey.Client("http://127.0.0.1:1", { patience: -1 }), /retryTimeout/);
-  const client = new latchkey.Client("http://127.0.0.1:1", { patience: 1 });
-  await assert.rejects(client.lock(name).acquire(), latchkey.UnavailableError);
+scenario("the deprecated option patience sets the retry timeout", async ({ name, proxy }) => {
+  const url = await proxy(() => SILENCE);
+  assert.throws(() => new latchkey.Client(url, { patience: -1 }), /retryTimeout/);
+  await assert.rejects(new latchkey.Client(url, { patience: 1 }).lock(name).acquire(), latchkey.UnavailableError);
 });
 
 scenario("a lock survives one unanswered heartbeat", async ({ name, connect, proxy }) => {

@@ -178,7 +178,7 @@ class LockTest(Base):
             until(lambda: not library_threads())
 
     def test_deprecated_patience_sets_the_retry_timeout(self):
-        with latchkey.Client(NOWHERE, patience=0.25) as client:
+        with latchkey.Client(API, patience=0.25) as client:
             self.assertEqual((client.retry_timeout, client.patience), (0.25, 0.25))
 
     def test_lock_survives_one_unanswered_heartbeat(self):
