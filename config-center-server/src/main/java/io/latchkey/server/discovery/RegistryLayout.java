@@ -84,11 +84,14 @@ public enum RegistryLayout {
         @Nullable
         ServiceInstance parse(String child, ZNode node) {
             JsonObject json = jsonObject(node);
-            if (json == null || !child.equals(json.getValue("id")) || !json.containsKey("serviceType")) {
+            if (json == null
+                    || !(json.getValue("id") instanceof String id)
+                    || !isNamedAfter(child, id)
+                    || !json.containsKey("serviceType")) {
                 return null;
             }
             SortedMap<String, String> metadata = new TreeMap<>();
-            metadata.put("id", abbreviate(child));
+            metadata.put("id", abbreviate(id));
             if (Boolean.FALSE.equals(json.getValue("enabled"))) {
                 metadata.put("enabled", "false");
             }
@@ -119,6 +122,8 @@ public enum RegistryLayout {
     /** The protocol and the authority of a URL, without the credentials between them. */
     private static final Pattern URL = Pattern.compile("([\\w+.-]{1,50}://)(?:[^/?]{0,500}@)?([^/?@]{1,300})(?![^/?])");
 
+    private static final Pattern OPTIONAL_SEQUENCE = Pattern.compile("(\\d{10})?");
+
     private static final Pattern ADDRESS = Pattern.compile("\\S+:\\d{1,5}|\\d{1,3}(\\.\\d{1,3}){3}|\\w+://\\S+");
 
     /** Returns the name of the service that this layout would store at the path, or null if it stores none there. */
@@ -126,6 +131,12 @@ public enum RegistryLayout {
 
     /** Returns null if the child is not a registration of this layout. */
     abstract @Nullable ServiceInstance parse(String child, ZNode node);
+
+    /** Returns whether the name is the ID, or the ID and the sequence number of a {@code DYNAMIC_SEQUENTIAL} instance. */
+    private static boolean isNamedAfter(String child, String id) {
+        return child.startsWith(id)
+                && OPTIONAL_SEQUENCE.matcher(child.substring(id.length())).matches();
+    }
 
     private static ServiceInstance instance(String address, SortedMap<String, String> metadata, ZNode node) {
         return new ServiceInstance(abbreviate(address), metadata, node.owner(), node.ctime());
