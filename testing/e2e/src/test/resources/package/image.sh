@@ -44,6 +44,15 @@ done <Dockerfile
 
 mount -t tmpfs -o "mode=$(stat --format %a "$copy$volume")" tmpfs "$copy$volume"
 mount -t tmpfs -o mode=1777 tmpfs "$copy/tmp"
+chmod a+r "$copy/opt/latchkey/lib/latchkey.jar" # changes the ctime, as pulling an image does
 mount -o remount,ro "$copy"
+
+# shellcheck disable=SC2086 # words of a command
+for arguments in --version 'server --help'; do
+  LATCHKEY_JAVA_OPTS='-Xmx256m -Xlog:class+load' chroot --userspec="$user" --groups= "$copy" $entry $arguments >"$2/classes"
+  grep -q 'io.latchkey.cli.Main source: shared objects file' "$2/classes" ||
+    { echo "latchkey $arguments does not use a class archive" && exit 1; }
+done
+
 # shellcheck disable=SC2086 # words of a command
 exec env -u HOME -u USER chroot --userspec="$user" --groups= "$copy" env -C "$directory" $entry $command

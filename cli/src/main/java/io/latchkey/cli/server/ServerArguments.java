@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param file a Latchkey YAML file or a zoo.cfg, or null
  * @param settings the settings given as flags
  * @param parent the ID of the process whose exit stops the server, or null
- * @param rehearse whether to run a {@link ClassArchiveRun} first
+ * @param rehearse whether to run a {@link ClassArchiveRun} first, and to ignore environment variables
  */
 public record ServerArguments(
         @Nullable Path file,

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +65,9 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
     public int run() throws InterruptedException {
         ServerConfig config;
         try {
-            ResolvedSettings settings =
-                    SettingsLoader.load(arguments.file(), context.environment(), arguments.settings());
+            // A training run must not open the journal or contact the peers that the real server's variables name.
+            Map<String, String> environment = arguments.rehearse() ? Map.of() : context.environment();
+            ResolvedSettings settings = SettingsLoader.load(arguments.file(), environment, arguments.settings());
             LogSetup.apply(settings);
             config = ServerConfig.of(settings);
             settings.notices().forEach(notice -> log().warn("{}", notice));
