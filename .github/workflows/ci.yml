@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -18,18 +19,21 @@ jobs:
     timeout-minutes: 90
     # Debian, because Ubuntu ships Chromium only as a snap. --init reaps the processes that tests kill.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       options: --init
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - name: Install the JDK and Maven
         run: |
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends openjdk-17-jdk-headless maven
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: azure/setup-kubectl@v4
+      # .ci/tools installs actionlint, helm and kubectl from conda-forge.
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
       - run: .ci/run
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: test-reports

@@ -1,0 +1,57 @@
+# Runs the randomized tests with seeds that no earlier run has used. A failure prints the seed to replay.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  seeds:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 180
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: simulator
+            seeds: 20000
+            command: bin/latchkey-sim --first-seed "$FIRST" --seeds "$SEEDS" --jobs "$(nproc)"
+          - name: model-test
+            seeds: 200
+            command: >-
+              bin/test --long -pl testing/model -am -Dtest=ModelTest -Dsurefire.failIfNoSpecifiedTests=false -DskipITs
+              -Dmodel.seeds="$FIRST-$((FIRST + SEEDS - 1))"
+          - name: fault-test-3
+            seeds: 20
+            command: bin/latchkey-faults --servers 3 --seed "$FIRST" --seeds "$SEEDS" --recovery-timeout 300
+          - name: fault-test-5
+            seeds: 20
+            command: bin/latchkey-faults --servers 5 --seed "$FIRST" --seeds "$SEEDS" --recovery-timeout 300
+    env:
+      SEEDS: ${{ matrix.seeds }}
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      # The offset skips the seeds that the regular tests use. A re-run keeps its run number, and so its seeds.
+      - name: Choose the seeds
+        run: echo "FIRST=$((1000000 + GITHUB_RUN_NUMBER * SEEDS))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
+      - run: ${{ matrix.command }}
+      - uses: actions/upload-artifact@v6
+        if: failure()
+        with:
+          name: ${{ matrix.name }}
+          if-no-files-found: ignore
+          path: |
+            target/test.log
+            target/faults
+            testing/model/target/*-reports
+            testing/model/target/test-output
