@@ -7,9 +7,13 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Principal;
 import java.security.PrivateKey;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
@@ -33,7 +37,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
             String aliasPrefix,
             X509ExtendedKeyManager keys,
             Map<Path, String> contents,
-            Instant expires,
+            List<X509Certificate> chain,
             @Nullable LoadedKeys before) {
         LoadedKeys after(LoadedKeys other) {
             String next = other.aliasPrefix.equals("a.") ? "b." : "a.";
@@ -41,13 +45,31 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
                     next,
                     keys,
                     contents,
-                    expires,
-                    new LoadedKeys(other.aliasPrefix, other.keys, Map.of(), other.expires, null));
+                    chain,
+                    new LoadedKeys(other.aliasPrefix, other.keys, Map.of(), other.chain, null));
         }
 
         @Nullable
         String withPrefix(@Nullable String alias) {
             return alias == null ? null : aliasPrefix + alias;
+        }
+
+        /** Returns why a certificate of the chain is not valid now, or null if all are. */
+        @Nullable
+        String invalidReason() {
+            for (X509Certificate certificate : chain) {
+                String subject = "the certificate of "
+                        + certificate.getSubjectX500Principal().getName();
+                try {
+                    certificate.checkValidity();
+                } catch (CertificateExpiredException e) {
+                    return subject + " expired at " + certificate.getNotAfter().toInstant();
+                } catch (CertificateNotYetValidException e) {
+                    return subject + " is not valid before "
+                            + certificate.getNotBefore().toInstant();
+                }
+            }
+            return null;
         }
 
         /** Returns the state that issued the alias. */
@@ -74,20 +96,28 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
      * Reloads the files if they have changed.
      *
      * @return whether the certificate changed
-     * @throws IOException if the new files are unusable, in which case the previous certificate stays in use
+     * @throws IOException if the new files are unusable, or would replace a valid certificate with one that is expired or not yet valid. The previous certificate then stays in use
      */
     public boolean refresh() throws IOException {
         Map<Path, String> contents = files.contents();
         if (contents.equals(loaded.contents())) {
             return false;
         }
-        loaded = load(files, contents).after(loaded);
+        LoadedKeys next = load(files, contents);
+        String invalid = next.invalidReason();
+        if (invalid != null && loaded.invalidReason() == null) {
+            throw new IOException(files + ": " + invalid);
+        }
+        loaded = next.after(loaded);
         return true;
     }
 
     /** Returns the expiry of the first certificate in the chain. */
     public Instant expires() {
-        return loaded.expires();
+        return loaded.chain().stream()
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     private static LoadedKeys load(KeyStoreSource files, Map<Path, String> contents) throws IOException {
@@ -100,7 +130,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
                     checkKeyMatches(files, store, alias);
                     for (KeyManager manager : factory.getKeyManagers()) {
                         if (manager instanceof X509ExtendedKeyManager keys) {
-                            return new LoadedKeys("a.", keys, contents, expires(store, alias), null);
+                            return new LoadedKeys("a.", keys, contents, chain(store, alias), null);
                         }
                     }
                 }
@@ -121,13 +151,10 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         }
     }
 
-    private static Instant expires(KeyStore store, String alias) throws GeneralSecurityException {
-        Instant first = Instant.MAX;
-        for (java.security.cert.Certificate certificate : store.getCertificateChain(alias)) {
-            Instant end = ((X509Certificate) certificate).getNotAfter().toInstant();
-            first = end.isBefore(first) ? end : first;
-        }
-        return first;
+    private static List<X509Certificate> chain(KeyStore store, String alias) throws GeneralSecurityException {
+        return Stream.of(store.getCertificateChain(alias))
+                .map(X509Certificate.class::cast)
+                .toList();
     }
 
     @Override

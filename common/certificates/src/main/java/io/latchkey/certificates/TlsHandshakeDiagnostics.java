@@ -18,6 +18,9 @@ public final class TlsHandshakeDiagnostics {
 
     private static final String ALERT = "Received fatal alert: ";
 
+    /** Java's error when OpenSSL rejects a certificate in TLS 1.3, because OpenSSL does not encrypt that alert. */
+    private static final String UNENCRYPTED_ALERT = "Insufficient buffer remaining for AEAD cipher fragment (2)";
+
     private TlsHandshakeDiagnostics() {}
 
     /** Returns a one-line reason, which never echoes data sent by the peer. */
@@ -46,6 +49,9 @@ public final class TlsHandshakeDiagnostics {
         String text = last.getMessage() == null ? last.toString() : last.getMessage();
         if (text.startsWith(ALERT)) {
             return describeAlert(text.substring(ALERT.length()));
+        }
+        if (text.startsWith(UNENCRYPTED_ALERT)) {
+            return "the peer aborted the handshake, probably because it does not trust " + LOCAL_CERTIFICATE_REJECTED;
         }
         return text.equals("Empty client certificate chain")
                 ? "the peer presented no certificate from a trusted CA"

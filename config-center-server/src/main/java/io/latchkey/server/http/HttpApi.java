@@ -24,7 +24,6 @@ import io.latchkey.server.security.account.AccessWriter;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.tls.TlsDetectionHandler;
-import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -42,7 +41,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP server for the API, event streams, the admin UI and health checks. Thread-safe. */
@@ -206,7 +204,6 @@ public final class HttpApi {
         /** The HTTP/2 limit. A client that needs more opens another connection. */
         private static final int STREAMS_PER_CONNECTION = 100;
 
-        private final RateLimitedLogger rejections = new RateLimitedLogger(HttpVerticle.class);
         private final HttpContext shared;
         private @Nullable LocalTreeView view;
         private @Nullable SubscriptionDispatcher hub;
@@ -271,8 +268,9 @@ public final class HttpApi {
                     .setMaxFormAttributeSize(config.limits().releaseBytesMax())
                     .setCompressionSupported(false)
                     .setDecompressionSupported(false);
-            HttpServer made = vertx.createHttpServer(config.applyTo(options))
-                    .exceptionHandler(this::onConnectionFailure)
+            HttpServer made = vertx.createHttpServer(
+                            config.applyTo(options, "the HTTP client", "the client must use an https:// URL"))
+                    .exceptionHandler(HttpVerticle::onConnectionFailure)
                     .requestHandler(new ApiRouter(vertx, shared, loop, events, others).router());
             server = made;
             vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.heartbeat());
@@ -292,18 +290,8 @@ public final class HttpApi {
                     .compose(bound -> others.open());
         }
 
-        /** Reports TLS failures. Other failures are ordinary disconnects. */
-        private void onConnectionFailure(Throwable failure) {
-            if (failure instanceof SSLException) {
-                rejections.warn(
-                        "tls",
-                        "TLS handshake with an HTTP client failed: "
-                                + TlsErrorFormatter.describe(
-                                        failure,
-                                        "; the client must use an https:// URL",
-                                        "; the client must trust http.tlsCertificate"));
-            }
-        }
+        /** Does nothing, because failed TLS handshakes are logged separately and the rest are ordinary disconnects. */
+        private static void onConnectionFailure(Throwable failure) {}
 
         @Override
         public Future<?> stop() {

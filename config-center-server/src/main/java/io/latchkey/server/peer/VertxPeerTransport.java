@@ -2,6 +2,7 @@ package io.latchkey.server.peer;
 
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.server.common.RateLimitedLogger;
+import io.latchkey.server.security.tls.HandshakeFailureLog;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.vertx.core.Context;
@@ -117,21 +118,13 @@ public final class VertxPeerTransport implements PeerTransport {
     private Future<VertxPeerTransport> listen() {
         int port = config.address().port();
         return server.connectHandler(this::accept)
-                .exceptionHandler(this::onAcceptFailure)
+                .exceptionHandler(failure -> {}) // A failed TLS handshake, which is logged with its address.
                 .listen(port, config.bindAddress())
                 .<VertxPeerTransport>map(this)
                 .recover(e -> Future.failedFuture(new IOException(
                         "cannot listen for peers at " + new PeerAddress(config.bindAddress(), port) + ": "
                                 + FrameSocket.reason(e) + " (server " + config.self() + " of peers.servers)",
                         e)));
-    }
-
-    /** Does not log port probes. */
-    private void onAcceptFailure(Throwable failure) {
-        String reason = explain(failure);
-        if (!reason.equals(FrameSocket.CLOSED)) {
-            quietLog.warn("stranger", "rejected a connection to the peer port: TLS: " + reason);
-        }
     }
 
     @Override
@@ -262,7 +255,7 @@ public final class VertxPeerTransport implements PeerTransport {
         NetServerOptions options = new NetServerOptions();
         options.setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
         if (tls != null) {
-            tls.configureServer(options)
+            tls.configureServer(options, new HandshakeFailureLog("the peer", this::explain))
                     .setSslHandshakeTimeout(config.timing().handshake())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }

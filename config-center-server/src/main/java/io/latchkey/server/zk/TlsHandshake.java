@@ -3,7 +3,9 @@ package io.latchkey.server.zk;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsDetectionHandler;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -46,10 +48,13 @@ final class TlsHandshake {
         TlsDetectionHandler first = new TlsDetectionHandler(true, (from, text) -> text ? NO_HTTP : new byte[0]);
         ctx.pipeline().addBefore(ctx.name(), "first-byte", first);
         ctx.pipeline().addBefore(ctx.name(), "tls", handler);
+        ChannelHandler errors = new CloseOnError();
+        ctx.pipeline().addBefore(ctx.name(), "handshake-errors", errors);
         var unused = handler.handshakeFuture().addListener(agreed -> {
             SSLSession session = handler.engine().getSession();
             String revoked = agreed.isSuccess() ? tls.revocationReason(session) : null;
             if (agreed.isSuccess() && revoked == null) {
+                ctx.pipeline().remove(errors);
                 done.accept(certificate(tls, session));
             } else {
                 String reason = first.hasRejected() ? "the client does not use TLS" : revoked;
@@ -66,5 +71,13 @@ final class TlsHandshake {
                 ? null
                 : new ClientCertificate(
                         shown.getSubjectX500Principal().getName(X500Principal.RFC2253), tls.namesOf(session));
+    }
+
+    /** Keeps errors from Vert.x, which would log each one without a rate limit. The handshake reports the cause. */
+    private static final class CloseOnError extends ChannelInboundHandlerAdapter {
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            var unused = ctx.close();
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.monitoring.ClientStats;
 import io.latchkey.server.security.account.SessionBinding;
+import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.server.zkadmin.FourLetterWords;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.Request;
@@ -22,6 +23,7 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.Set;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -611,7 +613,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void fail(Throwable cause) {
-        if (!(cause instanceof IOException)) {
+        if (cause.getCause() instanceof SSLException failure) {
+            String reason = TlsErrorFormatter.describe(failure);
+            loop.warn("tls-record", "TLS failed on the connection of " + addressAndPort() + ": " + reason);
+        } else if (!(cause instanceof IOException)) {
             log.error("unexpected error; closing the connection of {}", addressAndPort(), cause);
         }
         close(cause.toString());

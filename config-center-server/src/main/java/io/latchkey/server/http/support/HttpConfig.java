@@ -1,7 +1,9 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.security.account.TokenLifetimePolicy;
+import io.latchkey.server.security.tls.HandshakeFailureLog;
 import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +67,20 @@ public record HttpConfig(
                 RemoteClusters.NONE);
     }
 
-    /** Applies the options common to all HTTP ports. */
-    public HttpServerOptions applyTo(HttpServerOptions options) {
+    /**
+     * Applies the options common to all HTTP ports.
+     *
+     * @param client the kind of client, for the log of failed TLS handshakes
+     * @param ifNoTls the advice for a client that does not use TLS
+     */
+    public HttpServerOptions applyTo(HttpServerOptions options, String client, String ifNoTls) {
         options.setTcpNoDelay(true).setIdleTimeout(limits.idleTimeoutMs()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         if (tls != null) {
-            tls.configureServer(options)
+            HandshakeFailureLog failures = new HandshakeFailureLog(
+                    client,
+                    failure -> TlsErrorFormatter.describe(
+                            failure, "; " + ifNoTls, "; the client must trust http.tlsCertificate"));
+            tls.configureServer(options, failures)
                     .setUseAlpn(true)
                     .setSslHandshakeTimeout(limits.handshakeTimeoutMs())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);

@@ -2,16 +2,19 @@ package io.latchkey.server.security.tls;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.spi.tls.DefaultSslContextFactory;
 import io.vertx.core.spi.tls.SslContextFactory;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes Vert.x replace its TLS context after a change, which discards the session cache and the session ticket keys.
@@ -19,15 +22,20 @@ import javax.net.ssl.SSLSessionContext;
  */
 final class RenewingEngineOptions extends JdkSSLEngineOptions {
     private final Supplier<Object> generation;
+    private final @Nullable HandshakeFailureLog failures;
 
-    /** @param generation returns a different object after each change; must be thread-safe */
-    RenewingEngineOptions(Supplier<Object> generation) {
+    /**
+     * @param generation returns a different object after each change; must be thread-safe
+     * @param failures the log of a listening port, or null
+     */
+    RenewingEngineOptions(Supplier<Object> generation, @Nullable HandshakeFailureLog failures) {
+        this.failures = failures;
         this.generation = generation;
     }
 
     @Override
     public JdkSSLEngineOptions copy() {
-        return new RenewingEngineOptions(generation).setUseWorkerThread(getUseWorkerThread());
+        return new RenewingEngineOptions(generation, failures).setUseWorkerThread(getUseWorkerThread());
     }
 
     @Override
@@ -35,7 +43,7 @@ final class RenewingEngineOptions extends JdkSSLEngineOptions {
         return new DefaultSslContextFactory(SslProvider.JDK, false) {
             @Override
             public SslContext create() throws SSLException {
-                return new RenewingContext(generation, super::create);
+                return new RenewingContext(generation, super::create, failures);
             }
         };
     }
@@ -50,9 +58,12 @@ final class RenewingEngineOptions extends JdkSSLEngineOptions {
 
         private final Supplier<Object> generation;
         private final ContextSource source;
+        private final @Nullable HandshakeFailureLog failures;
         private volatile Current current;
 
-        RenewingContext(Supplier<Object> generation, ContextSource source) throws SSLException {
+        RenewingContext(Supplier<Object> generation, ContextSource source, @Nullable HandshakeFailureLog failures)
+                throws SSLException {
+            this.failures = failures;
             this.generation = generation;
             this.source = source;
             this.current = new Current(generation.get(), source.create());
@@ -80,6 +91,23 @@ final class RenewingEngineOptions extends JdkSSLEngineOptions {
         @Override
         public SSLEngine newEngine(ByteBufAllocator allocator, String peerHost, int peerPort) {
             return context().newEngine(allocator, peerHost, peerPort);
+        }
+
+        @Override
+        protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls, Executor tasks) {
+            return handler(newEngine(allocator), startTls, tasks);
+        }
+
+        @Override
+        protected SslHandler newHandler(
+                ByteBufAllocator allocator, String peerHost, int peerPort, boolean startTls, Executor tasks) {
+            return handler(newEngine(allocator, peerHost, peerPort), startTls, tasks);
+        }
+
+        private SslHandler handler(SSLEngine engine, boolean startTls, Executor tasks) {
+            return failures == null
+                    ? new SslHandler(engine, startTls, tasks)
+                    : failures.newHandler(engine, startTls, tasks);
         }
 
         @Override

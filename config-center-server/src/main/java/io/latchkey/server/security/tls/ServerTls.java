@@ -255,21 +255,26 @@ public final class ServerTls {
 
     /** Enables TLS for outgoing connections to such ports, with host name verification. */
     public NetClientOptions configureClient(NetClientOptions options) {
-        return ClientTls.clientOptions(options, keys, trust).setSslEngineOptions(engineOptions());
+        return ClientTls.clientOptions(options, keys, trust).setSslEngineOptions(engineOptions(null));
+    }
+
+    /** Enables TLS on a listener that does not log failed handshakes. */
+    public <T extends NetServerOptions> T configureServer(T options) {
+        return configureServer(options, null);
     }
 
     /** Enables TLS on a listener. */
-    public <T extends NetServerOptions> T configureServer(T options) {
+    public <T extends NetServerOptions> T configureServer(T options, @Nullable HandshakeFailureLog failures) {
         options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(keys)).setClientAuth(config.clientAuth());
         Stream.of(suites).forEach(options::addEnabledCipherSuite);
         if (trust != null) {
             options.setTrustOptions(TrustOptions.wrap(trust));
         }
-        options.setSslEngineOptions(engineOptions());
+        options.setSslEngineOptions(engineOptions(failures));
         return options;
     }
 
-    private RenewingEngineOptions engineOptions() {
-        return new RenewingEngineOptions(() -> context);
+    private RenewingEngineOptions engineOptions(@Nullable HandshakeFailureLog failures) {
+        return new RenewingEngineOptions(() -> context, failures);
     }
 }

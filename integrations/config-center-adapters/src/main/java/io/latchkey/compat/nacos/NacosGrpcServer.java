@@ -11,7 +11,6 @@ import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.security.account.CredentialBindings;
-import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -36,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -103,9 +101,10 @@ final class NacosGrpcServer {
                         new GrpcServerOptions()
                                 .setMaxMessageSize(config.limits().releaseBytesMax()))
                 .callHandler(this::take);
-        HttpServer made = vertx.createHttpServer(config.applyTo(options))
-                .exceptionHandler(this::onConnectionFailure)
-                .connectionHandler(connection -> connection.exceptionHandler(this::onConnectionFailure))
+        HttpServer made = vertx.createHttpServer(config.applyTo(
+                        options, "the Nacos client", "the client must set nacos.remote.client.rpc.tls.enable=true"))
+                .exceptionHandler(NacosGrpcServer::onConnectionFailure)
+                .connectionHandler(connection -> connection.exceptionHandler(NacosGrpcServer::onConnectionFailure))
                 .requestHandler(request -> admit(request, calls));
         server = made;
         return made.listen(port.requestedPort(), config.address())
@@ -113,18 +112,8 @@ final class NacosGrpcServer {
                 .mapEmpty();
     }
 
-    /** Reports TLS failures. Other failures are ordinary disconnects. */
-    private void onConnectionFailure(Throwable failure) {
-        if (failure instanceof SSLException) {
-            rejectionLog.warn(
-                    "tls",
-                    "TLS handshake with a Nacos client failed: "
-                            + TlsErrorFormatter.describe(
-                                    failure,
-                                    "; the client must set nacos.remote.client.rpc.tls.enable=true",
-                                    "; the client must trust http.tlsCertificate"));
-        }
-    }
+    /** Does nothing, because failed TLS handshakes are logged separately and the rest are ordinary disconnects. */
+    private static void onConnectionFailure(Throwable failure) {}
 
     /** Browsers cannot send such a request to another site's port, as they could with HTTP/1.1. */
     private void admit(HttpServerRequest request, GrpcServer calls) {
