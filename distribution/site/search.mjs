@@ -29,11 +29,14 @@ const processTerm = (term) => {
 export const miniSearch = {
   options: { tokenize, processTerm },
   searchOptions: {
+    // With the defaults, one common word in a heading outranks a long section that contains the whole question.
+    boost: { title: 2, text: 2, titles: 1 },
+    bm25: { k: 1.2, b: 0.5, d: 0.2 },
     /** @type {(term: string) => number} */
     fuzzy: (term) => (term.length > 5 ? 1 : 0),
     /** @type {(term: string, at: number, terms: string[]) => boolean} Only the last word can be incomplete. */
     prefix: (_term, at, terms) => at === terms.length - 1,
-    /** @type {(id: string) => number} The guides rank above the reference and the internals. */
-    boostDocument: (id) => (/\/(reference|inside|repository)\/|\/contents\.html/.test(id) ? 0.5 : 1),
+    /** @type {(id: string) => number} The guides rank above the generated reference and the internals. */
+    boostDocument: (id) => (/\/(reference\/(?!limits)|inside\/|repository\/|contents\.)/.test(id) ? 0.5 : 1),
   },
 };
