@@ -15,6 +15,8 @@ info:
     Until the first user is created, requests are not authenticated, and some operations require the admin key. After
     that, every request must authenticate with an access token (`Authorization: Bearer`), a user name and password
     (`Basic`), or the sign-in cookie. 401 means that authentication failed, and 403 that permission was denied.
+
+    Each operation's `x-permission` is the rule that the caller must have, or `none`, `authenticated` or the role `admin`.
   license:
     name: Apache-2.0
     identifier: Apache-2.0
@@ -33,9 +35,15 @@ paths:
     get:
       tags: [configuration]
       operationId: listNamespaces
+      x-permission: authenticated
       summary: List namespaces in sorted order
       parameters:
         - $ref: "#/components/parameters/Consistency"
+      x-example:
+        url: /api/v1/namespaces
+        status: 200
+        response: |-
+          {"namespaces": [{"name": "orders", "description": "", "color": "", "review": false}]}
       responses:
         "200":
           description: The namespaces
@@ -47,6 +55,7 @@ paths:
     put:
       tags: [configuration]
       operationId: createNamespace
+      x-permission: administer NS/
       summary: Create a namespace
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -61,6 +70,11 @@ paths:
             newer ones. Gray releases stay archived if the namespace requires review or rejects their values; the response
             then lists the invalid values as warnings. Active rollouts and scheduled releases end
           schema: {type: boolean, default: false}
+      x-example:
+        url: /api/v1/namespaces/orders
+        status: 201
+        response: |-
+          {"name": "orders"}
       responses:
         "200":
           description: The namespace already exists
@@ -80,6 +94,7 @@ paths:
     delete:
       tags: [configuration]
       operationId: deleteNamespace
+      x-permission: administer NS/
       summary: Delete an empty namespace
       description: >-
         Empty folders are deleted too, and the namespace's rollouts and scheduled releases end. The history of deleted
@@ -118,17 +133,25 @@ paths:
     get:
       tags: [configuration]
       operationId: listKeys
+      x-permission: read NS/KEY
       summary: List keys in lexicographic order, with pagination
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
         - name: after
           in: query
           description: Return only keys after this one, which does not have to exist
           schema: {type: string}
+      x-example:
+        url: /api/v1/namespaces/orders/keys?limit=10
+        status: 200
+        response: |-
+          {"keys": [{"key": "pool.max", "version": 3, "author": "ann",
+           "comment": "too many connections", "bytes": 2, "timeMs": 1798362861133}]}
       responses:
         "200":
           description: A page of keys
@@ -140,12 +163,14 @@ paths:
     get:
       tags: [configuration]
       operationId: listDeletedKeys
+      x-permission: read NS/KEY
       summary: List deleted keys that can be restored, most recently deleted first
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Consistency"
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
       responses:
         "200":
@@ -158,6 +183,7 @@ paths:
     get:
       tags: [configuration]
       operationId: waitForChange
+      x-permission: read NS/KEY
       summary: Long-poll for the next change
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -167,6 +193,7 @@ paths:
           schema: {type: string}
         - name: waitMs
           in: query
+          description: "Maximum wait for a change, in milliseconds"
           schema: {type: integer, minimum: 0, maximum: 60000, default: 0}
       responses:
         "200":
@@ -188,6 +215,7 @@ paths:
     post:
       tags: [configuration]
       operationId: pollSubscription
+      x-permission: read NS/KEY
       summary: Receive an instance's values, including gray values, and acknowledge them
       description: >-
         A long poll that any server can continue and that is safe to retry. Each request registers the instance and
@@ -209,10 +237,11 @@ paths:
                 application: {type: string, description: Defaults to the instance name}
                 labels:
                   type: object
+                  description: "Instance labels, which gray releases match"
                   additionalProperties: {type: string}
                 prefix: {type: string, description: Subscribe only to this key and the keys under it}
                 cursor: {type: string, description: "The `cursor` of the previous response, which acknowledges that response. Omit it to receive all values"}
-                waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0}
+                waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "Maximum wait for a change, in milliseconds"}
                 pending: {type: boolean, default: false, description: The instance is still applying the values and does not acknowledge them yet}
                 rejected:
                   type: array
@@ -258,6 +287,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getDelivery
+      x-permission: read NS/KEY
       summary: Get the delivery status of a change for each subscribed instance
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -273,6 +303,7 @@ paths:
           schema: {type: string}
         - name: waitMs
           in: query
+          description: "Maximum wait for a change, in milliseconds"
           schema: {type: integer, minimum: 0, maximum: 60000, default: 0}
       responses:
         "200":
@@ -285,6 +316,7 @@ paths:
     get:
       tags: [configuration]
       operationId: listFollowers
+      x-permission: read NS/KEY
       summary: List the instances subscribed to a namespace and whether each has its latest change
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -300,6 +332,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getKey
+      x-permission: read NS/KEY
       summary: Get a value and its version metadata
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -308,6 +341,13 @@ paths:
         - $ref: "#/components/parameters/Raw"
         - $ref: "#/components/parameters/KnownVersions"
         - $ref: "#/components/parameters/At"
+      x-example:
+        url: /api/v1/namespaces/orders/keys/pool.max
+        status: 200
+        response: |-
+          {"namespace": "orders", "key": "pool.max", "version": 1, "kind": "PUT", "author": "ann",
+           "comment": "initial", "timeMs": 1798362861052, "zxid": "4294967299", "bytes": 2,
+           "value": "20", "encoding": "utf-8"}
       responses:
         "200": &value
           description: The value
@@ -323,6 +363,7 @@ paths:
     put:
       tags: [configuration]
       operationId: putKey
+      x-permission: write NS/KEY
       summary: Set a value
       description: >-
         The body is the raw value, at most 1,000,000 bytes. The namespace and missing folders are created
@@ -336,6 +377,14 @@ paths:
         - $ref: "#/components/parameters/Comment"
         - $ref: "#/components/parameters/Check"
       requestBody: {$ref: "#/components/requestBodies/Value"}
+      x-example:
+        url: /api/v1/namespaces/orders/keys/pool.max
+        headers: {Content-Type: text/plain, Latchkey-Comment: initial}
+        body: "20"
+        status: 201
+        response: |-
+          {"namespace": "orders", "key": "pool.max", "version": 1, "kind": "PUT", "author": "ann",
+           "comment": "initial", "timeMs": 1798362861052, "zxid": "4294967299", "changed": true}
       responses:
         "200": &changed
           description: The key was updated, or kept its version because the value is unchanged
@@ -357,6 +406,7 @@ paths:
     delete:
       tags: [configuration]
       operationId: deleteKey
+      x-permission: write NS/KEY
       summary: Delete a key
       description: >-
         The key's versions are retained and can be restored. If the key has child keys, only its value is deleted.
@@ -366,6 +416,12 @@ paths:
         - $ref: "#/components/parameters/IfMatch"
         - $ref: "#/components/parameters/Author"
         - $ref: "#/components/parameters/Comment"
+      x-example:
+        url: /api/v1/namespaces/orders/keys/pool.max
+        status: 200
+        response: |-
+          {"namespace": "orders", "key": "pool.max", "version": 7, "kind": "DELETE", "author": "ann",
+           "comment": "", "timeMs": 1798362861364, "zxid": "4294967306"}
       responses:
         "200": &deleted
           description: Deleted. The deletion is recorded as a version
@@ -384,12 +440,21 @@ paths:
     get:
       tags: [configuration]
       operationId: getHistory
+      x-permission: read NS/KEY
       summary: List the retained versions of a key, newest first, or get one version with its value
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
         - $ref: "#/components/parameters/Consistency"
         - $ref: "#/components/parameters/Version"
+      x-example:
+        url: /api/v1/namespaces/orders/history/pool.max
+        status: 200
+        response: |-
+          {"namespace": "orders", "key": "pool.max", "revisions": [{"version": 2, "kind": "PUT",
+           "author": "ann", "comment": "", "timeMs": 1798362861107, "zxid": "4294967300"},
+           {"version": 1, "kind": "PUT", "author": "ann", "comment": "initial",
+           "timeMs": 1798362861052, "zxid": "4294967299"}]}
       responses:
         "200": &history
           description: The versions, or the requested version
@@ -404,6 +469,7 @@ paths:
     post:
       tags: [configuration]
       operationId: rollbackKey
+      x-permission: write NS/KEY
       summary: Roll back a key by publishing an earlier value as a new version
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -411,6 +477,16 @@ paths:
         - $ref: "#/components/parameters/IfMatch"
         - $ref: "#/components/parameters/IfNoneMatch"
       requestBody: {$ref: "#/components/requestBodies/Rollback"}
+      x-example:
+        url: /api/v1/namespaces/orders/rollback/pool.max
+        headers: {Content-Type: application/json}
+        body: |-
+          {"version": 1, "comment": "too many connections"}
+        status: 200
+        response: |-
+          {"namespace": "orders", "key": "pool.max", "version": 3, "kind": "ROLLBACK", "author": "ann",
+           "comment": "too many connections", "timeMs": 1798362861133, "zxid": "4294967301",
+           "restores": 1, "changed": true}
       responses:
         "200": *changed
         "201": *made
@@ -419,6 +495,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getValue
+      x-permission: read NS/KEY
       summary: Same as getKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -434,6 +511,7 @@ paths:
     put:
       tags: [configuration]
       operationId: putValue
+      x-permission: write NS/KEY
       summary: Same as putKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -444,6 +522,14 @@ paths:
         - $ref: "#/components/parameters/Comment"
         - $ref: "#/components/parameters/Check"
       requestBody: {$ref: "#/components/requestBodies/Value"}
+      x-example:
+        url: /api/v1/namespaces/orders/value?key=pool.max
+        headers: {Content-Type: text/plain, If-Match: '"1"'}
+        body: "25"
+        status: 200
+        response: |-
+          {"namespace": "orders", "key": "pool.max", "version": 2, "kind": "PUT", "author": "ann",
+           "comment": "", "timeMs": 1798362861107, "zxid": "4294967300", "changed": true}
       responses:
         "200": *changed
         "201": *made
@@ -451,6 +537,7 @@ paths:
     delete:
       tags: [configuration]
       operationId: deleteValue
+      x-permission: write NS/KEY
       summary: Same as deleteKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -465,6 +552,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getHistoryOfValue
+      x-permission: read NS/KEY
       summary: Same as getHistory, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -478,6 +566,7 @@ paths:
     post:
       tags: [configuration]
       operationId: rollbackValue
+      x-permission: write NS/KEY
       summary: Same as rollbackKey, with the key as a query parameter
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -493,6 +582,7 @@ paths:
     get:
       tags: [configuration]
       operationId: listValues
+      x-permission: read NS/KEY
       summary: Get the current or past values of all keys under a prefix
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -508,6 +598,7 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 100000, default: 10000}
         - name: partly
           in: query
@@ -515,6 +606,14 @@ paths:
             If 1 and `at` is set, keys whose history does not cover that point are listed in `unknown` instead of
             failing the request
           schema: {type: integer, minimum: 0, maximum: 1, default: 0}
+      x-example:
+        url: /api/v1/namespaces/orders/values
+        status: 200
+        response: |-
+          {"zxid": "4294967301", "entries": [{"namespace": "orders", "key": "pool.max", "version": 3,
+           "kind": "ROLLBACK", "author": "ann", "comment": "too many connections",
+           "timeMs": 1798362861133, "zxid": "4294967301", "restores": 1, "bytes": 2, "value": "20",
+           "encoding": "utf-8"}]}
       responses:
         "200":
           description: The keys in order, with at most 16,000,000 bytes of values
@@ -525,6 +624,7 @@ paths:
     post:
       tags: [configuration]
       operationId: getValues
+      x-permission: read NS/KEY
       summary: Get the current values of the listed keys
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -538,7 +638,7 @@ paths:
               additionalProperties: false
               required: [keys]
               properties:
-                keys: {type: array, minItems: 1, maxItems: 1000, items: {type: string}}
+                keys: {type: array, minItems: 1, maxItems: 1000, items: {type: string}, description: The keys to read}
       responses:
         "200":
           description: The keys that exist and that the caller can read, in order. If `next` is set, request the keys after it again
@@ -550,6 +650,7 @@ paths:
     get:
       tags: [releases]
       operationId: listReleases
+      x-permission: read NS/KEY
       summary: List releases, newest first
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -560,6 +661,7 @@ paths:
           schema: {type: integer, minimum: 1}
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
       responses:
         "200":
@@ -571,6 +673,7 @@ paths:
     post:
       tags: [releases]
       operationId: publishRelease
+      x-permission: write NS/KEY
       summary: Change several keys atomically
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -584,11 +687,12 @@ paths:
               additionalProperties: false
               description: Must contain either `changes` or `drafts`
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 changes:
                   type: array
                   minItems: 1
+                  description: "The keys to set or delete, with their new values"
                   items: {$ref: "#/components/schemas/WantedChange"}
                 drafts:
                   description: Keys whose drafts to publish, or true for all drafts
@@ -599,6 +703,18 @@ paths:
                 dryRun: {type: boolean, default: false, description: Validate the release without changing anything}
                 rollout: {type: boolean, description: "Whether drafts without a plan follow the rollout policy of the namespace. Defaults to true, or to false with override"}
                 override: &override {type: boolean, default: false, description: Bypass review and a required rollout. Requires a comment and administer permission on the namespace}
+      x-example:
+        url: /api/v1/namespaces/orders/releases
+        headers: {Content-Type: application/json}
+        body: |-
+          {"comment": "Black Friday", "changes": [{"key": "pool.min", "value": "5"},
+           {"key": "pool.max", "value": "30", "ifVersion": 3}]}
+        status: 201
+        response: |-
+          {"namespace": "orders", "number": 4, "kind": "CHANGE", "author": "ann",
+           "comment": "Black Friday", "timeMs": 1798362861208, "zxid": "4294967302", "changed": 2,
+           "changes": [{"key": "pool.min", "version": 1, "kind": "PUT"}, {"key": "pool.max",
+           "version": 4, "kind": "PUT"}]}
       responses: &released
         "200":
           description: >-
@@ -620,6 +736,7 @@ paths:
     get:
       tags: [releases]
       operationId: getRelease
+      x-permission: read NS/KEY
       summary: Get a release with the previous and new values
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -636,6 +753,7 @@ paths:
     post:
       tags: [releases]
       operationId: undoRelease
+      x-permission: write NS/KEY
       summary: Roll back a release by publishing the previous values as a new release
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -648,8 +766,8 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 force: {type: boolean, default: false, description: Also roll back keys that have changed since the release}
                 versions:
                   type: object
@@ -662,11 +780,23 @@ paths:
                     Publish only the keys that fit into one release instead of failing, and skip keys that already have the target
                     value. Repeat the request while the response has `more`.
                 override: *override
+      x-example:
+        url: /api/v1/namespaces/orders/releases/4/undo
+        headers: {Content-Type: application/json}
+        body: |-
+          {"comment": "the sale has ended"}
+        status: 201
+        response: |-
+          {"namespace": "orders", "number": 5, "kind": "ROLLBACK", "author": "ann",
+           "comment": "the sale has ended", "timeMs": 1798362861235, "zxid": "4294967303",
+           "changed": 2, "restores": 4, "changes": [{"key": "pool.max", "version": 5, "kind": "PUT"},
+           {"key": "pool.min", "version": 2, "kind": "DELETE"}]}
       responses: *released
   /api/v1/namespaces/{namespace}/gray:
     get:
       tags: [releases]
       operationId: listGrayReleases
+      x-permission: read NS/KEY
       summary: List gray (canary) releases with their delivery status
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -689,6 +819,7 @@ paths:
     post:
       tags: [releases]
       operationId: startGrayRelease
+      x-permission: write NS/KEY
       summary: Start a gray release
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -703,15 +834,26 @@ paths:
                 - type: object
                   required: [changes]
                   properties:
-                    author: {type: string, maxLength: 200}
-                    comment: {type: string, maxLength: 2000}
+                    author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                    comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                     priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
                     dryRun: {type: boolean, default: false, description: Only report which connected instances would match}
                     override: *override
                     changes:
                       type: array
                       minItems: 1
+                      description: "The keys to set or delete, with their new values"
                       items: {$ref: "#/components/schemas/WantedChange"}
+      x-example:
+        url: /api/v1/namespaces/orders/gray
+        headers: {Content-Type: application/json}
+        body: |-
+          {"labels": {"zone": "a"}, "changes": [{"key": "pool.max", "value": "50"}]}
+        status: 201
+        response: |-
+          {"number": 1, "labels": {"zone": "a"}, "percent": 100, "author": "ann",
+           "timeMs": 1798362861268, "keys": [{"key": "pool.max", "kind": "PUT"}], "clients": [],
+           "version": 1}
       responses:
         "200":
           description: The matching instances
@@ -728,6 +870,7 @@ paths:
     get:
       tags: [releases]
       operationId: getGrayRelease
+      x-permission: read NS/KEY
       summary: Get a gray release with its values and the published values
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -743,6 +886,7 @@ paths:
     put:
       tags: [releases]
       operationId: changeAudience
+      x-permission: write NS/KEY
       summary: Change the target instances of a gray release
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -767,6 +911,7 @@ paths:
     delete:
       tags: [releases]
       operationId: abortGrayRelease
+      x-permission: write NS/KEY
       summary: Abort a gray release and revert its instances to the published values
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -778,6 +923,7 @@ paths:
     post:
       tags: [releases]
       operationId: promoteGrayRelease
+      x-permission: write NS/KEY
       summary: Promote a gray release to all instances as one release
       description: >-
         Fails with changed-since if one of its keys was published after the gray release started, unless `versions`
@@ -793,8 +939,8 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 override: *override
                 versions:
                   type: object
@@ -803,11 +949,22 @@ paths:
                     The current version of each key as seen by the caller, or 0 if the key does not exist. Omitted
                     keys default to their version at the start of the gray release
                 force: {type: boolean, default: false, description: Overwrite values that were published after the gray release started}
+      x-example:
+        url: /api/v1/namespaces/orders/gray/1/promote
+        headers: {Content-Type: application/json}
+        body: |-
+          {"comment": "healthy in zone a"}
+        status: 201
+        response: |-
+          {"namespace": "orders", "number": 6, "kind": "CHANGE", "author": "ann",
+           "comment": "healthy in zone a", "timeMs": 1798362861327, "zxid": "4294967305", "changed": 1,
+           "changes": [{"key": "pool.max", "version": 6, "kind": "PUT"}]}
       responses: *released
   /api/v1/namespaces/{namespace}/rollouts:
     get:
       tags: [releases]
       operationId: listRollouts
+      x-permission: read NS/KEY
       summary: List rollouts and scheduled releases, newest first
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -828,6 +985,7 @@ paths:
     post:
       tags: [releases]
       operationId: startRollout
+      x-permission: write NS/KEY
       summary: Start a rollout, or schedule a rollout or a release
       description: Requires feature level 4
       parameters:
@@ -843,14 +1001,26 @@ paths:
                 - type: object
                   required: [changes]
                   properties:
-                    author: {type: string, maxLength: 200}
-                    comment: {type: string, maxLength: 2000}
+                    author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                    comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                     override: *override
                     dryRun: {type: boolean, default: false, description: Validate the rollout and return its reach without changing anything}
                     changes:
                       type: array
                       minItems: 1
+                      description: "The keys to set or delete, with their new values"
                       items: {$ref: "#/components/schemas/WantedChange"}
+      x-example:
+        url: /api/v1/namespaces/orders/rollouts
+        headers: {Content-Type: application/json}
+        body: |-
+          {"steps": ["1", "25%", "all"], "holdMs": 300000, "changes": [{"key": "pool.min",
+           "value": "10"}]}
+        status: 201
+        response: |-
+          {"namespace": "orders", "number": 1, "state": "running", "active": true, "steps": ["1",
+           "25%", "all"], "holdMs": 300000, "keys": [{"key": "pool.min", "kind": "PUT"}],
+           "author": "ann"}
       responses:
         "200":
           description: The result of a dry run
@@ -867,6 +1037,7 @@ paths:
     get:
       tags: [releases]
       operationId: getRollout
+      x-permission: read NS/KEY
       summary: Get a rollout with its events and the state of each instance
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -883,6 +1054,7 @@ paths:
     post:
       tags: [releases]
       operationId: pauseRollout
+      x-permission: write NS/KEY
       summary: Pause a rollout at its current step
       description: The selected instances keep the values, and harm still causes a rollback
       parameters:
@@ -898,6 +1070,7 @@ paths:
     post:
       tags: [releases]
       operationId: resumeRollout
+      x-permission: write NS/KEY
       summary: Resume a paused rollout
       description: Restarts the hold after a manual pause. Accepts the current step after an automatic pause
       parameters:
@@ -913,6 +1086,7 @@ paths:
     post:
       tags: [releases]
       operationId: repeatRolloutStep
+      x-permission: write NS/KEY
       summary: Start the paused step of a rollout again
       description: Unlike a resume, this accepts nothing. Requires feature level 5
       parameters:
@@ -928,6 +1102,7 @@ paths:
     post:
       tags: [releases]
       operationId: promoteRollout
+      x-permission: write NS/KEY
       summary: Publish a rollout or a scheduled release to all instances now
       description: Requires `override` if the namespace requires review or rollouts
       parameters:
@@ -941,8 +1116,8 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 override: *override
                 version: {$ref: "#/components/schemas/SeenVersion"}
       responses: *rollout
@@ -950,6 +1125,7 @@ paths:
     post:
       tags: [releases]
       operationId: retryRollout
+      x-permission: write NS/KEY
       summary: Start a new rollout with the values and plan of a failed one
       description: The rollout must be `retryable`, and its keys must be unchanged
       parameters:
@@ -964,8 +1140,8 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 override: *override
       responses:
         "201":
@@ -978,6 +1154,7 @@ paths:
     post:
       tags: [releases]
       operationId: abortRollout
+      x-permission: write NS/KEY
       summary: Abort a scheduled, running or paused rollout
       description: The selected instances revert to the published values
       parameters:
@@ -993,6 +1170,7 @@ paths:
     post:
       tags: [releases]
       operationId: restoreNamespace
+      x-permission: write NS/KEY
       summary: Restore all or selected keys to a point in time, as a new release
       description: >-
         Restoring all keys also ends the namespace's rollouts and scheduled releases, even if no key changes, and requires
@@ -1009,8 +1187,8 @@ paths:
               additionalProperties: false
               required: [at]
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 at: {type: string, description: Same format as the query parameter `at`}
                 versions:
                   type: object
@@ -1026,6 +1204,7 @@ paths:
     post:
       tags: [releases]
       operationId: preflight
+      x-permission: write NS/KEY
       summary: Simulate a bulk operation and its undo, without changing anything
       description: >-
         Fails with the error that one of the releases would get, for example for an exceeded quota. Specify exactly one of
@@ -1040,8 +1219,8 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author of the simulated releases}
+                comment: {type: string, maxLength: 2000, description: Comment of the simulated releases}
                 releases:
                   type: array
                   description: For each release, the length of each new value in bytes, or null to delete the key
@@ -1071,6 +1250,7 @@ paths:
     get:
       tags: [releases]
       operationId: listDrafts
+      x-permission: read NS/KEY
       summary: List drafts
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1089,6 +1269,7 @@ paths:
     post:
       tags: [releases]
       operationId: saveDrafts
+      x-permission: write NS/KEY
       summary: Save several drafts atomically, as one review request
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1112,8 +1293,8 @@ paths:
                   additionalProperties: {type: integer, minimum: 0}
                 first: {$ref: "#/components/schemas/FirstAudience"}
                 plan: {$ref: "#/components/schemas/RolloutPlan"}
-                author: {type: string, maxLength: 200}
-                comment: {type: string, maxLength: 2000}
+                author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+                comment: {type: string, maxLength: 2000, description: Comment to record for the change}
       responses:
         "201":
           description: Saved
@@ -1125,6 +1306,7 @@ paths:
     get:
       tags: [releases]
       operationId: getDraft
+      x-permission: read NS/KEY
       summary: Get a draft and the published value
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1142,6 +1324,7 @@ paths:
     put:
       tags: [releases]
       operationId: saveDraft
+      x-permission: write NS/KEY
       summary: Save a draft, which clears its approvals
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1185,6 +1368,7 @@ paths:
     delete:
       tags: [releases]
       operationId: discardDraft
+      x-permission: write NS/KEY
       summary: Discard a draft
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1197,6 +1381,7 @@ paths:
     put:
       tags: [configuration]
       operationId: openKey
+      x-permission: write NS/KEY
       summary: Register as an editor of a key and list the other editors
       description: Repeat the request every few seconds. The registration expires after one minute and is not persisted.
       parameters:
@@ -1214,6 +1399,7 @@ paths:
     delete:
       tags: [configuration]
       operationId: closeKey
+      x-permission: write NS/KEY
       summary: Unregister as an editor of a key
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1226,6 +1412,7 @@ paths:
     post:
       tags: [releases]
       operationId: declineDrafts
+      x-permission: write NS/KEY
       summary: Decline specific versions of other users' drafts
       description: Removes their approvals. The decline remains until a draft is saved again, approved or discarded. Requires feature level 5
       parameters:
@@ -1239,8 +1426,8 @@ paths:
               additionalProperties: false
               required: [drafts, comment]
               properties:
-                drafts: {type: array, minItems: 1, items: {$ref: "#/components/schemas/SeenDraft"}}
-                comment: {type: string, minLength: 1, maxLength: 2000}
+                drafts: {type: array, minItems: 1, items: {$ref: "#/components/schemas/SeenDraft"}, description: Keys with the draft versions that the caller reviewed}
+                comment: {type: string, minLength: 1, maxLength: 2000, description: Reason for declining the drafts}
       responses:
         "200":
           description: Declined
@@ -1252,6 +1439,7 @@ paths:
     post:
       tags: [releases]
       operationId: approveDrafts
+      x-permission: write NS/KEY
       summary: Approve specific versions of other users' drafts
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1267,6 +1455,7 @@ paths:
                 drafts:
                   type: array
                   minItems: 1
+                  description: Keys with the draft versions that the caller reviewed
                   items:
                     type: object
                     required: [key, version]
@@ -1289,6 +1478,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getNamespaceSettings
+      x-permission: read NS/KEY
       summary: Get the description, review and retention settings of a namespace
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1303,6 +1493,7 @@ paths:
     put:
       tags: [configuration]
       operationId: setNamespaceSettings
+      x-permission: administer NS/
       summary: Replace the settings. Omitted fields are reset to their defaults, except the review settings
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1318,6 +1509,7 @@ paths:
     get:
       tags: [configuration]
       operationId: getFormats
+      x-permission: read NS/
       summary: Get the declared formats and schemas, and the validation level
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1332,6 +1524,7 @@ paths:
     put:
       tags: [configuration]
       operationId: setFormats
+      x-permission: administer NS/
       summary: Replace the declared formats and schemas
       parameters:
         - $ref: "#/components/parameters/Namespace"
@@ -1347,6 +1540,7 @@ paths:
     get:
       tags: [releases]
       operationId: listAttention
+      x-permission: authenticated
       summary: List active and failed rollouts, rejected values and review requests
       parameters:
         - $ref: "#/components/parameters/Consistency"
@@ -1391,6 +1585,7 @@ paths:
     get:
       tags: [configuration]
       operationId: listInstances
+      x-permission: authenticated
       summary: List the connected instances that subscribe over HTTP, which have no session
       parameters:
         - $ref: "#/components/parameters/Consistency"
@@ -1420,6 +1615,7 @@ paths:
     get:
       tags: [configuration]
       operationId: searchKeys
+      x-permission: authenticated
       summary: Search keys in all namespaces
       description: >-
         Each word must occur in the namespace and key, the value, or the comment of the latest version. The search is
@@ -1437,6 +1633,7 @@ paths:
           schema: {type: string}
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 1000, default: 50}
       responses:
         "200":
@@ -1449,6 +1646,7 @@ paths:
     get:
       tags: [configuration]
       operationId: followNamespace
+      x-permission: read NS/KEY
       summary: Stream the committed changes of a namespace
       description: |
         Server-sent events with JSON data: `put` carries a `PutEvent`, `delete` a `Change`, and `resync` a
@@ -1467,6 +1665,7 @@ paths:
         - $ref: "#/components/parameters/Namespace"
         - name: Last-Event-ID
           in: header
+          description: "ID of the last received event, after which the stream resumes"
           schema: {type: string}
       responses:
         "200":
@@ -1479,6 +1678,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listOtherClusters
+      x-permission: authenticated
       summary: List the clusters configured in http.otherClusters
       responses:
         "200":
@@ -1502,6 +1702,7 @@ paths:
     get:
       tags: [cluster]
       operationId: readOtherCluster
+      x-permission: authenticated
       summary: Proxy a read to another cluster
       description: >-
         Proxies `namespaces` and its subpaths, except event streams, as well as `sign-in`, `sign-out` and `me` from
@@ -1509,8 +1710,8 @@ paths:
         tokens in the `Latchkey-Cluster-Token` header. Returns 401 with type `sign-in-there` if the caller is not
         authenticated in that cluster, and 502 if that cluster does not respond.
       parameters:
-        - {name: cluster, in: path, required: true, schema: {type: string}}
-        - {name: operation, in: path, required: true, schema: {type: string}}
+        - {name: cluster, in: path, required: true, schema: {type: string}, description: A cluster name from `http.otherClusters`}
+        - {name: operation, in: path, required: true, schema: {type: string}, description: "The path in that cluster, such as `namespaces/orders/keys`"}
       responses:
         "200": &proxied
           description: The response of the other cluster, with its status code
@@ -1521,10 +1722,11 @@ paths:
     put:
       tags: [cluster]
       operationId: putToOtherCluster
+      x-permission: authenticated
       summary: Proxy a PUT request to another cluster
       parameters:
-        - {name: cluster, in: path, required: true, schema: {type: string}}
-        - {name: operation, in: path, required: true, schema: {type: string}}
+        - {name: cluster, in: path, required: true, schema: {type: string}, description: A cluster name from `http.otherClusters`}
+        - {name: operation, in: path, required: true, schema: {type: string}, description: "The path in that cluster, such as `namespaces/orders/keys`"}
       requestBody:
         content:
           "*/*": {}
@@ -1535,10 +1737,11 @@ paths:
     post:
       tags: [cluster]
       operationId: postToOtherCluster
+      x-permission: authenticated
       summary: Proxy a POST request to another cluster
       parameters:
-        - {name: cluster, in: path, required: true, schema: {type: string}}
-        - {name: operation, in: path, required: true, schema: {type: string}}
+        - {name: cluster, in: path, required: true, schema: {type: string}, description: A cluster name from `http.otherClusters`}
+        - {name: operation, in: path, required: true, schema: {type: string}, description: "The path in that cluster, such as `namespaces/orders/keys`"}
       requestBody:
         content:
           application/json: {}
@@ -1549,10 +1752,11 @@ paths:
     delete:
       tags: [cluster]
       operationId: deleteAtOtherCluster
+      x-permission: authenticated
       summary: Proxy a DELETE request to another cluster
       parameters:
-        - {name: cluster, in: path, required: true, schema: {type: string}}
-        - {name: operation, in: path, required: true, schema: {type: string}}
+        - {name: cluster, in: path, required: true, schema: {type: string}, description: A cluster name from `http.otherClusters`}
+        - {name: operation, in: path, required: true, schema: {type: string}, description: "The path in that cluster, such as `namespaces/orders/keys`"}
       responses:
         "200": *proxied
         "2XX": *proxied
@@ -1561,6 +1765,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getCluster
+      x-permission: read server
       summary: Get the leader and the state of each server. Available without a leader
       responses:
         "200":
@@ -1573,6 +1778,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getPorts
+      x-permission: none
       summary: Get the client (ZooKeeper protocol) ports of this server
       responses:
         "200":
@@ -1590,6 +1796,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getTimeline
+      x-permission: authenticated
       summary: List cluster activity, newest first
       description: >-
         Includes releases, gray release events and forced lock releases while their records are retained, and server events since
@@ -1598,6 +1805,7 @@ paths:
         - $ref: "#/components/parameters/Consistency"
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         "200":
@@ -1610,6 +1818,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getFigures
+      x-permission: read server
       summary: Get time series for the last six hours, measured by this server since it started
       responses:
         "200":
@@ -1622,6 +1831,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listMembers
+      x-permission: read server
       summary: List the cluster members
       parameters:
         - $ref: "#/components/parameters/Consistency"
@@ -1637,6 +1847,7 @@ paths:
     post:
       tags: [cluster]
       operationId: changeMembers
+      x-permission: administer server
       summary: Add and remove servers atomically
       description: >-
         Returns when the change is complete; removed servers can then be shut down. A new voter must be running and
@@ -1653,9 +1864,11 @@ paths:
               properties:
                 add:
                   type: array
+                  description: The servers to add
                   items: {$ref: "#/components/schemas/MemberWithId"}
                 remove:
                   type: array
+                  description: IDs of the servers to remove
                   items: {type: integer, minimum: 1, maximum: 254}
       security: [{adminKey: []}, {}]
       responses:
@@ -1665,6 +1878,7 @@ paths:
     put:
       tags: [cluster]
       operationId: replaceMembers
+      x-permission: administer server
       summary: Replace the member list atomically
       parameters:
         - $ref: "#/components/parameters/MembersIfMatch"
@@ -1679,6 +1893,7 @@ paths:
               properties:
                 members:
                   type: array
+                  description: All servers of the new configuration
                   items: {$ref: "#/components/schemas/MemberWithId"}
       security: [{adminKey: []}, {}]
       responses:
@@ -1689,6 +1904,7 @@ paths:
     put:
       tags: [cluster]
       operationId: putMember
+      x-permission: administer server
       summary: Add a server, or change its address, type or weight
       parameters:
         - $ref: "#/components/parameters/ServerId"
@@ -1706,6 +1922,7 @@ paths:
     delete:
       tags: [cluster]
       operationId: removeMember
+      x-permission: administer server
       summary: Remove a server
       parameters:
         - $ref: "#/components/parameters/ServerId"
@@ -1719,6 +1936,7 @@ paths:
     post:
       tags: [cluster]
       operationId: transferLeadership
+      x-permission: administer server
       summary: Transfer leadership and wait until the new leader is serving
       requestBody:
         required: true
@@ -1742,6 +1960,7 @@ paths:
     get:
       tags: [cluster]
       operationId: backup
+      x-permission: admin
       summary: Download a consistent backup for `latchkey restore`
       description: >-
         The backup is streamed and ends with a checksum, so truncation can be detected. `latchkey backup` verifies the
@@ -1763,6 +1982,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listSessions
+      x-permission: read server
       summary: List up to 1000 client sessions
       parameters:
         - $ref: "#/components/parameters/Consistency"
@@ -1777,11 +1997,13 @@ paths:
     delete:
       tags: [cluster]
       operationId: endSession
+      x-permission: administer server
       summary: Close a session and release its locks immediately
       parameters:
         - name: session
           in: path
           required: true
+          description: "The session ID, as 0x followed by hexadecimal digits"
           schema: {$ref: "#/components/schemas/SessionId"}
       security: [{adminKey: []}, {}]
       responses:
@@ -1792,6 +2014,7 @@ paths:
     get:
       tags: [cluster]
       operationId: getMemory
+      x-permission: read server
       summary: Show what uses the memory of this server
       responses:
         "200":
@@ -1845,6 +2068,7 @@ paths:
     post:
       tags: [cluster]
       operationId: freeMemory
+      x-permission: administer NS/
       summary: Permanently purge deleted keys, and optionally old versions
       description: >-
         Purged keys and versions cannot be restored. Current values, drafts and gray releases are not changed. The purge can span
@@ -1883,6 +2107,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listServices
+      x-permission: authenticated
       summary: List registered services and their instances
       description: >-
         Reads the registrations of Curator service discovery (including Spring Cloud Zookeeper), Dubbo and Latchkey
@@ -1916,6 +2141,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listLocks
+      x-permission: "read lock:"
       summary: List locks and elections with their holders and waiters
       parameters:
         - $ref: "#/components/parameters/Consistency"
@@ -1950,6 +2176,7 @@ paths:
     get:
       tags: [cluster]
       operationId: listDeadlocks
+      x-permission: "read lock:"
       summary: List certain and possible deadlocks
       responses:
         "200":
@@ -1962,6 +2189,7 @@ paths:
     get:
       tags: [cluster]
       operationId: streamDeadlocks
+      x-permission: "read lock:"
       summary: Stream lock and deadlock changes
       description: >-
         Server-sent events with JSON data. A `deadlocks` event carries a `DeadlocksEvent` with all current deadlocks;
@@ -1980,11 +2208,13 @@ paths:
     get:
       tags: [cluster]
       operationId: listForcedReleases
+      x-permission: "read lock:"
       summary: List the last 1000 forced releases, newest first
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: limit
           in: query
+          description: Maximum number of results
           schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
       responses:
         "200":
@@ -2002,6 +2232,7 @@ paths:
     post:
       tags: [cluster]
       operationId: forceRelease
+      x-permission: "administer lock:NAME"
       summary: Force-release a lock, or remove a waiter from its queue
       description: >-
         The holder is notified of the loss, and the next waiter acquires the lock immediately. The previous holder
@@ -2017,10 +2248,10 @@ paths:
               additionalProperties: false
               required: [path, entry, token, reason]
               properties:
-                path: {type: string}
-                entry: {type: string}
+                path: {type: string, description: "Znode path of the lock, as listed by `GET /api/v1/locks`"}
+                entry: {type: string, description: Name of the queue entry to remove}
                 token: {$ref: "#/components/schemas/Zxid"}
-                reason: {type: string, minLength: 1, maxLength: 500}
+                reason: {type: string, minLength: 1, maxLength: 500, description: Reason to record for the forced release}
                 waiterOnly: {type: boolean, default: false, description: "Fail with 409 if the entry holds the lock, for example because it acquired the lock after it was listed"}
       security: [{adminKey: []}, {}]
       responses:
@@ -2035,6 +2266,7 @@ paths:
     post:
       tags: [locks]
       operationId: openLease
+      x-permission: lock NAME
       summary: Create a lease for holding locks
       description: >-
         A lease is a session that expires unless it is renewed within ttlMs. Treat the lease ID as a secret. Any server
@@ -2049,6 +2281,14 @@ paths:
               required: [ttlMs]
               properties:
                 ttlMs: {type: integer, description: "Must be within the server's session timeout range, by default 4000 to 40000"}
+      x-example:
+        url: /api/v1/leases
+        headers: {Content-Type: application/json}
+        body: |-
+          {"ttlMs": 30000}
+        status: 201
+        response: |-
+          {"lease": "AdbD_oZG4EEv0w_MXg6k6TPBq8VLUER3", "session": "0x1d6c3fe8646e041", "ttlMs": 30000}
       responses:
         "201":
           description: Created
@@ -2062,6 +2302,7 @@ paths:
     get:
       tags: [locks]
       operationId: getLease
+      x-permission: authenticated
       summary: List the locks that a lease holds or is waiting for
       description: This request does not renew the lease.
       parameters:
@@ -2079,10 +2320,14 @@ paths:
     delete:
       tags: [locks]
       operationId: endLease
+      x-permission: authenticated
       summary: Revoke a lease and release all its locks
       description: If the lease's credential has been revoked, the lease ID is sufficient and any credential is ignored.
       parameters:
         - $ref: "#/components/parameters/Lease"
+      x-example:
+        url: /api/v1/leases/AdbD_oZG4EEv0w_MXg6k6TPBq8VLUER3
+        status: 204
       responses:
         "204":
           description: Revoked
@@ -2094,12 +2339,19 @@ paths:
     put:
       tags: [locks]
       operationId: keepLeaseAlive
+      x-permission: authenticated
       summary: Renew a lease for another ttlMs
       description: >-
         Measure the TTL from the time you sent the request. Check that the response still lists your locks, because an
         operator may have force-released one.
       parameters:
         - $ref: "#/components/parameters/Lease"
+      x-example:
+        url: /api/v1/leases/AdbD_oZG4EEv0w_MXg6k6TPBq8VLUER3/keep-alive
+        status: 200
+        response: |-
+          {"session": "0x1d6c3fe8646e041", "ttlMs": 30000, "locks": [{"name": "orders/42",
+           "token": "4294967309", "granted": true}]}
       responses:
         "200":
           description: The lease was renewed
@@ -2114,6 +2366,7 @@ paths:
     post:
       tags: [locks]
       operationId: acquireLock
+      x-permission: lock NAME
       summary: Acquire a lock, optionally waiting for it
       description: >-
         The lease is renewed while the request waits. Retrying with the same attempt is idempotent. If the client
@@ -2122,6 +2375,16 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Lock"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
+      x-example:
+        url: /api/v1/locks/acquire/orders/42
+        headers: {Content-Type: application/json}
+        body: |-
+          {"lease": "AdbD_oZG4EEv0w_MXg6k6TPBq8VLUER3", "waitMs": 5000}
+        status: 200
+        response: |-
+          {"name": "orders/42", "path": "/locks/orders/42", "mode": "MUTEX",
+           "session": "0x1d6c3fe8646e041", "token": "4294967309", "sinceMs": 1798362861442,
+           "ttlMs": 30000}
       responses:
         "200": &acquired
           description: The lock was acquired
@@ -2137,11 +2400,20 @@ paths:
     post:
       tags: [locks]
       operationId: releaseLock
+      x-permission: lock NAME
       summary: Release a lock
       description: Releases the lock only if this lease holds it with this fencing token. Idempotent.
       parameters:
         - $ref: "#/components/parameters/Lock"
       requestBody: {$ref: "#/components/requestBodies/Release"}
+      x-example:
+        url: /api/v1/locks/release/orders/42
+        headers: {Content-Type: application/json}
+        body: |-
+          {"lease": "AdbD_oZG4EEv0w_MXg6k6TPBq8VLUER3", "token": "4294967309"}
+        status: 200
+        response: |-
+          {"released": true}
       responses:
         "200": &lockReleased
           description: The lease no longer holds the lock
@@ -2161,6 +2433,7 @@ paths:
     post:
       tags: [locks]
       operationId: acquireLockByQuery
+      x-permission: lock NAME
       summary: Same as acquireLock, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
@@ -2176,6 +2449,7 @@ paths:
     post:
       tags: [locks]
       operationId: releaseLockByQuery
+      x-permission: lock NAME
       summary: Same as releaseLock, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
@@ -2191,6 +2465,7 @@ paths:
     post:
       tags: [locks]
       operationId: campaign
+      x-permission: "lock election:NAME"
       summary: Campaign for leadership, optionally waiting to be elected
       description: >-
         Works like acquireLock on the election's queue. The holder is the leader, and the fencing token is its epoch.
@@ -2208,6 +2483,7 @@ paths:
     post:
       tags: [locks]
       operationId: resign
+      x-permission: "lock election:NAME"
       summary: Resign leadership or leave the election
       description: Works like releaseLock.
       parameters:
@@ -2224,6 +2500,7 @@ paths:
     post:
       tags: [locks]
       operationId: campaignByQuery
+      x-permission: "lock election:NAME"
       summary: Same as campaign, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
@@ -2239,6 +2516,7 @@ paths:
     post:
       tags: [locks]
       operationId: resignByQuery
+      x-permission: "lock election:NAME"
       summary: Same as resign, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
@@ -2254,11 +2532,13 @@ paths:
     get:
       tags: [cluster]
       operationId: getZnode
+      x-permission: authenticated
       summary: Get a znode
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: path
           in: query
+          description: Znode path
           schema: {type: string, default: "/"}
       responses:
         "200":
@@ -2270,12 +2550,14 @@ paths:
     put:
       tags: [cluster]
       operationId: writeZnode
+      x-permission: "write path:/app"
       summary: Create a znode or replace its data
       parameters:
         - &znodePath
           name: path
           in: query
           required: true
+          description: Znode path
           schema: {type: string}
         - name: version
           in: query
@@ -2293,6 +2575,7 @@ paths:
     delete:
       tags: [cluster]
       operationId: deleteZnode
+      x-permission: "write path:/app"
       summary: Delete a znode
       parameters:
         - *znodePath
@@ -2316,6 +2599,7 @@ paths:
     post:
       tags: [cluster]
       operationId: copyZnode
+      x-permission: "write path:/app"
       summary: Copy a subtree atomically, with data and ACLs. Ephemeral znodes are skipped
       requestBody:
         required: true
@@ -2326,7 +2610,7 @@ paths:
               additionalProperties: false
               required: [from, to]
               properties:
-                from: {type: string}
+                from: {type: string, description: Path of the subtree to copy}
                 to: {type: string, description: "Destination path. It must not exist, but its parent must"}
       security: [{adminKey: []}, {}]
       responses:
@@ -2348,10 +2632,12 @@ paths:
     get:
       tags: [cluster]
       operationId: listWatches
+      x-permission: read server
       summary: List the sessions that watch a znode on this server
       parameters:
         - name: path
           in: query
+          description: Znode path
           schema: {type: string, default: "/"}
       responses:
         "200":
@@ -2370,6 +2656,7 @@ paths:
     get:
       tags: [access]
       operationId: whoAmI
+      x-permission: none
       summary: Get the caller's identity and whether authentication is required
       responses:
         "200":
@@ -2382,6 +2669,7 @@ paths:
     put:
       tags: [access]
       operationId: changePassword
+      x-permission: authenticated
       summary: Change the caller's password, which ends the user's existing sign-ins. Application tokens stay valid
       requestBody:
         required: true
@@ -2392,7 +2680,7 @@ paths:
               additionalProperties: false
               required: [old, new]
               properties:
-                old: {type: string}
+                old: {type: string, description: The current password}
                 new: {$ref: "#/components/schemas/Password"}
       responses:
         "204": {description: Changed}
@@ -2401,6 +2689,7 @@ paths:
     post:
       tags: [access]
       operationId: signIn
+      x-permission: none
       summary: Sign in from a browser
       description: >-
         API clients do not need a cookie. They send an access token (`Authorization: Bearer`) or a user name and
@@ -2414,8 +2703,8 @@ paths:
               additionalProperties: false
               required: [user, password]
               properties:
-                user: {type: string}
-                password: {type: string}
+                user: {type: string, description: The user name}
+                password: {type: string, description: The user's password}
       responses:
         "200":
           description: Signed in. The session cookie is valid for at most 12 hours
@@ -2427,6 +2716,7 @@ paths:
     post:
       tags: [access]
       operationId: signOut
+      x-permission: none
       summary: Sign out
       requestBody:
         required: true
@@ -2441,6 +2731,7 @@ paths:
     get:
       tags: [access]
       operationId: beginProviderSignIn
+      x-permission: none
       summary: Start single sign-on with the OpenID Connect provider
       responses:
         "302": {description: Redirect to the identity provider}
@@ -2449,19 +2740,20 @@ paths:
     get:
       tags: [access]
       operationId: endProviderSignIn
+      x-permission: none
       summary: OpenID Connect redirect URI
       parameters:
-        - {name: code, in: query, schema: {type: string}}
-        - {name: state, in: query, schema: {type: string}}
-        - {name: error, in: query, schema: {type: string}}
-        - {name: error_description, in: query, schema: {type: string}}
-        - {name: error_uri, in: query, schema: {type: string}}
-        - {name: session_state, in: query, schema: {type: string}}
-        - {name: iss, in: query, schema: {type: string}}
-        - {name: scope, in: query, schema: {type: string}}
-        - {name: authuser, in: query, schema: {type: string}}
-        - {name: prompt, in: query, schema: {type: string}}
-        - {name: hd, in: query, schema: {type: string}}
+        - {name: code, in: query, schema: {type: string}, description: Authorization code from the identity provider}
+        - {name: state, in: query, schema: {type: string}, description: The value that the server sent to the identity provider when the sign-in started}
+        - {name: error, in: query, schema: {type: string}, description: "Error code, if the identity provider rejected the sign-in"}
+        - {name: error_description, in: query, schema: {type: string}, description: The identity provider's description of the error}
+        - {name: error_uri, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
+        - {name: session_state, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
+        - {name: iss, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
+        - {name: scope, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
+        - {name: authuser, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
+        - {name: prompt, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
+        - {name: hd, in: query, schema: {type: string}, description: "Sent by some identity providers, and ignored"}
       responses:
         "200":
           description: Signed in. The page redirects to the admin UI
@@ -2477,6 +2769,7 @@ paths:
     get:
       tags: [access]
       operationId: listUsers
+      x-permission: administer server
       summary: List users
       security: [{adminKey: []}, {}]
       responses:
@@ -2491,13 +2784,14 @@ paths:
     put:
       tags: [access]
       operationId: putUser
+      x-permission: administer server
       summary: Create or update a user
       description: >-
         Omitted fields are unchanged. The first user is an administrator, and creating it enables authentication.
         Changing the password or disabling the user ends all of the user's sign-ins; `tokens` in the response lists
         the application tokens that stay valid. The roles and passwords of SSO users cannot be changed here.
       parameters:
-        - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
+        - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The user name}
         - {name: withTokens, in: query, description: Also revoke the application tokens that the user created, schema: {type: boolean, default: false}}
       requestBody:
         required: true
@@ -2508,8 +2802,8 @@ paths:
               additionalProperties: false
               properties:
                 password: {$ref: "#/components/schemas/Password"}
-                roles: {type: array, items: {type: string}}
-                disabled: {type: boolean, default: false}
+                roles: {type: array, items: {type: string}, description: "Names of the user's roles, which replace the current ones"}
+                disabled: {type: boolean, default: false, description: Prevent the user from authenticating}
                 sasl: {type: boolean, default: false, description: Allow ZooKeeper clients to authenticate as this user with SASL DIGEST-MD5. Requires a new password}
                 samePersonAs: {type: [string, "null"], description: "Another account of the same person, or the user's own name to link no account. If null, accounts are matched by name"}
                 version: {$ref: "#/components/schemas/SeenVersion"}
@@ -2525,9 +2819,10 @@ paths:
     delete:
       tags: [access]
       operationId: removeUser
+      x-permission: administer server
       summary: Delete a user. Application tokens that the user created stay valid
       parameters:
-        - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
+        - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The user name}
         - {name: withTokens, in: query, description: Also revoke the application tokens that the user created, schema: {type: boolean, default: false}}
       security: [{adminKey: []}, {}]
       responses:
@@ -2538,12 +2833,13 @@ paths:
     post:
       tags: [access]
       operationId: signOutUser
+      x-permission: administer server
       summary: Sign out a user and all linked accounts everywhere
       description: >-
         Browser sessions, personal tokens, and client sessions with their locks end immediately. The user can sign in
         again with a password or SSO unless `disable` is true.
       parameters:
-        - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
+        - {name: user, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The user name}
       requestBody:
         required: true
         content:
@@ -2567,6 +2863,7 @@ paths:
     get:
       tags: [access]
       operationId: listRoles
+      x-permission: authenticated
       summary: List roles and their rules
       description: >-
         Administrators see all roles. Other users see the built-in roles, their own roles, and roles whose rules cover
@@ -2582,9 +2879,10 @@ paths:
     put:
       tags: [access]
       operationId: putRole
+      x-permission: administer server
       summary: Create a role or replace its rules
       parameters:
-        - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
+        - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The role name}
       requestBody:
         required: true
         content:
@@ -2594,9 +2892,18 @@ paths:
               additionalProperties: false
               required: [rules]
               properties:
-                rules: {type: array, items: {$ref: "#/components/schemas/Rule"}}
+                rules: {type: array, items: {$ref: "#/components/schemas/Rule"}, description: "All rules of the role, such as `read orders/`"}
                 version: {$ref: "#/components/schemas/SeenVersion"}
       security: [{adminKey: []}, {}]
+      x-example:
+        url: /api/v1/access/roles/orders-service
+        headers: {Content-Type: application/json}
+        body: |-
+          {"rules": ["read orders/", "lock orders/"]}
+        status: 200
+        response: |-
+          {"name": "orders-service", "builtIn": false, "rules": ["read config:orders",
+           "lock lock:orders"], "version": 1}
       responses:
         "200":
           description: The updated role
@@ -2608,12 +2915,13 @@ paths:
     delete:
       tags: [access]
       operationId: removeRole
+      x-permission: administer server
       summary: Delete an unassigned role
       description: >-
         Deleting the rules of the `anonymous` role restores almost all permissions for unauthenticated clients, so it
         requires full administrator permissions.
       parameters:
-        - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}}
+        - {name: role, in: path, required: true, schema: {$ref: "#/components/schemas/AccessName"}, description: The role name}
       security: [{adminKey: []}, {}]
       responses:
         "204": {description: Deleted}
@@ -2623,6 +2931,7 @@ paths:
     get:
       tags: [access]
       operationId: listTokens
+      x-permission: authenticated
       summary: List the caller's access tokens, or all tokens for administrators
       description: With filter parameters, returns only valid tokens that match at least one filter.
       parameters:
@@ -2639,6 +2948,7 @@ paths:
     post:
       tags: [access]
       operationId: makeToken
+      x-permission: authenticated
       summary: Create an access token
       description: >-
         A token cannot have more permissions than its creator. A token created with an application token cannot
@@ -2654,11 +2964,20 @@ paths:
               required: [name]
               properties:
                 name: {$ref: "#/components/schemas/AccessName"}
-                roles: {type: array, items: {type: string}}
+                roles: {type: array, items: {type: string}, description: Names of the roles that the token grants}
                 personal: {type: boolean, default: false, description: "Create a personal token, which authenticates as its creator with the creator's current roles. Use instead of `roles`"}
                 apollo: {type: boolean, default: false, description: "Return an Apollo access key secret in `token`, with which Apollo clients sign the requests of application `name`. It can only read configuration"}
                 expiresInMs: {type: integer, format: int64, minimum: 0, description: "Lifetime of the token. If omitted or 0, the default applies (`http.tokenDays`), limited by the lifetime of the creating token. `expiresMs` in the response is the resulting expiry time"}
                 neverExpires: {type: boolean, default: false, description: Create a token that is valid until revoked. Use instead of `expiresInMs`. Rejected if `http.tokenDaysMax` is set}
+      x-example:
+        url: /api/v1/access/tokens
+        headers: {Content-Type: application/json}
+        body: |-
+          {"name": "orders", "roles": ["orders-service"]}
+        status: 201
+        response: |-
+          {"id": "gjfmikpd", "name": "orders", "roles": ["orders-service"], "expiresMs": 1829898861583,
+           "token": "lk_gjfmikpd_..."}
       responses:
         "201":
           description: Created. The secret is returned only in this response, in `token`
@@ -2670,6 +2989,7 @@ paths:
     delete:
       tags: [access]
       operationId: revokeToken
+      x-permission: authenticated
       summary: Revoke a token and all tokens created with it, immediately on all servers
       parameters:
         - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
@@ -2680,10 +3000,11 @@ paths:
     get:
       tags: [access]
       operationId: explainAccess
+      x-permission: authenticated
       summary: Check a permission and report the deciding rule
       parameters:
         - {name: who, in: query, description: A user name or token ID. Defaults to the caller, schema: {type: string}}
-        - {name: verb, in: query, required: true, schema: {type: string, enum: [read, write, lock, administer]}}
+        - {name: verb, in: query, required: true, schema: {type: string, enum: [read, write, lock, administer]}, description: The action to check}
         - {name: target, in: query, required: true, description: "For example `orders/pool.max`, `lock:orders/17`, `election:scheduler`, `path:/app` or `server`", schema: {type: string}}
       responses:
         "200":
@@ -2696,15 +3017,16 @@ paths:
     get:
       tags: [access]
       operationId: listAuditRecords
+      x-permission: administer server
       summary: Query the audit log, newest first
       parameters:
         - {name: since, in: query, description: Unix time in milliseconds, schema: {type: integer, format: int64}}
         - {name: until, in: query, description: Unix time in milliseconds, schema: {type: integer, format: int64}}
-        - {name: who, in: query, schema: {type: string}}
+        - {name: who, in: query, schema: {type: string}, description: "Only actions of this identity, as recorded in `who`"}
         - {name: action, in: query, description: "The action as recorded, such as `delete`", schema: {type: string}}
         - {name: key, in: query, description: "A namespace or key such as `orders/pool.max`. Includes its child keys, approvals, settings and gray releases", schema: {type: string}}
         - {name: target, in: query, description: "The target as recorded, such as `config:orders/pool.max`", schema: {type: string}}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 10000, default: 100}, description: Maximum number of results}
       security: [{adminKey: []}, {}]
       responses:
         "200":
@@ -2718,6 +3040,7 @@ paths:
     get:
       tags: [webhooks]
       operationId: listWebhooks
+      x-permission: admin
       summary: List webhooks and their delivery status
       security: [{adminKey: []}, {}]
       responses:
@@ -2731,6 +3054,7 @@ paths:
     post:
       tags: [webhooks]
       operationId: addWebhook
+      x-permission: admin
       summary: Add a webhook
       description: Returns 409 if the name is in use, the cluster has 20 webhooks, or its feature level is below 4. A format other than `standard` and an authorization header require level 5.
       requestBody:
@@ -2762,6 +3086,7 @@ paths:
     delete:
       tags: [webhooks]
       operationId: removeWebhook
+      x-permission: admin
       summary: Remove a webhook and discard its pending events
       parameters:
         - {name: webhook, in: path, required: true, description: The webhook name, schema: {type: string}}
@@ -2774,6 +3099,7 @@ paths:
     post:
       tags: [webhooks]
       operationId: testWebhook
+      x-permission: admin
       summary: Send a test event
       description: The server that handles this request sends one `webhook.test` event and waits up to 10 s for the receiver.
       parameters:
@@ -2802,6 +3128,7 @@ paths:
     get:
       tags: [health]
       operationId: getLive
+      x-permission: none
       summary: Liveness probe
       responses:
         "200":
@@ -2818,9 +3145,15 @@ paths:
     get:
       tags: [health]
       operationId: getReady
+      x-permission: none
       summary: Readiness probe
       parameters:
         - $ref: "#/components/parameters/Verbose"
+      x-example:
+        url: /readyz
+        status: 200
+        response: |-
+          {"ready": true}
       responses:
         "200": &ready
           description: Ready (200) or not (503)
@@ -2833,6 +3166,7 @@ paths:
     get:
       tags: [health]
       operationId: getHealth
+      x-permission: none
       summary: Alias of /readyz
       parameters:
         - $ref: "#/components/parameters/Verbose"
@@ -2844,6 +3178,7 @@ paths:
     get:
       tags: [health]
       operationId: getMetrics
+      x-permission: read server
       summary: Get Prometheus metrics for this server and all locks
       responses:
         "200":
@@ -2855,6 +3190,7 @@ paths:
     get:
       tags: [health]
       operationId: listCommands
+      x-permission: read server
       summary: List the ZooKeeper AdminServer commands
       responses:
         "200":
@@ -2866,6 +3202,7 @@ paths:
     get:
       tags: [health]
       operationId: runCommand
+      x-permission: administer server
       summary: Run a ZooKeeper AdminServer command
       description: >-
         If the command is unknown or the server is not serving, the response has status 200 and an `error` field.
@@ -2873,6 +3210,7 @@ paths:
         - name: command
           in: path
           required: true
+          description: "The command name, such as `monitor`"
           schema: {type: string}
           example: monitor
         - name: traceMask
@@ -2896,6 +3234,7 @@ paths:
     get:
       tags: [health]
       operationId: getOpenApi
+      x-permission: none
       summary: Get this document
       responses:
         "200":
@@ -2922,6 +3261,7 @@ components:
       name: namespace
       in: path
       required: true
+      description: The namespace name
       schema: {type: string}
     Key:
       name: key
@@ -2978,16 +3318,19 @@ components:
       name: release
       in: path
       required: true
+      description: The release number
       schema: {type: integer, minimum: 1}
     RolloutNumber:
       name: number
       in: path
       required: true
+      description: The number of the rollout
       schema: {type: integer, minimum: 1}
     GrayNumber:
       name: number
       in: path
       required: true
+      description: The number of the gray release
       schema: {type: integer, minimum: 1}
     Raw:
       name: raw
@@ -3016,11 +3359,13 @@ components:
       name: verbose
       in: query
       allowEmptyValue: true
+      description: "If present, the response has details of the server. They require the `read server` permission"
       schema: {type: string}
     ServerId:
       name: serverId
       in: path
       required: true
+      description: The server ID
       schema: {type: integer, minimum: 1, maximum: 254}
     MembersIfMatch:
       name: If-Match
@@ -3073,9 +3418,9 @@ components:
             type: object
             required: [version]
             properties:
-              version: {type: integer, minimum: 1}
-              author: {type: string, maxLength: 200}
-              comment: {type: string, maxLength: 2000}
+              version: {type: integer, minimum: 1, description: The version whose value to publish again}
+              author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+              comment: {type: string, maxLength: 2000, description: Comment to record for the change}
               override: {type: boolean, description: Bypass review. Requires a comment and the administer permission on the namespace}
     Acquire:
       required: true
@@ -3086,7 +3431,7 @@ components:
             additionalProperties: false
             required: [lease]
             properties:
-              lease: {type: string}
+              lease: {type: string, description: The lease ID}
               attempt: {type: string, minLength: 1, maxLength: 100, description: Idempotency key. Use a new one for each acquisition and the same one for retries}
               waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "Maximum wait in milliseconds. With 0, the lock is acquired only if it is free"}
               shared: {type: boolean, default: false, description: "Acquire a shared (read) lock, which other shared holders can hold concurrently"}
@@ -3100,7 +3445,7 @@ components:
             additionalProperties: false
             required: [lease, token]
             properties:
-              lease: {type: string}
+              lease: {type: string, description: The lease ID}
               token: {$ref: "#/components/schemas/Zxid"}
   headers:
     EndedRollouts:
@@ -3159,7 +3504,7 @@ components:
           schema: {$ref: "#/components/schemas/Problem"}
   schemas:
     AccessName: {type: string, maxLength: 100, description: "Letters, digits and . _ @ + -, starting with a letter or digit"}
-    Password: {type: string, minLength: 8, maxLength: 1000}
+    Password: {type: string, minLength: 8, maxLength: 1000, description: The new password}
     Rule: {type: string, description: "An action and a target, such as `read orders/`, `lock orders/`, `lock election:scheduler` or `write path:/app`"}
     Identity:
       type: object
@@ -3396,9 +3741,11 @@ components:
       properties:
         labels:
           type: object
+          description: Labels that an instance must have
           additionalProperties: {type: string}
         addresses:
           type: array
+          description: IP addresses or CIDR blocks of the instances
           items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
         instances:
           type: array
@@ -3482,8 +3829,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        author: {type: string, maxLength: 200}
-        comment: {type: string, maxLength: 2000}
+        author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
+        comment: {type: string, maxLength: 2000, description: Comment to record for the action}
         version: {$ref: "#/components/schemas/SeenVersion"}
     RolloutEvent:
       type: object
@@ -3911,7 +4258,7 @@ components:
       additionalProperties: false
       properties:
         version: {$ref: "#/components/schemas/SeenVersion"}
-        description: {type: string, maxLength: 2000}
+        description: {type: string, maxLength: 2000, description: Description of the namespace}
         color: {$ref: "#/components/schemas/Color"}
         review: {type: boolean, description: "Require an approved draft for every change. Unchanged if omitted. Disabling it requires a request from a second user, or override"}
         reviewOverlays: {type: boolean, description: "Also require review in namespaces that Spring and Apollo clients read in addition, such as NS-prod, NS+db and application. Unchanged if omitted; defaults to true when review is enabled"}
@@ -4271,7 +4618,7 @@ components:
       properties:
         address: {type: string, description: Peer address as host:port}
         kind: {type: string, enum: [VOTER, OBSERVER], description: Defaults to VOTER}
-        weight: {type: integer, minimum: 0, maximum: 1000}
+        weight: {type: integer, minimum: 0, maximum: 1000, description: Voting weight. Defaults to 1}
         clients: {type: string, description: "Client address as [host:]port"}
     MemberWithId:
       type: object

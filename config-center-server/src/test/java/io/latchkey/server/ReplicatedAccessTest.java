@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.security.authz.PermissionTable;
+import io.latchkey.server.http.EndpointPermissions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
@@ -202,13 +202,13 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     @Tag("access-28")
     void every_server_denies_reads_to_a_token_without_permissions() throws Exception {
         String unprivileged = "Bearer " + token("zoe").getString("token");
-        for (PermissionTable.Line line : PermissionTable.read()) {
-            for (String request : line.byHttp()) {
+        for (EndpointPermissions.Group group : EndpointPermissions.read()) {
+            for (String request : group.requests()) {
                 String path = request.substring(request.indexOf(' ') + 1)
                         .replaceFirst("/(value|history)$", "/$1?key=first")
                         .replace("{namespace}", "orders")
                         .replaceAll("\\{\\w+}", "first");
-                if (!request.startsWith("GET") || line.rule().isEmpty() || path.matches("/metrics|/commands.*")) {
+                if (!request.startsWith("GET") || group.rule().isEmpty() || path.matches("/metrics|/commands.*")) {
                     continue;
                 }
                 for (int id : ALL) {

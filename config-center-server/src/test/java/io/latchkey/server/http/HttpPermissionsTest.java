@@ -3,7 +3,6 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.security.authz.PermissionTable;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -20,7 +19,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks every HTTP endpoint, for each kind of caller, against {@code docs/run/security.md}. */
+/** Checks every HTTP endpoint, for each kind of caller, against openapi.yaml. */
 @Tag("access-28")
 class HttpPermissionsTest extends AuthenticatedServerTestBase {
     private static final String API = "/api/v1";
@@ -67,26 +66,26 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
                 new TestCaller("who was revoked", "Bearer " + revoked(), List.of()));
         TestCaller viewer = caller("viewer", "read config:", "read lock:", "read path:/", "read server");
         TestCaller other = caller("other", "read billing/", "write billing/", "administer billing/", "lock billing/");
-        for (PermissionTable.Line line : PermissionTable.read()) {
-            TestCaller permitted = line.rule().equals(ADMIN_ROLE)
+        for (EndpointPermissions.Group group : EndpointPermissions.read()) {
+            TestCaller permitted = group.rule().equals(ADMIN_ROLE)
                     ? new TestCaller("an administrator", admin, List.of(ADMIN_ROLE))
-                    : caller("right", line.rule().isEmpty() ? "read path:/none" : line.rule());
-            boolean forViewers = line.rule().isEmpty() || viewer.rules().contains(reading(line.rule()));
-            for (String request : line.byHttp()) {
+                    : caller("right", group.rule().isEmpty() ? "read path:/none" : group.rule());
+            boolean forViewers = group.rule().isEmpty() || viewer.rules().contains(reading(group.rule()));
+            for (String request : group.requests()) {
                 described.add(request);
                 for (TestCaller anonymous : unauthenticated) {
                     assertThat(send(request, anonymous).status() == 401)
                             .as("%s by %s", request, anonymous.name())
-                            .isEqualTo(line.signedIn());
+                            .isEqualTo(group.signedIn());
                 }
                 assertThat(send(request, permitted).status())
-                        .as("%s by who may %s", request, line.rule())
+                        .as("%s by who may %s", request, group.rule())
                         .isNotIn(401, 403, 500);
                 assertThat(send(request, viewer).status() != 403)
                         .as("%s by a viewer", request)
                         .isEqualTo(forViewers);
                 Response others = send(request, other);
-                if (line.signedIn() && others.status() == 200) {
+                if (group.signedIn() && others.status() == 200) {
                     assertThat(others.body()).as("%s by another team", request).doesNotContain(OURS);
                 }
             }

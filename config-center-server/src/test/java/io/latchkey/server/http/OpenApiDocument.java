@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -22,6 +25,22 @@ final class OpenApiDocument {
     static final JsonObject ROOT = parse(TEXT);
 
     private OpenApiDocument() {}
+
+    /** @param method in upper case */
+    record Operation(String method, String path, JsonObject definition) {}
+
+    static List<Operation> operations() {
+        List<Operation> operations = new ArrayList<>();
+        for (Map.Entry<String, Object> path : ROOT.getJsonObject("paths")) {
+            for (Map.Entry<String, Object> field : (JsonObject) path.getValue()) {
+                if (METHODS.contains(field.getKey())) {
+                    String method = field.getKey().toUpperCase(Locale.ROOT);
+                    operations.add(new Operation(method, path.getKey(), (JsonObject) field.getValue()));
+                }
+            }
+        }
+        return operations;
+    }
 
     private static String read() {
         try (InputStream in = HttpApi.class.getResourceAsStream("/openapi.yaml")) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The permission that each request requires, parsed from {@code docs/run/security.md}. */
+/** The permission that each client port request requires, parsed from {@code docs/run/security.md}. */
 public final class PermissionTable {
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
@@ -22,24 +22,22 @@ public final class PermissionTable {
      *
      * @param rule a sufficient rule for namespace {@code orders}, key {@code pool.max} and lock {@code orders/17}, or
      *     empty if no permission is required
-     * @param signedIn whether authentication is required
-     * @param byHttp the method and path of each HTTP request, without {@code /api/v1}
      * @param byClientPort the names of the client port operations
      */
-    public record Line(String rule, boolean signedIn, List<String> byHttp, List<String> byClientPort) {}
+    public record Line(String rule, List<String> byClientPort) {}
 
     public static List<Line> read() {
         List<Line> lines = new ArrayList<>();
         boolean inside = false;
         for (String line : page()) {
-            if (line.startsWith("| Required permission | HTTP")) {
+            if (line.startsWith("| Required permission | Client port")) {
                 inside = true;
             } else if (inside && !line.startsWith("|")) {
                 break;
             } else if (inside && !line.startsWith("| ---")) {
                 String[] cells = line.split("\\|", -1);
-                lines.add(
-                        new Line(rule(cells[1]), !cells[1].strip().equals("None"), quoted(cells[2]), quoted(cells[3])));
+                List<String> permission = quoted(cells[1]);
+                lines.add(new Line(permission.isEmpty() ? "" : rule(permission.get(0)), quoted(cells[2])));
             }
         }
         assertThat(lines).hasSizeGreaterThan(8);
@@ -60,14 +58,9 @@ public final class PermissionTable {
         throw new AssertionError("there is no " + page);
     }
 
-    private static String rule(String needs) {
-        List<String> quoted = quoted(needs);
-        return quoted.isEmpty()
-                ? ""
-                : quoted.get(0)
-                        .replace("NS/", "orders/")
-                        .replace("KEY", "pool.max")
-                        .replace("NAME", "orders/17");
+    /** Replaces the placeholders in a documented permission. */
+    public static String rule(String permission) {
+        return permission.replace("NS/", "orders/").replace("KEY", "pool.max").replace("NAME", "orders/17");
     }
 
     private static List<String> quoted(String cell) {

@@ -2,6 +2,7 @@ package io.latchkey.testing.architecture.reference;
 
 import static io.latchkey.testing.architecture.reference.Page.code;
 import static io.latchkey.testing.architecture.reference.Page.prose;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.client.testing.Repository;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Generates the endpoint reference from the OpenAPI specification. */
 final class HttpReference {
@@ -30,14 +32,24 @@ final class HttpReference {
         page.block("""
                 [Using the HTTP API](../use/http-api.md) explains authentication, conventions and [errors](../use/http-api.md#errors).
                 The [OpenAPI specification](../../%s) has the full request and
-                response schemas, and [Security](../run/security.md#required-permissions) lists the required permissions.
+                response schemas. The example responses omit some fields. If authentication is enabled, add
+                `-H "Authorization: Bearer $TOKEN"` to the example requests.
+
+                ## Permissions
+
+                Once authentication is enabled, the caller of an operation must have a [role](../run/security.md#roles-and-permissions-rbac) whose rules
+                cover the permission shown. `NS`, `KEY` and `NAME` stand for the namespace, key and lock or election of the request.
+
+                - Lists and searches return only the items that the caller can read. A list of keys requires `read` on at least one key.
+                - In a namespace with [reviews](../use/reviews.md), a change also requires approval.
+                - `/app` stands for the znode that is written, whose ACL also applies. The source of a copy must be readable.
                 """.formatted(SPECIFICATION));
         List<Operation> operations = new ArrayList<>();
         for (Map.Entry<String, JsonNode> path : api.get("paths").properties()) {
             for (Map.Entry<String, JsonNode> method : path.getValue().properties()) {
                 if (method.getValue().has("responses")) {
-                    String name = method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
-                    operations.add(new Operation(name, path.getValue(), method.getValue()));
+                    String verb = method.getKey().toUpperCase(Locale.ROOT);
+                    operations.add(new Operation(verb, path.getKey(), path.getValue(), method.getValue()));
                 }
             }
         }
@@ -48,7 +60,11 @@ final class HttpReference {
         return page.toString();
     }
 
-    private record Operation(String name, JsonNode path, JsonNode definition) {
+    private record Operation(String method, String template, JsonNode path, JsonNode definition) {
+        String name() {
+            return method + " " + template;
+        }
+
         String tag() {
             return definition.required("tags").required(0).asText();
         }
@@ -61,7 +77,9 @@ final class HttpReference {
         if (definition.has("description")) {
             page.block(definition.get("description").asText());
         }
-        page.table(List.of("Parameter", "In", "Description"), parameters(operation));
+        page.block(
+                "Permission: " + permission(definition.required("x-permission").asText()) + ".");
+        page.table(List.of("Parameter", "In", "Values", "Description"), parameters(operation));
         List<List<String>> responses = new ArrayList<>();
         for (Map.Entry<String, JsonNode> response : definition.get("responses").properties()) {
             if (!response.getKey().equals("default")) {
@@ -69,6 +87,35 @@ final class HttpReference {
             }
         }
         page.table(List.of("Status", "Response"), responses);
+        if (definition.has("x-example")) {
+            example(operation.method(), definition.get("x-example"));
+        }
+    }
+
+    private static String permission(String permission) {
+        return switch (permission) {
+            case "none" -> "none, not even authentication";
+            case "authenticated" -> "any authenticated caller";
+            case "admin" -> "the role `admin`";
+            default -> code(permission);
+        };
+    }
+
+    private void example(String method, JsonNode example) {
+        List<String> lines = new ArrayList<>();
+        String url = "'http://localhost:8080" + example.required("url").asText() + "'";
+        lines.add(method.equals("GET") ? "curl " + url : "curl -X " + method + " " + url);
+        for (Map.Entry<String, JsonNode> header : example.path("headers").properties()) {
+            lines.add("-H '" + header.getKey() + ": " + header.getValue().asText() + "'");
+        }
+        if (example.has("body")) {
+            lines.add("-d '" + example.get("body").asText().replace("\n", "\n      ") + "'");
+        }
+        page.block("Example, which returns " + example.required("status").asInt() + ":");
+        page.block("```sh\n" + String.join(" \\\n  ", lines) + "\n```");
+        if (example.has("response")) {
+            page.block("```json\n" + example.get("response").asText() + "\n```");
+        }
     }
 
     private List<List<String>> parameters(Operation operation) {
@@ -79,18 +126,51 @@ final class HttpReference {
                 String name = name(
                         parameter.get("name").asText(),
                         parameter.path("required").asBoolean());
-                rows.add(List.of(name, parameter.get("in").asText(), description(parameter)));
+                rows.add(row(name, parameter.get("in").asText(), description(parameter), parameter.path("schema")));
             }
         }
         JsonNode body = resolve(operation.definition().path("requestBody"));
-        JsonNode schema = resolve(body.path("content").path("application/json").path("schema"));
+        addFields(resolve(body.path("content").path("application/json").path("schema")), rows);
+        for (List<String> row : rows) {
+            assertThat(row.get(3))
+                    .as("parameter %s of %s must have a description in openapi.yaml", row.get(0), operation.name())
+                    .isNotBlank();
+        }
+        return rows;
+    }
+
+    private void addFields(JsonNode schema, List<List<String>> rows) {
+        schema.path("allOf").forEach(part -> addFields(resolve(part), rows));
         List<String> required = new ArrayList<>();
         schema.path("required").forEach(field -> required.add(field.asText()));
         for (Map.Entry<String, JsonNode> field : schema.path("properties").properties()) {
             String name = name(field.getKey(), required.contains(field.getKey()));
-            rows.add(List.of(name, "JSON body", description(field.getValue())));
+            rows.add(row(name, "JSON body", description(field.getValue()), field.getValue()));
         }
-        return rows;
+    }
+
+    private List<String> row(String name, String place, String description, JsonNode schema) {
+        return List.of(name, place, values(resolve(schema)), description);
+    }
+
+    /** Describes the type, range and default of a parameter. */
+    private String values(JsonNode schema) {
+        List<String> choices = new ArrayList<>();
+        if (schema.has("enum")) {
+            schema.get("enum").forEach(value -> choices.add(code(value.asText())));
+        } else if (schema.path("type").isTextual()) {
+            choices.add(schema.get("type").asText());
+        } else {
+            schema.path("type").forEach(type -> choices.add(type.asText()));
+            schema.path("oneOf").forEach(choice -> choices.add(values(resolve(choice))));
+        }
+        String text = choices.stream().distinct().collect(Collectors.joining(" or "));
+        if (schema.has("minimum") && schema.has("maximum")) {
+            text += ", " + schema.get("minimum") + " to " + schema.get("maximum");
+        }
+        return schema.has("default")
+                ? text + ", default " + code(schema.get("default").asText())
+                : text;
     }
 
     private static String name(String name, boolean required) {
