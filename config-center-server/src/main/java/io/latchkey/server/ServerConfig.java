@@ -47,7 +47,7 @@ public record ServerConfig(
      * @param provider the SSO provider, or null
      * @param sasl the SASL accounts of the client port, in addition to regular users
      * @param webhookProxy null if webhooks connect directly
-     * @param webhookCa the private CAs of webhook receivers, or null
+     * @param webhookAuthority the private CAs of webhook receivers, or null
      * @param firstAdmin the user to create if none exists, or null
      */
     public record SecurityConfig(
