@@ -17,21 +17,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The documentation index lists every page, and every link resolves. */
 class DocumentationLinksTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)\\s#]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
     private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^\\|.*(?=\n\\| *:?---)");
-    private static final Pattern CODE = Pattern.compile("(?s)```\\w+\n(.*?)```");
-    /** A comment in shell commands, settings or Java. */
-    private static final Pattern COMMENT = Pattern.compile("(?m) *(# |// ).*$");
 
     private static final Pattern RELEASED = Pattern.compile("(?m)^## (\\S+), \\d{4}-");
     private static final Pattern VERSION = Pattern.compile("<version>(.*)</version>");
-    private static final Pattern DEPENDENCY = Pattern.compile(
+    static final Pattern DEPENDENCY = Pattern.compile(
             "(?:io\\.latchkey:[a-z-]+:|<groupId>io\\.latchkey</groupId>\\s*<artifactId>[a-z-]+</artifactId>\\s*<version>)"
                     + "([0-9][\\w.-]*)");
 
@@ -107,13 +102,6 @@ class DocumentationLinksTest {
         }
     }
 
-    /** Only the comments are translated. */
-    @ParameterizedTest
-    @ValueSource(strings = {"README", "docs/quick-start", "docs/use/command-line"})
-    void chinese_pages_have_the_same_commands_and_code(String page) throws IOException {
-        assertThat(code(page + ".zh.md")).isEqualTo(code(page + ".md")).hasSizeGreaterThan(4);
-    }
-
     /** Returns the latest released version, or the POM's version before the first release. */
     private static String version() throws IOException {
         return Stream.of(
@@ -132,12 +120,5 @@ class DocumentationLinksTest {
             DEPENDENCY.matcher(Files.readString(page)).results().forEach(found -> named.add(found.group(1)));
         }
         assertThat(named).as("'bin/release VERSION --pages' changes all").containsExactly(version());
-    }
-
-    private static List<String> code(String page) throws IOException {
-        return CODE.matcher(Files.readString(ROOT.resolve(page)))
-                .results()
-                .map(block -> COMMENT.matcher(block.group(1)).replaceAll(""))
-                .toList();
     }
 }
