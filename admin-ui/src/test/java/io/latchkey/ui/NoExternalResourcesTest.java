@@ -14,7 +14,7 @@ class NoExternalResourcesTest {
     private static final Path ROOT = Path.of("src/main/resources/admin-ui");
 
     @Test
-    void no_inline_script_or_style_and_no_foreign_address() throws IOException {
+    void the_ui_has_no_inline_script_or_style_and_no_external_url() throws IOException {
         String index = Files.readString(ROOT.resolve("index.html"));
         assertThat(index)
                 .doesNotContainPattern("<script(?![^>]*\\bsrc=)")
@@ -24,7 +24,7 @@ class NoExternalResourcesTest {
     }
 
     @Test
-    void our_scripts_import_only_our_own_files_that_exist() throws IOException {
+    void scripts_import_only_existing_local_files() throws IOException {
         Pattern imports = Pattern.compile("(?:\\bfrom\\s+|\\bimport\\()'([^']+)'");
         try (Stream<Path> files = Files.walk(ROOT.resolve("js"))) {
             for (Path f : files.filter(p -> p.toString().endsWith(".js")).toList()) {

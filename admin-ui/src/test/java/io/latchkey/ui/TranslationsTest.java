@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every word of the UI exists in every language, with the same gaps to fill, and none is left over. */
+/** Every message exists in every language with the same placeholders, and none is unused. */
 class TranslationsTest {
     private static final Path ROOT = Path.of("src/main/resources/admin-ui");
     private static final Pattern ENTRY =
             Pattern.compile("^\\s*\"([^\"]+)\": \"((?:[^\"\\\\]|\\\\.)*)\",?$", Pattern.MULTILINE);
-    private static final Pattern GAP = Pattern.compile("\\{\\w+}");
-    /** A whole key: {@code t('key')}; or the start of one that is put together: {@code t(`role.${role}`)}. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\w+}");
+    /** Matches a literal key, as in {@code t('key')}. {@link #PREFIX} matches the start of a computed one. */
     private static final Pattern WHOLE = Pattern.compile("'([a-z]+(?:\\.[A-Za-z]+)*)'");
 
     private static final Pattern PREFIX = Pattern.compile("`((?:[a-z]+\\.)+)\\$\\{");
@@ -49,20 +49,24 @@ class TranslationsTest {
         }
     }
 
-    private static Set<String> gaps(String text) {
-        return GAP.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+    private static Set<String> placeholders(String text) {
+        return PLACEHOLDER
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @Test
-    void both_languages_have_the_same_keys_and_gaps() throws IOException {
+    void both_languages_have_the_same_keys_and_placeholders() throws IOException {
         Map<String, String> en = words("en");
         Map<String, String> zh = words("zh");
         assertThat(zh.keySet()).isEqualTo(en.keySet());
-        en.forEach((key, text) -> assertThat(gaps(zh.get(key))).as(key).isEqualTo(gaps(text)));
+        en.forEach((key, text) -> assertThat(placeholders(zh.get(key))).as(key).isEqualTo(placeholders(text)));
     }
 
     @Test
-    void every_key_that_is_asked_for_exists_and_none_is_unused() throws IOException {
+    void every_referenced_key_exists_and_none_is_unused() throws IOException {
         String scripts = scripts();
         Set<String> known = words("en").keySet();
         Set<String> whole =
@@ -70,13 +74,13 @@ class TranslationsTest {
         Set<String> prefixes =
                 PREFIX.matcher(scripts).results().map(m -> m.group(1)).collect(Collectors.toSet());
 
-        Set<String> asked = Pattern.compile("\\bt\\('([^']+)'")
+        Set<String> referenced = Pattern.compile("\\bt\\('([^']+)'")
                 .matcher(scripts)
                 .results()
                 .map(m -> m.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
-        assertThat(known).as("asked for with t('...')").containsAll(asked);
-        // A table puts its own name before those of its columns: access.area.locks.
+        assertThat(known).as("keys passed to t('...')").containsAll(referenced);
+        // A table prefixes its column keys with its name, as in access.area.locks.
         assertThat(prefixes)
                 .isNotEmpty()
                 .allSatisfy(p -> assertThat(known).anyMatch(k -> k.startsWith(p) || k.contains("." + p)));
@@ -84,6 +88,6 @@ class TranslationsTest {
         Set<String> unused = new TreeSet<>(known);
         unused.removeAll(whole);
         unused.removeIf(k -> prefixes.stream().anyMatch(k::startsWith));
-        assertThat(unused).as("words that no script asks for").isEmpty();
+        assertThat(unused).as("keys that no script references").isEmpty();
     }
 }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Whether everybody can use the page as it looks now, on any screen. */
+/** Checks the current view for accessibility violations and horizontal overflow. */
 final class AccessibilityCheck {
     private final Browser browser;
 
-    /** For as long as the page is not loaded anew. */
+    /** Injects axe, which stays available until the page is reloaded. */
     AccessibilityCheck(Browser browser) throws IOException {
         this.browser = browser;
         try (InputStream script = AccessibilityCheck.class.getResourceAsStream("/axe.min.js")) {
@@ -22,15 +22,15 @@ final class AccessibilityCheck {
         }
     }
 
-    /** @param screenshot its name */
+    /** @param screenshot the file name, without an extension */
     void check(String what, String screenshot) {
-        seeNoObstacles(what, Map.of());
+        assertNoViolations(what, Map.of());
         browser.resize(360, 800);
         assertThat(
                         browser.run(
                                 "return [document.documentElement, ...document.querySelectorAll('main, .page, .work, dialog')]"
                                         + ".filter(e => e.scrollWidth > e.clientWidth).map(e => e.tagName + '.' + e.className)"))
-                .as("scrolls sideways: " + what)
+                .as("overflows horizontally: " + what)
                 .isEqualTo(List.of());
         browser.screenshot(screenshot + "-narrow");
         browser.resize(820, 1100);
@@ -42,22 +42,22 @@ final class AccessibilityCheck {
     /** Checks the current view in the light and dark themes. Works while a dialog covers the theme selector. */
     void checkBothThemes(String screenshot) {
         browser.run("document.documentElement.dataset.theme = 'dark'");
-        checkColours(screenshot + ", dark");
+        checkContrast(screenshot + ", dark");
         browser.screenshot(screenshot + "-dark");
         browser.run("delete document.documentElement.dataset.theme");
         check(screenshot, screenshot);
     }
 
-    /** For a page that was checked in other colours. */
-    void checkColours(String what) {
-        seeNoObstacles(what, Map.of("runOnly", List.of("color-contrast")));
+    /** For a view that has passed the full check in another theme. */
+    void checkContrast(String what) {
+        assertNoViolations(what, Map.of("runOnly", List.of("color-contrast")));
     }
 
     /**
-     * With the answers of the API, for a page that nobody has touched since it was loaded. Without the pieces of a
-     * Chinese font: only systems that have none ask for them, and they show the names before these have come.
+     * Checks the number and size of a page's requests before any interaction, including API responses. Excludes the
+     * Chinese font subsets, which only systems without such a font request.
      *
-     * @param clusters beside the page's own, each of which is asked for itself
+     * @param clusters the number of remote clusters, each of which adds requests
      */
     static void checkWeight(Browser browser, String what, int clusters) {
         List<?> loaded = (List<?>) browser.run("""
@@ -74,7 +74,7 @@ final class AccessibilityCheck {
                 .isLessThanOrEqualTo(130_000);
     }
 
-    private void seeNoObstacles(String what, Map<String, Object> rules) {
+    private void assertNoViolations(String what, Map<String, Object> rules) {
         assertThat(browser.run("""
                 const { violations } = await axe.run(document, { ...args[0], resultTypes: ['violations'] });
                 return violations.flatMap(v => v.nodes.map(n => `${v.id} at ${n.target}: ${n.failureSummary}`));

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** See the cluster, change configuration and see changes arrive, in Chromium. */
+/** Cluster status, editing, live updates and locks in the admin UI, on three servers. */
 @Tag("e2e")
 class AdminUiIT extends BrowserTestBase {
     AdminUiIT() {
         super(3, "adminKeyRequired: false");
     }
 
-    private void makeNamespace(String name) {
+    private void createNamespace(String name) {
         go("config");
         browser.click("#new-namespace");
         browser.fill("dialog input[name=name]", name);
@@ -31,7 +31,7 @@ class AdminUiIT extends BrowserTestBase {
         browser.see("#namespace", name);
     }
 
-    private void makeKey(String name, String text, String comment) {
+    private void createKey(String name, String text, String comment) {
         browser.click("#new-key");
         browser.fill("dialog input[name=name]", name);
         browser.click("dialog button.primary");
@@ -49,7 +49,7 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
-    void the_cluster_is_seen() {
+    void home_shows_the_cluster_status() {
         open("home");
         browser.see("h1", "up to date");
         browser.see("table td", "leader");
@@ -58,7 +58,7 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
-    void two_who_have_a_key_open_at_different_servers_know_of_each_other() throws Exception {
+    void editors_of_one_key_on_different_servers_see_each_other() throws Exception {
         others.publish("both", "pool", "1");
         openKey("both", "pool");
         try (Browser second = new Browser()) {
@@ -67,12 +67,12 @@ class AdminUiIT extends BrowserTestBase {
             browser.see("#others", "another user");
             browser.screenshot("open-elsewhere");
             second.open(address(2, "home"));
-            browser.seeNoMore("#others", "another user");
+            browser.awaitAbsent("#others", "another user");
         }
     }
 
     @Test
-    void leadership_is_handed_over_and_a_server_that_does_not_run_is_not_let_in() {
+    void leadership_is_transferred_and_adding_a_stopped_server_is_rejected() {
         open("home");
         browser.see("table td", "leader");
         browser.click(".row-actions button[aria-label^='Transfer leadership']");
@@ -81,7 +81,7 @@ class AdminUiIT extends BrowserTestBase {
         browser.click("dialog button.primary");
         browser.see(".toast", "is the leader.");
         browser.see("table td", "leader");
-        browser.seeNoMore(".attention li", "");
+        browser.awaitAbsent(".attention li", "");
         browser.click(".heading button");
         browser.fill("dialog input[name=serverId]", "1");
         browser.fill("dialog input[name=address]", "127.0.0.1:1");
@@ -99,10 +99,10 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
-    void a_key_is_made_edited_with_a_diff_compared_and_restored() {
+    void a_key_is_created_edited_compared_and_restored() {
         open("home");
-        makeNamespace("orders");
-        makeKey("db/pool.properties", "max=10", "first");
+        createNamespace("orders");
+        createKey("db/pool.properties", "max=10", "first");
         browser.see("main .badge", "Version 1");
         browser.see("[role=treeitem]", "db");
         browser.write("max=20");
@@ -127,29 +127,29 @@ class AdminUiIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("main .badge", "Version 3");
         browser.click("#tab-value");
-        browser.seeWritten("max=10");
+        browser.seeEditorText("max=10");
     }
 
     @Test
-    void a_change_by_a_zookeeper_client_arrives_by_itself() throws Exception {
+    void a_change_by_a_zookeeper_client_appears_without_a_reload() throws Exception {
         others.publish("live", "greeting", "hello");
         openKey("live", "greeting");
         try (ZooKeeper client = StockClients.connect(cluster.server(2))) {
             client.setData("/config/live/greeting", "good evening".getBytes(StandardCharsets.UTF_8), -1);
         }
-        browser.seeWritten("good evening");
+        browser.seeEditorText("good evening");
         browser.see("main .badge", "Version 2");
         browser.screenshot("arrived");
     }
 
     @Test
-    void edits_are_kept_when_somebody_else_publishes_meanwhile() throws Exception {
+    void edits_survive_a_concurrent_publish() throws Exception {
         others.publish("meanwhile", "limit", "1");
         openKey("meanwhile", "limit");
         browser.write("mine");
         others.publish("meanwhile", "limit", "theirs");
         browser.see("main .banner", "version 2");
-        browser.seeWritten("mine");
+        browser.seeEditorText("mine");
         browser.click("main .banner button");
         browser.see("dialog .banner", "version 2");
         browser.screenshot("conflict");
@@ -161,7 +161,7 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
-    void locks_and_sessions_are_seen() throws Exception {
+    void locks_and_sessions_are_listed_and_a_lock_is_force_released() throws Exception {
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("reports/nightly").acquire();
                 LockLease other = client.lock("reports/weekly").acquire()) {
@@ -172,7 +172,7 @@ class AdminUiIT extends BrowserTestBase {
             browser.see("#locks td", "the one who waits");
             browser.screenshot("locks");
             browser.fill("main input[type=search]", "weekly");
-            browser.seeNoMore("#locks th", "reports/nightly");
+            browser.awaitAbsent("#locks th", "reports/nightly");
             browser.fill("main input[type=search]", "nightly");
             browser.see("#locks th", "reports/nightly");
             browser.tabTo("#locks th a", false);
@@ -181,12 +181,12 @@ class AdminUiIT extends BrowserTestBase {
             browser.see("td .badge", "holder");
             browser.see("#told", ", 1 waiting");
             browser.see("th", "the one who waits");
-            wear("dark");
-            speak("zh", "首页");
+            setTheme("dark");
+            setLanguage("zh", "首页");
             browser.see("td .badge", "持有");
             browser.screenshot("lock-dark-chinese");
-            speak("en", "Home");
-            wear("auto");
+            setLanguage("en", "Home");
+            setTheme("auto");
             browser.see("td .badge", "holder");
             browser.tabTo(
                     "td button[aria-label^='Force release the lock held by "
@@ -216,7 +216,7 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
-    void a_znode_is_copied_with_all_below_it() throws Exception {
+    void a_znode_is_copied_with_its_subtree() throws Exception {
         others.publish("origin", "db/url", "jdbc:x");
         open("tree?path=/config/origin");
         browser.click("#edit");
@@ -226,14 +226,14 @@ class AdminUiIT extends BrowserTestBase {
         browser.screenshot("tree-copy");
         browser.press(Keys.ENTER);
         browser.see(".toast", "Copied to /origin-copy: 3");
-        browser.click("#edit"); // then the data are text
+        browser.click("#edit"); // outside edit mode, the data is shown as text
         browser.click("main li a", "db");
         browser.click("main li a", "url");
         browser.see("main pre", "jdbc:x");
     }
 
     @Test
-    void a_deadlock_is_seen_while_it_lasts() throws Exception {
+    void a_deadlock_is_shown_until_it_resolves() throws Exception {
         try (LockClient one = TolerantClients.lockClient(cluster.server(1));
                 LockClient two = TolerantClients.lockClient(cluster.server(2));
                 LockLease first = one.lock("deadlock/stock").acquire();
@@ -247,22 +247,22 @@ class AdminUiIT extends BrowserTestBase {
             browser.see("#deadlocks h2", "are waiting for each other");
             browser.see("#health.warn", "Possible deadlocks: 1");
             browser.screenshot("deadlock");
-            wear("dark");
-            speak("zh", "首页");
+            setTheme("dark");
+            setLanguage("zh", "首页");
             browser.see("#deadlocks .banner", "死锁");
             browser.screenshot("deadlock-dark-chinese");
-            speak("en", "Home");
-            wear("auto");
+            setLanguage("en", "Home");
+            setTheme("auto");
             second.close();
             Waiting.get(oneWaits).close();
-            browser.seeNoMore("#deadlocks", "");
+            browser.awaitAbsent("#deadlocks", "");
             first.close();
             Waiting.get(twoWaits).close();
         }
     }
 
     @Test
-    void everything_can_be_done_with_the_keyboard() throws Exception {
+    void a_key_is_opened_edited_and_published_with_the_keyboard() throws Exception {
         others.publish("keyboard", "only", "before");
         open("home");
         browser.see("nav.main");
@@ -279,7 +279,7 @@ class AdminUiIT extends BrowserTestBase {
         browser.see("#new-key:focus");
         browser.tabTo("[role=tree]", false);
         browser.press(Keys.ENTER);
-        browser.seeWritten("before");
+        browser.seeEditorText("before");
         browser.tabTo("code-editor", false);
         browser.press(Keys.chord(Keys.CONTROL, "a"), "after");
         browser.see("main .badge", "edited");
@@ -289,37 +289,37 @@ class AdminUiIT extends BrowserTestBase {
         browser.tabTo("dialog input[name=author]", false);
         browser.press(Keys.chord(Keys.CONTROL, "a"), "Bo", Keys.ENTER);
         browser.see("main .badge", "Version 2");
-        browser.seeWritten("after");
+        browser.seeEditorText("after");
     }
 
-    private Object placeOfTitle() {
+    private Object titlePosition() {
         return browser.run("return document.querySelector('h1').getBoundingClientRect().top");
     }
 
     @Test
-    void it_says_when_a_server_is_down_who_leads_then_when_nobody_answers_and_when_the_disk_is_full() throws Exception {
+    void the_header_reports_a_failed_server_a_new_leader_an_outage_and_a_full_disk() throws Exception {
         others.publish("health", "key", "before");
         int leader = cluster.leader();
         int follower = leader % 3 + 1;
         browser.open(address(follower, "config/health/key"));
-        browser.seeWritten("before");
+        browser.seeEditorText("before");
         cluster.kill(IntStream.of(leader));
         browser.see(".toast", "is the leader.");
         browser.see("#health", "Not connected: server " + leader);
         browser.screenshot("server-down");
         go("home");
         browser.see(".attention li", "Not connected: server " + leader);
-        browser.seeNoMore(".attention li", "is not connected"); // the server's own warning would be a duplicate
+        browser.awaitAbsent(".attention li", "is not connected"); // the server's own warning would be a duplicate
         browser.run("location.hash = '#/config/health/key'");
         new ConcurrentEditor(cluster.api(follower)).publish("health", "key", "after");
-        browser.seeWritten("after");
+        browser.seeEditorText("after");
         cluster.startMissing();
         browser.see("#health", "Healthy");
-        Object place = placeOfTitle();
+        Object place = titlePosition();
         cluster.kill(IntStream.of(follower));
         browser.see("#health", "Unreachable");
         browser.see(".banner.bad", "is not responding");
-        assertThat(placeOfTitle()).as("nothing moves under the pointer").isEqualTo(place);
+        assertThat(titlePosition()).as("nothing moves under the pointer").isEqualTo(place);
         cluster.restart(follower, "--data-free-bytes-min", String.valueOf(1L << 50));
         browser.see("#health", "Disk nearly full");
         browser.write("mine");
@@ -330,21 +330,20 @@ class AdminUiIT extends BrowserTestBase {
         browser.click("#revert");
         cluster.restart(follower);
         browser.see("#health", "Healthy");
-        assertThat(browser.complaints())
-                .allMatch(complaint -> complaint.contains("net::ERR_") || complaint.contains("503"));
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("net::ERR_") || error.contains("503"));
     }
 
     @Test
-    void a_page_may_be_left_before_it_is_ready() {
+    void leaving_a_page_while_it_loads_causes_no_error() {
         open("home");
-        browser.hurryThrough("#/cluster", "#/locks");
+        browser.navigateRapidly("#/cluster", "#/locks");
         browser.see("h1", "Locks");
     }
 
     @Test
-    void a_page_is_reached_by_its_address_alone() throws Exception {
+    void a_deep_link_opens_its_key() throws Exception {
         others.publish("linked", "deep/key", "value");
         browser.open(address(2, "config/linked/deep%2Fkey"));
-        browser.seeWritten("value");
+        browser.seeEditorText("value");
     }
 }

@@ -37,21 +37,21 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.support.ui.WebDriverWait;
 
-/** Chromium without a window, and what people do with it. */
+/** Drives a headless Chromium with user-level actions. */
 public final class Browser implements AutoCloseable {
     private static final Path SCREENSHOTS = Path.of("target", "screenshots");
-    /** Chromium as it is built for tests. The script of that name on the PATH leaves it running when it is ended. */
-    private static final Path WITHOUT_WINDOWS = Path.of("/usr/lib/chromium/chromium-headless-shell");
+    /** The headless build. The wrapper script on the PATH would leave it running after the test. */
+    private static final Path HEADLESS_SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
 
     /** {@code -Dbrowser.timeout=SECONDS} makes a test that is being written fail sooner. */
-    private static final Duration PATIENCE =
+    private static final Duration TIMEOUT =
             Duration.ofSeconds(Long.getLong("browser.timeout", Waiting.DEADLINE.toSeconds()));
 
     private static final int PRESSES_MAX = 20;
-    /** Between questions of ours that the page doesn't wait for itself. */
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(40);
+    /** For conditions that are not polled inside the page. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(40);
 
-    /** Whether somebody can see an element, and a text in it. */
+    /** A script that tests whether an element is visible and contains a text. */
     private static final String SHOWS = """
             const shows = (e, text) =>
               e.checkVisibility({ visibilityProperty: true }) && (!text || e.innerText.includes(text));
@@ -62,17 +62,17 @@ public final class Browser implements AutoCloseable {
     private final ChromeDriver driver;
     private int clicks;
 
-    /** What somebody does. */
+    /** A user action. */
     interface Act {
         void run() throws Exception;
     }
 
-    /** One without a window. */
+    /** Starts a browser without windows. */
     public Browser() {
-        this(Files.exists(WITHOUT_WINDOWS) ? WITHOUT_WINDOWS : Tools.require("chromium"));
+        this(Files.exists(HEADLESS_SHELL) ? HEADLESS_SHELL : Tools.require("chromium"));
     }
 
-    /** One that shows a single tab at a time, as people's do. */
+    /** Starts a browser in which only the active tab is visible. */
     static Browser withWindows() {
         return new Browser(Tools.require("chromium"));
     }
@@ -82,7 +82,7 @@ public final class Browser implements AutoCloseable {
         console.enable(LogType.BROWSER, Level.ALL);
         ChromeOptions options = new ChromeOptions();
         options.setBinary(chromium.toFile());
-        options.setAcceptInsecureCerts(true); // of tests
+        options.setAcceptInsecureCerts(true); // test certificates are self-signed
         options.addArguments(
                 "--headless=new",
                 "--no-sandbox",
@@ -93,29 +93,29 @@ public final class Browser implements AutoCloseable {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
-                "--disable-ipc-flooding-protection", // it passes over addresses from the 200th within ten seconds on
+                "--disable-ipc-flooding-protection", // it ignores navigations beyond 200 in ten seconds
                 "--renderer-process-limit=1", // tabs start sooner
                 "--lang=en-US");
         options.setExperimentalOption("prefs", Map.of("intl.accept_languages", "en-US,en"));
         options.setCapability("goog:loggingPrefs", console);
         ChromeDriverService service = new ChromeDriverService.Builder()
                 .usingDriverExecutable(Tools.require("chromedriver").toFile())
-                .usingPort(Ports.free()) // its own choice may be an outgoing connection's by the time the driver runs
-                .withTimeout(PATIENCE)
+                .usingPort(Ports.free()) // an outgoing connection could take the driver's default choice
+                .withTimeout(TIMEOUT)
                 .build();
         this.driver = new ChromeDriver(service, options);
-        driver.manage().timeouts().scriptTimeout(PATIENCE).pageLoadTimeout(PATIENCE);
+        driver.manage().timeouts().scriptTimeout(TIMEOUT).pageLoadTimeout(TIMEOUT);
         driver.manage().window().setSize(new Dimension(1366, 768));
     }
 
-    /** Loads a page, for somebody whose hand is on the mouse. */
+    /** Loads a page and moves the mouse, which the page counts as user activity. */
     public void open(String url) {
-        look(url);
+        openUntouched(url);
         moveMouse();
     }
 
-    /** Loads a page for somebody who does nothing then. */
-    void look(String url) {
+    /** Loads a page without any user activity. */
+    void openUntouched(String url) {
         driver.get(url);
     }
 
@@ -128,12 +128,12 @@ public final class Browser implements AutoCloseable {
         new Actions(driver).moveToLocation(2, 2).moveToLocation(3, 3).perform();
     }
 
-    /** The element, as soon as it is there and can be seen. */
+    /** Waits for a visible element. */
     WebElement see(String css) {
         return see(css, "");
     }
 
-    /** The first element that shows a text, as soon as there is one. */
+    /** Waits for a visible element that contains the text, and returns the first. */
     WebElement see(String css, String text) {
         return (WebElement) await(
                 () -> "no '" + text + "' in " + css + ", but: " + textsOf(css),
@@ -142,8 +142,8 @@ public final class Browser implements AutoCloseable {
                 text);
     }
 
-    /** Waits until no element shows a text any more. */
-    void seeNoMore(String css, String text) {
+    /** Waits until no visible element contains the text. */
+    void awaitAbsent(String css, String text) {
         await(
                 () -> "still '" + text + "' in " + css,
                 "return ![...document.querySelectorAll(args[0])].some(e => shows(e, args[1]));",
@@ -152,12 +152,12 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Waits until a script that looks at the page returns something. The page itself looks again and again: a question
-     * from outside costs far more than a look. It is asked anew each second, since it may be another page by then.
+     * Waits until a script returns a truthy value. It polls inside the page, which is much cheaper than a driver call,
+     * and is sent again every second because the page may have navigated.
      */
     private Object await(Supplier<String> message, String look, Object... args) {
-        return patiently()
-                .withMessage(() -> message.get() + " at " + whereabouts())
+        return newWait()
+                .withMessage(() -> message.get() + " at " + describePage())
                 .until(d -> driver.executeAsyncScript("""
                 const args = [...arguments], done = args.pop(), end = performance.now() + 1000;
                 %s
@@ -170,8 +170,8 @@ public final class Browser implements AutoCloseable {
                 """.formatted(SHOWS, look), args));
     }
 
-    /** The address, and what the page says. */
-    private String whereabouts() {
+    /** Returns the URL and the page's text. */
+    private String describePage() {
         return driver.getCurrentUrl() + ": "
                 + driver.findElement(By.tagName("body")).getText().replace('\n', '|');
     }
@@ -183,10 +183,10 @@ public final class Browser implements AutoCloseable {
                 .toString();
     }
 
-    private WebDriverWait patiently() {
-        WebDriverWait wait = new WebDriverWait(driver, PATIENCE, LOOK_AGAIN);
+    private WebDriverWait newWait() {
+        WebDriverWait wait = new WebDriverWait(driver, TIMEOUT, POLL_INTERVAL);
         wait.ignoring(StaleElementReferenceException.class);
-        // the page was left while it looked
+        // the page navigated during a poll
         wait.ignoring(JavascriptException.class);
         wait.ignoring(ScriptTimeoutException.class);
         return wait;
@@ -197,10 +197,10 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Presses the mouse in the middle of an element, as soon as it can be used there and stands still. The driver's own
-     * click asks the page forty times before it does the same.
+     * Clicks the center of an element once it is enabled, uncovered and stationary. The driver's own click makes about
+     * forty calls to do the same.
      *
-     * <p>News may arrive between look and press, and move the element away. People see that, and press where it is then.
+     * <p>An update can move the element just before the click, in which case the click is repeated.
      */
     void click(String css, String text) {
         int presses = 0;
@@ -231,13 +231,13 @@ public final class Browser implements AutoCloseable {
         clicks++;
     }
 
-    /** How often somebody has pressed the mouse so far. */
+    /** Returns the number of clicks so far. */
     int clicks() {
         return clicks;
     }
 
-    /** Draws from left to right over a part of an element, in percent of its width. */
-    void draw(String css, int from, int to) {
+    /** Drags horizontally across an element, between two percentages of its width. */
+    void drag(String css, int from, int to) {
         WebElement element = see(css);
         int width = element.getSize().getWidth();
         new Actions(driver)
@@ -249,8 +249,8 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * Writes over what a field has. At once: a page that is drawn anew between clearing and typing would bring the old
-     * text back.
+     * Replaces the text of a field in one step, because a render between clearing and typing would restore the old
+     * text.
      */
     void fill(String css, String text) {
         await(() -> "no field " + css, """
@@ -272,7 +272,7 @@ public final class Browser implements AutoCloseable {
                 """, css, value);
     }
 
-    /** Replaces the text in the editor, as people do. */
+    /** Replaces the text in the editor by typing. */
     void write(String text) {
         editor().click();
         new Actions(driver)
@@ -317,18 +317,18 @@ public final class Browser implements AutoCloseable {
                 .perform();
     }
 
-    /** Loads a file with a field that is not shown itself. */
+    /** Selects a file in a hidden file input. */
     void load(String css, Path file) {
         load(css, file.toAbsolutePath().toString());
     }
 
-    /** @param paths of several files, a line each */
+    /** @param paths one file per line */
     void load(String css, String paths) {
         WebElement field = (WebElement) await(() -> "no field " + css, "return document.querySelector(args[0]);", css);
         field.sendKeys(paths);
     }
 
-    /** @param sharedWorkers without them it is as in some browsers of phones */
+    /** @param sharedWorkers false to emulate mobile browsers that lack them */
     void openTab(String url, boolean sharedWorkers) {
         driver.switchTo().newWindow(WindowType.TAB);
         if (!sharedWorkers) {
@@ -338,7 +338,7 @@ public final class Browser implements AutoCloseable {
         open(url);
     }
 
-    /** Does something in each tab but the first, which is the only one that is left at the end. */
+    /** Runs an action in each tab except the first, and then closes those tabs. */
     void inEachTab(Runnable action) {
         List<String> tabs = List.copyOf(driver.getWindowHandles());
         for (String tab : tabs.subList(1, tabs.size())) {
@@ -352,7 +352,7 @@ public final class Browser implements AutoCloseable {
         driver.switchTo().window(tabs.get(0));
     }
 
-    /** As a browser that has never been here. */
+    /** Signs out by deleting all cookies. */
     void forgetCookies() {
         driver.manage().deleteAllCookies();
     }
@@ -380,7 +380,7 @@ public final class Browser implements AutoCloseable {
         driver.manage().window().setSize(new Dimension(width, height));
     }
 
-    /** What the body of an async function returns, which has the arguments as {@code args}. */
+    /** Runs the body of an async function, which receives {@code args}, and returns its result. */
     public Object run(String body, Object... args) {
         Object result = driver.executeAsyncScript("""
                 const args = [...arguments], done = args.pop();
@@ -393,8 +393,8 @@ public final class Browser implements AutoCloseable {
         return outcome.get(1);
     }
 
-    /** Processor time that the page takes for something and what follows from it, by the browser's own figures. */
-    double processorMillis(Act act) throws Exception {
+    /** Returns the main thread's CPU time for an action and the rendering that it causes. */
+    double cpuMillis(Act act) throws Exception {
         driver.executeCdpCommand("Performance.enable", Map.of("timeDomain", "threadTicks"));
         double before = taskMillis();
         act.run();
@@ -402,7 +402,10 @@ public final class Browser implements AutoCloseable {
         return taskMillis() - before;
     }
 
-    /** Those that are still in use. An element that the driver has found counts as used, with all of its page. */
+    /**
+     * Counts the event listeners that survive garbage collection. An element that the driver has found retains its
+     * whole page.
+     */
     double listeners() {
         driver.executeCdpCommand("Performance.enable", Map.of());
         driver.executeCdpCommand("HeapProfiler.collectGarbage", Map.of());
@@ -425,21 +428,21 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until a script in the page returns true. */
     void await(String body) {
-        patiently().withMessage("never true: " + body).until(d -> run(body) == Boolean.TRUE);
+        newWait().withMessage("never true: " + body).until(d -> run(body) == Boolean.TRUE);
     }
 
     /** Waits until a condition outside the page holds. */
     void until(String description, BooleanSupplier condition) {
-        patiently().withMessage(description).until(d -> condition.getAsBoolean());
+        newWait().withMessage(description).until(d -> condition.getAsBoolean());
     }
 
-    String written() {
+    String editorText() {
         return editor().getText();
     }
 
     /** Waits until the editor shows a text. */
-    void seeWritten(String text) {
-        await(() -> "the editor never shows " + text + ", but: " + written(), """
+    void seeEditorText(String text) {
+        await(() -> "the editor never shows " + text + ", but: " + editorText(), """
                 return [...document.querySelectorAll('code-editor')].filter(e => shows(e, ''))
                   .some(e => e.shadowRoot?.querySelector('.cm-content')?.innerText.includes(args[0]));
                 """, text);
@@ -449,9 +452,9 @@ public final class Browser implements AutoCloseable {
         return inShadow("code-editor", ".cm-content");
     }
 
-    /** What lives in the shadow root of a custom element. */
+    /** Waits for an element in the shadow root of a custom element. */
     WebElement inShadow(String host, String css) {
-        return patiently()
+        return newWait()
                 .withMessage("nothing at " + css + " in " + host)
                 .until(d -> d.findElements(By.cssSelector(host)).stream()
                         .filter(WebElement::isDisplayed)
@@ -460,7 +463,7 @@ public final class Browser implements AutoCloseable {
                         .orElse(null));
     }
 
-    /** Waits until a comparison shows a text on each side. */
+    /** Waits until a diff shows a text on each side. */
     void seeDiff(String before, String after) {
         await(() -> "no comparison of " + before + " and " + after, """
                 const shown = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
@@ -493,8 +496,8 @@ public final class Browser implements AutoCloseable {
         throw new AssertionError("the tab key never reaches " + css);
     }
 
-    /** Goes from one of these pages to the next again and again, before any of them is ready. */
-    void hurryThrough(String... hashes) {
+    /** Cycles through these pages faster than they can load. */
+    void navigateRapidly(String... hashes) {
         driver.executeAsyncScript("""
                 const done = arguments[arguments.length - 1], pages = [...arguments].slice(0, -1);
                 let steps = 0;
@@ -516,7 +519,7 @@ public final class Browser implements AutoCloseable {
         return see(css).getCssValue(property);
     }
 
-    /** For people to look at, who say {@code -Dscreenshots}; no test reads them. */
+    /** With {@code -Dscreenshots}, saves the current view for manual inspection. */
     void screenshot(String name) {
         if (System.getProperty("screenshots") == null) {
             return;
@@ -530,13 +533,12 @@ public final class Browser implements AutoCloseable {
     }
 
     /**
-     * What the browser complained about: violations of the content security policy, errors of scripts, failed requests.
-     * That a key which is about to be made does not exist yet or a gray release is over (404), that a server is refused
-     * (409), that somebody else was faster (412), or that an operation wants the administrator's key (401), is no
-     * complaint.
+     * Returns and clears the console's warnings and errors: CSP violations, script errors and failed requests. Omits
+     * the statuses that the UI handles: a new key or an ended gray release (404), a conflict (409, 412), an invalid
+     * value (422) and a missing admin key (401).
      */
-    List<String> complaints() {
-        List<String> complaints = new ArrayList<>();
+    List<String> consoleErrors() {
+        List<String> consoleErrors = new ArrayList<>();
         for (LogEntry entry : driver.manage().logs().get(LogType.BROWSER)) {
             boolean newKey =
                     entry.getMessage().contains("/keys/") && entry.getMessage().contains("404");
@@ -552,10 +554,10 @@ public final class Browser implements AutoCloseable {
             boolean invalid = entry.getMessage().contains("status of 422");
             boolean expected = invalid || replaced || newKey || over || refused || keyless || late || wrongPassword;
             if (entry.getLevel().intValue() >= Level.WARNING.intValue() && !expected) {
-                complaints.add(entry.getMessage());
+                consoleErrors.add(entry.getMessage());
             }
         }
-        return complaints;
+        return consoleErrors;
     }
 
     @Override
@@ -563,7 +565,7 @@ public final class Browser implements AutoCloseable {
         try {
             driver.quit();
         } catch (WebDriverException e) {
-            // on a busy machine the driver takes longer to end than Selenium waits, which has killed it by now
+            // on a busy machine, Selenium times out and kills the driver
             if (!String.valueOf(e.getMessage()).contains("driver server to shutdown")) {
                 throw e;
             }

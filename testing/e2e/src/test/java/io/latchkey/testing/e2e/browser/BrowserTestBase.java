@@ -13,13 +13,14 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests of the admin UI: all tests of a class share its servers and one browser, which may not complain about anything.
+ * Base class of the admin UI tests. The tests of a class share its servers and one browser, whose console must stay
+ * free of errors.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 abstract class BrowserTestBase {
     private final int servers;
     private final String httpSetting;
-    /** Makes each address another one, so that the page is loaded anew where only the part behind # differs. */
+    /** Makes each URL unique, so that the page is reloaded even if only the fragment differs. */
     private int opened;
 
     Path dir;
@@ -27,7 +28,7 @@ abstract class BrowserTestBase {
     ConcurrentEditor others;
     Browser browser;
 
-    /** @param httpSetting one more line of the section {@code http}, for all servers */
+    /** @param httpSetting an additional line for the {@code http} section of every server */
     BrowserTestBase(int servers, String httpSetting) {
         this.servers = servers;
         this.httpSetting = httpSetting;
@@ -52,11 +53,11 @@ abstract class BrowserTestBase {
     }
 
     @AfterEach
-    final void the_browser_has_nothing_to_complain_about() {
-        assertThat(browser.complaints()).isEmpty();
+    final void assertNoConsoleErrors() {
+        assertThat(browser.consoleErrors()).isEmpty();
     }
 
-    /** The address of a page, as in {@code config/orders}. */
+    /** Returns the URL of a page such as {@code config/orders}. */
     final String address(int server, String page) {
         return cluster.api(server) + "/?" + ++opened + "#/" + page;
     }
@@ -83,13 +84,13 @@ abstract class BrowserTestBase {
         browser.click("nav.main a[href='#/" + page + "']");
     }
 
-    final void wear(String theme) {
+    final void setTheme(String theme) {
         choose("theme", theme);
     }
 
-    final void speak(String language, String wordOfIt) {
+    final void setLanguage(String language, String translatedText) {
         choose("language", language);
-        browser.see("nav.main", wordOfIt);
+        browser.see("nav.main", translatedText);
     }
 
     private void choose(String field, String value) {

@@ -117,7 +117,7 @@ class ChangeMatrixIT extends BrowserTestBase {
 
     @BeforeAll
     void signInAndConnectInstances() throws Exception {
-        others.makeAdministrator("ann", PASSWORD);
+        others.createAdministrator("ann", PASSWORD);
         ann = others.as("ann", PASSWORD);
         ann.send("PUT", "access/users/ben", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
         String token = ann.send("POST", "access/tokens", "{'name': 'fleet', 'roles': ['service']}")

@@ -16,7 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What others do meanwhile, over HTTP. */
+/** Makes concurrent changes through the HTTP API. */
 final class ConcurrentEditor {
     private final HttpClient client = HttpClient.newHttpClient();
     private final String namespaces;
@@ -39,7 +39,7 @@ final class ConcurrentEditor {
                         + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8)));
     }
 
-    private HttpResponse<byte[]> ask(HttpRequest.Builder request) throws IOException, InterruptedException {
+    private HttpResponse<byte[]> exchange(HttpRequest.Builder request) throws IOException, InterruptedException {
         return client.send(
                 (authorization.isEmpty() ? request : request.header("Authorization", authorization)).build(),
                 BodyHandlers.ofByteArray());
@@ -56,12 +56,12 @@ final class ConcurrentEditor {
     void publish(String namespace, String key, byte[] value, String author, String comment)
             throws IOException, InterruptedException {
         URI address = URI.create(namespaces + encoded(namespace) + "/keys/" + encoded(key));
-        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(address)
+        HttpResponse<byte[]> response = exchange(HttpRequest.newBuilder(address)
                 .header("Content-Type", "application/octet-stream")
                 .header("Latchkey-Author", encoded(author))
                 .header("Latchkey-Comment", encoded(comment))
                 .PUT(BodyPublishers.ofByteArray(value)));
-        assertThat(answer.statusCode()).isBetween(200, 201);
+        assertThat(response.statusCode()).isBetween(200, 201);
     }
 
     static String encoded(String text) {
@@ -76,36 +76,38 @@ final class ConcurrentEditor {
 
     void delete(String namespace, String key) throws IOException, InterruptedException {
         URI address = URI.create(namespaces + namespace + "/keys/" + key);
-        assertThat(ask(HttpRequest.newBuilder(address).DELETE()).statusCode()).isEqualTo(200);
+        assertThat(exchange(HttpRequest.newBuilder(address).DELETE()).statusCode())
+                .isEqualTo(200);
     }
 
-    /** New keys, all in one release. */
+    /** Sets the keys to 1 in one release. */
     void publishTogether(String namespace, List<String> keys) throws IOException, InterruptedException {
         String changes = keys.stream()
                 .map(key -> "{\"key\":\"" + key + "\",\"value\":\"1\"}")
                 .collect(Collectors.joining(","));
-        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(URI.create(namespaces + namespace + "/releases"))
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString("{\"author\":\"Cy\",\"changes\":[" + changes + "]}")));
-        assertThat(answer.statusCode()).isEqualTo(201);
+        HttpResponse<byte[]> response =
+                exchange(HttpRequest.newBuilder(URI.create(namespaces + namespace + "/releases"))
+                        .header("Content-Type", "application/json")
+                        .POST(BodyPublishers.ofString("{\"author\":\"Cy\",\"changes\":[" + changes + "]}")));
+        assertThat(response.statusCode()).isEqualTo(201);
     }
 
-    /** Says what a key holds. */
-    void describe(String namespace, String key, String schema) throws IOException, InterruptedException {
+    /** Declares the JSON Schema of a key. */
+    void setSchema(String namespace, String key, String schema) throws IOException, InterruptedException {
         String formats = "{\"keys\":{\"" + key + "\":{\"schema\":" + schema + "}}}";
-        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(URI.create(namespaces + namespace + "/formats"))
+        HttpResponse<byte[]> response = exchange(HttpRequest.newBuilder(URI.create(namespaces + namespace + "/formats"))
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString(formats)));
-        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(response.statusCode()).isEqualTo(200);
     }
 
-    /** From then on everybody has to sign in. The server must not require the administrator's key. */
-    void makeAdministrator(String name, String password) throws IOException, InterruptedException {
+    /** Enables authentication. The server must not require the admin key. */
+    void createAdministrator(String name, String password) throws IOException, InterruptedException {
         URI address = URI.create(namespaces).resolve("../access/users/" + name);
-        HttpResponse<byte[]> answer = ask(HttpRequest.newBuilder(address)
+        HttpResponse<byte[]> response = exchange(HttpRequest.newBuilder(address)
                 .header("Content-Type", "application/json")
                 .PUT(BodyPublishers.ofString("{\"password\":\"" + password + "\",\"roles\":[\"admin\"]}")));
-        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(response.statusCode()).isEqualTo(200);
     }
 
     /**
@@ -116,7 +118,7 @@ final class ConcurrentEditor {
      */
     JsonObject send(String method, String path, String json) throws IOException, InterruptedException {
         HttpResponse<byte[]> response =
-                ask(HttpRequest.newBuilder(URI.create(namespaces).resolve("../" + path))
+                exchange(HttpRequest.newBuilder(URI.create(namespaces).resolve("../" + path))
                         .header("Content-Type", "application/json")
                         .method(method, BodyPublishers.ofString(json.replace('\'', '"'))));
         String body = new String(response.body(), StandardCharsets.UTF_8);
@@ -125,7 +127,7 @@ final class ConcurrentEditor {
     }
 
     byte[] bytes(String namespace, String key) throws IOException, InterruptedException {
-        return ask(key(namespace, key).GET()).body();
+        return exchange(key(namespace, key).GET()).body();
     }
 
     String text(String namespace, String key) throws IOException, InterruptedException {
@@ -133,6 +135,6 @@ final class ConcurrentEditor {
     }
 
     boolean has(String namespace, String key) throws IOException, InterruptedException {
-        return ask(key(namespace, key).GET()).statusCode() == 200;
+        return exchange(key(namespace, key).GET()).statusCode() == 200;
     }
 }

@@ -137,7 +137,7 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.see("#quick-start pre", "ConfigClient.connect(\"" + cluster.server(1) + "\")");
         browser.click("#snippets button", "Python");
         browser.see("#quick-start pre", "latchkey.Client(\"" + cluster.api(1) + "\").view(\"demo\")");
-        browser.seeNoMore("main td button", "Remove"); // the only server cannot be removed
+        browser.awaitAbsent("main td button", "Remove"); // the only server cannot be removed
         checkAccessibility("quick-start");
 
         browser.click("#quick-start button[type=submit]");
@@ -149,7 +149,7 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.see("main .badge", "Version 1");
         subscribe("demo");
         assertThat(received("greeting")).containsOnly("hello");
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.matches(".*/namespaces/demo/.* 404 .*"));
+        assertThat(browser.consoleErrors()).allMatch(error -> error.matches(".*/namespaces/demo/.* 404 .*"));
     }
 
     @Test
@@ -189,7 +189,7 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.see("#arriving strong", "25%");
         assertThat(received("pool.max")).containsExactly("20", "10", "20", "10");
 
-        browser.seeNoMore("dialog form", "");
+        browser.awaitAbsent("dialog form", "");
         browser.press(Keys.ESCAPE);
         browser.see("#latest", "2 have 20");
         assertThat(browser.run("return document.querySelectorAll('main .bar').length"))
@@ -230,7 +230,7 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.fill("dialog input[name=comment]", "try it first");
         browser.click("dialog button[name=draft]");
         browser.see("#proposed", "Ann");
-        browser.seeNoMore("main .badge", "edited"); // so leaving the page needs no confirmation
+        browser.awaitAbsent("main .badge", "edited"); // so leaving the page needs no confirmation
         others.publish("merged", "pool", "max=9\nmin=1\n");
 
         browser.run("location.hash = '#/config/merged?tab=drafts'");
@@ -265,7 +265,7 @@ class ConfirmationsIT extends BrowserTestBase {
 
         browser.click("#tab-history");
         browser.see(".versions li", "Gray release 1 aborted");
-        browser.seeNoMore(".versions li", "anonymous");
+        browser.awaitAbsent(".versions li", "anonymous");
         browser.see(".versions li", "Gray release 2 started");
         checkAccessibility("versions-gray");
         open("config/past?tab=releases");
@@ -339,7 +339,7 @@ class ConfirmationsIT extends BrowserTestBase {
                 "tree?path=/config/vault/db/password")) {
             open(page);
             browser.see("main", MASK);
-            browser.seeNoMore("main .skeleton", "");
+            browser.awaitAbsent("main .skeleton", "");
             assertThat(displayed()).as(page).doesNotContain("hunter");
         }
         browser.pressWithControl("k");
@@ -389,7 +389,7 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.click("dialog input[name=overwrite]");
         browser.click("#publish-now");
         browser.click("#arrived");
-        browser.seeNoMore("#edits", "");
+        browser.awaitAbsent("#edits", "");
         browser.click("#tab-releases");
         browser.see("#releases tbody tr:first-child", "a");
         assertThat(List.of(received("a"), received("b"), received("c")))
@@ -446,7 +446,7 @@ class ConfirmationsIT extends BrowserTestBase {
             browser.see("#interventions tr", "Remove from queue");
             go("home");
             browser.see("#timeline li", "late-job was removed from the queue of lock stock");
-            browser.seeNoMore("#timeline", "force-released");
+            browser.awaitAbsent("#timeline", "force-released");
             go("sessions");
             browser.see("#sessions th", "late-job"); // although it no longer has a lock entry
             lease.close();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** Several people change configuration at once, and nobody's change is lost. */
+/** Editing preserves bytes and never loses a concurrent change. */
 @Tag("e2e")
 class EditingIT extends BrowserTestBase {
     private static final int TABS = 7;
@@ -32,11 +32,11 @@ class EditingIT extends BrowserTestBase {
         browser.click("#publish");
         browser.fill("dialog input[name=author]", "Ann");
         browser.click("#publish-now");
-        browser.seeNoMore("dialog", "Publish");
+        browser.awaitAbsent("dialog", "Publish");
     }
 
     @Test
-    void what_is_published_while_the_dialog_is_open_is_not_overwritten() throws Exception {
+    void a_version_published_during_confirmation_is_not_overwritten() throws Exception {
         others.publish("race", "pool", "max=10\nmin=1\n");
         openKey("race", "pool");
         browser.append("name=x");
@@ -56,14 +56,14 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void what_is_published_while_the_dialog_is_open_is_not_deleted() throws Exception {
+    void a_version_published_during_confirmation_is_not_deleted() throws Exception {
         others.publish("race", "doomed", "one");
         openKey("race", "doomed");
         browser.click("#key-menu");
         browser.click("#delete");
         browser.fill("dialog input[name=author]", "Ann");
         others.publish("race", "doomed", "two");
-        browser.see("dialog .banner", "version 2"); // the page has heard of it: now it could name that version
+        browser.see("dialog .banner", "version 2"); // the page knows the new version, but must not use it
         browser.click("#publish-now");
         browser.see("dialog input[name=overwrite]");
         browser.see(".plan tr", "two → (none)");
@@ -77,7 +77,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void a_server_that_does_not_answer_is_told_in_words_of_the_page() throws Exception {
+    void a_network_error_is_reported_with_a_translated_message() throws Exception {
         others.publish("silent", "pool", "one");
         openKey("silent", "pool");
         browser.append(" two");
@@ -90,7 +90,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void a_document_gets_its_usual_form_and_one_with_errors_stays() throws Exception {
+    void formatting_normalizes_a_valid_document_and_leaves_an_invalid_one() throws Exception {
         others.publish("forms", "app.yaml", "a:   1 # why\nb:\n    - 2\n");
         openKey("forms", "app.yaml");
         browser.click("#format");
@@ -101,13 +101,13 @@ class EditingIT extends BrowserTestBase {
         browser.append("c: [");
         browser.click("#format");
         browser.see(".toast", "Nothing was changed");
-        browser.click("#revert"); // or the page would ask whoever leaves it
+        browser.click("#revert"); // avoids the prompt about unpublished edits
     }
 
     @Test
-    void names_and_values_are_offered_as_the_schema_has_them() throws Exception {
+    void the_editor_completes_names_and_values_from_the_schema() throws Exception {
         others.publish("schema", "app.yaml", "server:\n  port: 80\n");
-        others.describe("schema", "app.yaml", """
+        others.setSchema("schema", "app.yaml", """
                 {"properties": {"server": {"properties": {
                   "port": {"type": "integer"}, "level": {"enum": ["info", "warn"], "description": "How much is logged"}}}}}""");
         openKey("schema", "app.yaml");
@@ -118,11 +118,11 @@ class EditingIT extends BrowserTestBase {
         browser.screenshot("complete");
         browser.inShadow("code-editor", "[role=option]").click();
         browser.inShadow("code-editor", "[role=option]:nth-of-type(2)").click();
-        browser.seeWritten("level: warn");
+        browser.seeEditorText("level: warn");
     }
 
     @Test
-    void a_deleted_key_is_found_again_and_restored() throws Exception {
+    void a_deleted_key_is_listed_and_restored() throws Exception {
         others.publish("lost", "db/url", "jdbc:one");
         openKey("lost", "db/url");
         browser.click("#key-menu");
@@ -141,7 +141,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void keys_that_arrive_after_the_reader_has_left_are_not_shown_elsewhere() throws Exception {
+    void a_late_key_list_is_not_shown_in_another_namespace() throws Exception {
         others.publish("slow", "late", "1");
         others.publish("quick", "here", "1");
         open("home");
@@ -150,7 +150,7 @@ class EditingIT extends BrowserTestBase {
                 const real = window.fetch;
                 window.late = new Promise(arrived => {
                   window.fetch = (address, options) => String(address).includes('/slow/keys?')
-                    ? new Promise(answer => {
+                    ? new Promise(response => {
                         window.release = () => { const late = real(address); answer(late); late.then(arrived); };
                       })
                     : real(address, options);
@@ -162,36 +162,36 @@ class EditingIT extends BrowserTestBase {
         browser.see("[role=treeitem]", "here");
         browser.run("window.release(); await window.late; await new Promise(requestAnimationFrame);");
         browser.see("[role=treeitem]", "here");
-        browser.seeNoMore("[role=treeitem]", "late");
+        browser.awaitAbsent("[role=treeitem]", "late");
     }
 
-    /** A browser opens six connections to a server, so that seven tabs with a stream each would stand still. */
+    /** A browser opens at most six connections per server, so seven tabs with a stream each would stall. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void any_number_of_tabs_hears_of_changes(boolean sharedWorkers) throws Exception {
+    void more_tabs_than_connections_all_receive_changes(boolean sharedWorkers) throws Exception {
         if (sharedWorkers) {
-            assertEachTabHears(browser, true);
+            assertEachTabUpdates(browser, true);
         } else {
-            // each tab that is shown has a stream, and without windows all are shown
+            // each visible tab opens a stream, and without windows all tabs are visible
             try (Browser withWindows = Browser.withWindows()) {
-                assertEachTabHears(withWindows, false);
+                assertEachTabUpdates(withWindows, false);
             }
         }
     }
 
-    private void assertEachTabHears(Browser tabs, boolean sharedWorkers) throws Exception {
+    private void assertEachTabUpdates(Browser tabs, boolean sharedWorkers) throws Exception {
         String key = "shared-" + sharedWorkers;
         others.publish("tabs", key, "before");
         for (int i = 0; i < TABS; i++) {
             tabs.openTab(address(1, "config/tabs/" + key), sharedWorkers);
-            tabs.seeWritten("before");
+            tabs.seeEditorText("before");
         }
         others.publish("tabs", key, "after");
-        tabs.inEachTab(() -> tabs.seeWritten("after"));
+        tabs.inEachTab(() -> tabs.seeEditorText("after"));
     }
 
     @Test
-    void what_one_types_is_what_is_published() throws Exception {
+    void editing_preserves_line_endings() throws Exception {
         others.publish("exact", "windows", "a\r\nb\r\n");
         others.publish("exact", "mixed", "a\r\nb\nc");
         openKey("exact", "windows");
@@ -199,17 +199,17 @@ class EditingIT extends BrowserTestBase {
         publish();
         assertThat(others.text("exact", "windows")).isEqualTo("a\r\nb\r\nc\r\nd");
         openKey("exact", "mixed");
-        browser.seeWritten("c");
+        browser.seeEditorText("c");
         browser.append("d");
         publish();
         assertThat(others.text("exact", "mixed")).isEqualTo("a\r\nb\ncd");
         browser.append("typed");
         browser.click("#revert");
-        assertThat(browser.written()).contains("cd").doesNotContain("typed");
+        assertThat(browser.editorText()).contains("cd").doesNotContain("typed");
     }
 
     @Test
-    void a_byte_order_mark_stays_at_the_beginning_whatever_is_typed_there() throws Exception {
+    void a_byte_order_mark_stays_first_when_text_is_prepended() throws Exception {
         others.publish("exact", "marked", "\uFEFFmax=1");
         openKey("exact", "marked");
         browser.prepend("# why" + Keys.ENTER);
@@ -219,7 +219,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void what_one_types_when_a_version_is_restored_is_the_reason_and_not_the_name() throws Exception {
+    void the_restore_dialog_focuses_the_comment_instead_of_the_author() throws Exception {
         others.publish("why", "pool", "1");
         others.publish("why", "pool", "2");
         open("home");
@@ -237,7 +237,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void a_very_long_name_hides_nothing_of_the_other_keys() throws Exception {
+    void a_very_long_key_name_does_not_push_columns_off_screen() throws Exception {
         others.publish("names", "x".repeat(900), "1");
         others.publish("names", "pool.max", "1");
         open("config/names");
@@ -249,7 +249,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void the_list_of_keys_shows_the_values_and_says_what_nobody_can_read() throws Exception {
+    void the_key_table_shows_values_and_labels_large_binary_and_secret_ones() throws Exception {
         others.publish("listed", "db/pool.max", "20");
         others.publish("listed", "html", "<b id='bold'>x</b>");
         others.publish("listed", "large", "x".repeat(20_000));
@@ -266,7 +266,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void what_happened_and_the_versions_tell_what_changed() throws Exception {
+    void the_activity_feed_and_the_versions_show_old_and_new_values() throws Exception {
         others.publish("told", "pool.max", "20");
         others.publish("told", "pool.max", "2");
         others.publishTogether("told", List.of("a", "b", "c", "d", "e"));
@@ -280,21 +280,21 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void undo_takes_back_what_one_has_typed_and_not_what_others_have_published() throws Exception {
+    void undo_reverts_typing_but_not_a_received_version() throws Exception {
         others.publish("exact", "undo", "one");
         openKey("exact", "undo");
-        browser.seeWritten("one");
+        browser.seeEditorText("one");
         others.publish("exact", "undo", "two");
-        browser.seeWritten("two");
+        browser.seeEditorText("two");
         browser.append("x");
         browser.undo();
         browser.undo();
-        assertThat(browser.written()).contains("two");
-        browser.seeNoMore("main .badge", "edited");
+        assertThat(browser.editorText()).contains("two");
+        browser.awaitAbsent("main .badge", "edited");
     }
 
     @Test
-    void a_value_that_is_no_text_is_replaced_compared_and_restored() throws Exception {
+    void a_binary_value_is_replaced_compared_and_restored() throws Exception {
         byte[] before = {(byte) 0x89, 0, (byte) 0xff, '\r', '\n'};
         byte[] after = {(byte) 0xfe, 1};
         others.publish("exact", "logo.png", before);
@@ -314,7 +314,7 @@ class EditingIT extends BrowserTestBase {
         assertThat(others.bytes("exact", "logo.png")).isEqualTo(before);
     }
 
-    private void makeMany() throws IOException, InterruptedException, org.apache.zookeeper.KeeperException {
+    private void createManyKeys() throws IOException, InterruptedException, org.apache.zookeeper.KeeperException {
         others.publish("many", "first", "1");
         List<Op> creates = new ArrayList<>();
         creates.add(Op.create("/config/many/folder", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -333,8 +333,8 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
-    void of_many_keys_those_that_can_be_seen_are_in_the_page() throws Exception {
-        makeMany();
+    void the_key_tree_renders_only_visible_rows() throws Exception {
+        createManyKeys();
         open("config/many");
         browser.click("[role=treeitem]", "folder");
         browser.see("[role=treeitem]", "key-0000");
@@ -352,9 +352,9 @@ class EditingIT extends BrowserTestBase {
         browser.see("aside", "No keys match");
     }
 
-    /** Typed over coloured text, whose colour the browser would keep by an inline style. */
+    /** Types over highlighted text, whose color the browser would preserve with an inline style. */
     @Test
-    void what_is_malformed_is_marked_while_it_is_typed() throws Exception {
+    void syntax_errors_are_marked_while_typing() throws Exception {
         others.publish("typed", "app.yaml", "server:\n  port: 8080\n");
         openKey("typed", "app.yaml");
         browser.write("a: b: c");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** What an editor of production does in an incident, one thing after the other. */
+/** The steps of an operator during a production incident. */
 @Tag("e2e")
 class IncidentWorkflowIT extends BrowserTestBase {
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -29,7 +29,7 @@ class IncidentWorkflowIT extends BrowserTestBase {
         super(1, "adminKeyRequired: false");
     }
 
-    /** @param group what it is, as the search says */
+    /** @param group the heading of the search result */
     private void find(String words, String group, String found) {
         browser.pressWithControl("k");
         browser.fill("dialog input", words);
@@ -37,8 +37,8 @@ class IncidentWorkflowIT extends BrowserTestBase {
         browser.press(Keys.ENTER);
     }
 
-    /** A value is found, changed for one, then for all, and taken back. */
-    private void changeAndTakeBack() throws Exception {
+    /** Finds a value, publishes it to one instance and then to all, and rolls it back. */
+    private void publishAndRollBack() throws Exception {
         find("backoff", "Keys", "risk/back-off.ms");
         browser.see("code-editor:focus-within");
         browser.pressWithControl("a");
@@ -65,12 +65,12 @@ class IncidentWorkflowIT extends BrowserTestBase {
         browser.press("too slow", Keys.ENTER);
         browser.see("#arriving", "applied by all instances");
         browser.press(Keys.ENTER);
-        browser.seeNoMore("dialog", "");
+        browser.awaitAbsent("dialog", "");
         browser.see("main .badge", "Version 3");
         assertThat(others.text("risk", "back-off.ms")).isEqualTo("100");
     }
 
-    private void freeTheNightlyJob() throws Exception {
+    private void forceReleaseNightlyLock() throws Exception {
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("reports/nightly").acquire()) {
             var waiting = client.lock("reports/nightly")
@@ -85,9 +85,9 @@ class IncidentWorkflowIT extends BrowserTestBase {
         }
     }
 
-    /** Now that the server has users, of whom the editor is one. */
-    private void letAColleagueEdit(String namespace) throws Exception {
-        others.makeAdministrator("ann", PASSWORD);
+    /** Enables authentication and creates a user who can edit the namespace. */
+    private void grantWriteAccess(String namespace) throws Exception {
+        others.createAdministrator("ann", PASSWORD);
         open("home");
         browser.fill(".door input[name=user]", "ann");
         browser.press(Keys.TAB, PASSWORD, Keys.ENTER);
@@ -101,7 +101,7 @@ class IncidentWorkflowIT extends BrowserTestBase {
     }
 
     @Test
-    void it_takes_few_clicks() throws Exception {
+    void the_workflow_stays_within_its_click_budget() throws Exception {
         others.publish("risk", "back-off.ms", "100".getBytes(StandardCharsets.UTF_8), "Ben", "as agreed");
         List<ConfigClient> clients = new ArrayList<>();
         for (int i = 0; i < INSTANCES; i++) {
@@ -116,13 +116,13 @@ class IncidentWorkflowIT extends BrowserTestBase {
         open("home");
         browser.see("h1", "up to date");
         int before = browser.clicks();
-        changeAndTakeBack();
-        freeTheNightlyJob();
+        publishAndRollBack();
+        forceReleaseNightlyLock();
         find("risk", "Namespaces", "risk");
         browser.click("#when input");
         browser.choose("#when input", "2020-01-01T03:00");
         browser.see("#past", "there were no keys");
-        letAColleagueEdit("risk");
+        grantWriteAccess("risk");
         assertThat(browser.clicks() - before).isLessThanOrEqualTo(CLICKS_MAX);
         clients.forEach(ConfigClient::close);
     }

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** A namespace of 20,000 keys, 5,000 of them in one folder, is as quick to use as a small one. */
+/** The UI stays responsive in a namespace of 20,000 keys. */
 @Tag("long")
 class ManyKeysIT extends BrowserTestBase {
     private static final int FOLDERS = 16;
     private static final int BATCH = 1_000;
     private static final byte[] VALUE = {'1'};
-    /** Processor time; the aim is 100, and the rest is for the browser's driver and a busy machine. */
-    private static final double AT_ONCE_MS = 150;
+    /** The target is 100; the rest allows for the driver and a busy machine. */
+    private static final double CPU_MS_MAX = 150;
 
     private final Map<String, Double> measured = new LinkedHashMap<>();
 
@@ -33,12 +33,12 @@ class ManyKeysIT extends BrowserTestBase {
         super(3, "");
     }
 
-    /** @param value null: a folder and no key */
+    /** @param value null to create a folder without a value */
     private static Op create(String path, byte @Nullable [] value) {
         return Op.create("/config/many" + path, value, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    private static void makeKeys(ZooKeeper client, String folder, int count)
+    private static void createKeys(ZooKeeper client, String folder, int count)
             throws InterruptedException, KeeperException {
         client.multi(List.of(create(folder, null)));
         for (int made = 0; made < count; made += BATCH) {
@@ -51,11 +51,11 @@ class ManyKeysIT extends BrowserTestBase {
     }
 
     private void measure(String what, Browser.Act act) throws Exception {
-        measured.put(what, browser.processorMillis(act));
+        measured.put(what, browser.cpuMillis(act));
     }
 
     @Test
-    void the_first_page_of_naturally_sorted_keys_takes_few_requests() throws Exception {
+    void the_first_page_of_naturally_sorted_keys_loads_in_few_requests() throws Exception {
         for (int from = 0; from < 20 * BATCH; from += BATCH) {
             others.publishTogether(
                     "items",
@@ -75,22 +75,22 @@ class ManyKeysIT extends BrowserTestBase {
     }
 
     @Test
-    void each_click_letter_and_key_is_answered_at_once() throws Exception {
+    void clicks_and_keystrokes_stay_within_the_cpu_budget() throws Exception {
         others.publish("many", "first", "1");
         try (ZooKeeper client = StockClients.connect(cluster.server(1))) {
-            makeKeys(client, "/big", 5 * BATCH);
+            createKeys(client, "/big", 5 * BATCH);
             for (int i = 1; i < FOLDERS; i++) {
-                makeKeys(client, "/folder-" + i, BATCH);
+                createKeys(client, "/folder-" + i, BATCH);
             }
             open("config/many");
             browser.see("[role=treeitem]", "big");
-            // people look at the tree before they click; meanwhile the page gets its editor ready
+            // the page preloads the editor while a user reads the tree
             browser.run("await import('/vendor/editor.js');"
                     + "for (const turn of [1, 2]) await new Promise(done => requestIdleCallback(done));");
             measure("open a folder", () -> browser.click("[role=treeitem]", "big"));
             measure("click on the first key", () -> {
                 browser.click("[role=treeitem]", "key-0001");
-                browser.seeWritten("1");
+                browser.seeEditorText("1");
             });
             measure("click on another key", () -> {
                 browser.click("[role=treeitem]", "key-0002");
@@ -116,6 +116,6 @@ class ManyKeysIT extends BrowserTestBase {
             });
         }
         System.out.println("processor time in ms: " + measured);
-        assertThat(measured.values()).as("%s", measured).allMatch(ms -> ms < AT_ONCE_MS);
+        assertThat(measured.values()).as("%s", measured).allMatch(ms -> ms < CPU_MS_MAX);
     }
 }

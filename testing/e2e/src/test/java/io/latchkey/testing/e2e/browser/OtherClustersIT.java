@@ -10,14 +10,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Staging is a cluster of its own, with users. */
+/** Compare with a remote cluster that requires authentication. */
 @Tag("e2e")
 class OtherClustersIT {
     private static final String PASSWORD = "correct horse";
 
     @Test
-    void a_value_goes_from_one_cluster_to_the_next_with_the_rights_of_who_carries_it(@TempDir Path dir)
-            throws Exception {
+    void values_are_copied_between_clusters_after_signing_in_to_the_remote_one(@TempDir Path dir) throws Exception {
         Path[] of = {Files.createDirectory(dir.resolve("home")), Files.createDirectory(dir.resolve("staging"))};
         try (Cluster staging = Cluster.startedWithHttp(of[1], 1, "adminKeyRequired: false");
                 Cluster home = Cluster.startedWithHttp(of[0], 1, "otherClusters: {staging: '" + staging.api(1) + "'}");
@@ -27,7 +26,7 @@ class OtherClustersIT {
             here.publish("orders", "pool.max", "10");
             there.publish("orders", "pool.max", "20");
             there.publish("orders", "retries", "3");
-            there.makeAdministrator("eve", PASSWORD);
+            there.createAdministrator("eve", PASSWORD);
 
             browser.open(home.api(1) + "/#/config/orders?tab=compare");
             browser.click("button.enter", "Sign in to staging");
@@ -38,7 +37,7 @@ class OtherClustersIT {
             browser.fill("dialog input[name=password]", PASSWORD);
             browser.press(Keys.ENTER);
             browser.see("#sides thead", "staging/orders");
-            browser.look(home.api(1) + "/?again#/config/orders?tab=compare");
+            browser.openUntouched(home.api(1) + "/?again#/config/orders?tab=compare");
             browser.see("#sides", "retries");
             AccessibilityCheck.checkWeight(browser, "two clusters", 1);
             new AccessibilityCheck(browser).check("two clusters", "clusters");
@@ -61,12 +60,12 @@ class OtherClustersIT {
             browser.click(".copy-to", "Copy 1 to staging/orders");
             browser.click("#publish-now");
             browser.see("#sides", "retries");
-            browser.seeNoMore("#sides", "pool.max");
+            browser.awaitAbsent("#sides", "pool.max");
 
             browser.click("button", "Sign out");
             browser.see("button.enter", "Sign in to staging");
-            browser.seeNoMore("#sides", "retries");
-            assertThat(browser.complaints()).isEmpty();
+            browser.awaitAbsent("#sides", "retries");
+            assertThat(browser.consoleErrors()).isEmpty();
         }
     }
 }

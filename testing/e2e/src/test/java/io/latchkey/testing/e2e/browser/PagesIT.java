@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Each page can be used by everybody, on any screen, and loads what it needs. */
+/** Accessibility, layout, size and escaping of every page, and the admin key prompt. */
 @Tag("e2e")
 class PagesIT extends BrowserTestBase {
     private static final String FIELD = "dialog input[type=password]";
@@ -40,48 +40,49 @@ class PagesIT extends BrowserTestBase {
         super(1, "");
     }
 
-    /** The page in both themes, of which the second changes colours alone. */
-    private void check(AccessibilityCheck looks, String page, String language, String theme, String otherTheme) {
-        wear(theme);
-        looks.check(
+    /** Runs the full check in one theme, and only the contrast check in the other. */
+    private void check(
+            AccessibilityCheck accessibility, String page, String language, String theme, String otherTheme) {
+        setTheme(theme);
+        accessibility.check(
                 page + ", " + language + ", " + theme, "page-" + PAGES.indexOf(page) + "-" + language + "-" + theme);
-        wear(otherTheme);
-        looks.checkColours(page + ", " + language + ", " + otherTheme);
+        setTheme(otherTheme);
+        accessibility.checkContrast(page + ", " + language + ", " + otherTheme);
     }
 
     @Test
-    void axe_finds_nothing_in_any_theme_and_language_and_nothing_scrolls_sideways() throws Exception {
+    void pages_pass_axe_and_do_not_overflow_in_any_theme_or_language() throws Exception {
         others.publish("orders", "pool.properties", "# large enough\nmax=10\n");
         others.publish("orders", "pool.properties", "# larger\nmax=20\n");
         open("home");
-        AccessibilityCheck looks = new AccessibilityCheck(browser);
+        AccessibilityCheck accessibility = new AccessibilityCheck(browser);
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("a").acquire()) {
             for (String page : PAGES) {
                 browser.run("location.hash = '#/' + args[0];", page);
                 browser.see("h1");
-                browser.seeNoMore("main .skeleton", "");
+                browser.awaitAbsent("main .skeleton", "");
                 if (page.endsWith("properties")) {
                     browser.click("#tab-history");
                     browser.seeDiff("max=10", "max=20");
                 }
-                speak("en", "Home");
-                check(looks, page, "en", "light", "dark");
-                speak("zh", "首页");
-                check(looks, page, "zh", "dark", "light");
+                setLanguage("en", "Home");
+                check(accessibility, page, "en", "light", "dark");
+                setLanguage("zh", "首页");
+                check(accessibility, page, "zh", "dark", "light");
             }
             lease.ensureValid();
         }
-        speak("en", "Home");
-        wear("auto");
+        setLanguage("en", "Home");
+        setTheme("auto");
     }
 
     @Test
-    void axe_finds_nothing_in_dialogs() throws Exception {
+    void dialogs_have_sufficient_contrast_in_both_themes() throws Exception {
         others.publish("asked", "a.json", "{}");
         for (String theme : List.of("light", "dark")) {
             open("home");
-            wear(theme);
+            setTheme(theme);
             for (String place : List.of(
                     "home #first-user",
                     "home .heading button",
@@ -95,19 +96,19 @@ class PagesIT extends BrowserTestBase {
                 }
                 browser.click(place.substring(place.indexOf(' ') + 1));
                 browser.see("dialog h2");
-                new AccessibilityCheck(browser).checkColours(place + ", " + theme);
+                new AccessibilityCheck(browser).checkContrast(place + ", " + theme);
             }
         }
         open("home");
-        wear("auto");
+        setTheme("auto");
     }
 
-    /** With the answers of the API. The editor comes when somebody touches the page. */
+    /** The budget includes API responses, but not the editor, which loads after the first interaction. */
     @Test
-    void a_page_is_light() throws Exception {
+    void each_page_stays_within_its_request_and_size_budget() throws Exception {
         others.publish("orders", "light", "1".getBytes(StandardCharsets.UTF_8), "王小明", "上线");
-        // one that was here before loads beforehand what it needed then, as the whole Chinese font
-        try (Browser newcomer = new Browser()) {
+        // a browser that has visited the UI preloads what it used then, such as the Chinese font
+        try (Browser freshBrowser = new Browser()) {
             for (String page : List.of(
                     "home",
                     "config/orders",
@@ -117,16 +118,16 @@ class PagesIT extends BrowserTestBase {
                     "locks",
                     "sessions",
                     "tree")) {
-                newcomer.look(address(1, page));
-                newcomer.see("h1");
-                newcomer.seeNoMore("main .skeleton", "");
-                AccessibilityCheck.checkWeight(newcomer, page, 0);
+                freshBrowser.openUntouched(address(1, page));
+                freshBrowser.see("h1");
+                freshBrowser.awaitAbsent("main .skeleton", "");
+                AccessibilityCheck.checkWeight(freshBrowser, page, 0);
             }
         }
     }
 
     @Test
-    void what_people_write_is_text_on_every_page() throws Exception {
+    void user_input_is_escaped_on_every_page() throws Exception {
         String mark = "<img src=x onerror=document.title='hit'>";
         others.publish(mark, mark, mark.getBytes(StandardCharsets.UTF_8), mark, mark);
         others.publish(mark, mark, "2".getBytes(StandardCharsets.UTF_8), mark, mark);
@@ -144,7 +145,7 @@ class PagesIT extends BrowserTestBase {
                     "tree?path=/locks")) {
                 open(page);
                 browser.see("main", mark);
-                browser.seeNoMore("main .skeleton", "");
+                browser.awaitAbsent("main .skeleton", "");
                 assertThat(browser.run("return [document.querySelectorAll('img[src=x]').length, document.title];"))
                         .as(page)
                         .asString()
@@ -161,19 +162,19 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void quick_visits_leave_no_listeners_behind() throws Exception {
+    void rapid_navigation_leaks_no_listeners() throws Exception {
         others.publish("orders", "visited", "1");
         String[] pages = {"#/home", "#/config/orders/visited", "#/locks", "#/config/orders"};
         open("home");
         double before = listenersAfter(pages, 2);
-        // uPlot may keep what its last chart had; one listener that a page leaves behind made 23 more
+        // uPlot may retain its last chart; one leaked listener per page would add over 20
         assertThat(listenersAfter(pages, 5)).as("after 300 more visits").isLessThan(before + 10);
     }
 
-    /** Counts them on the same page in the same state each time. The browser itself keeps fields of the page before. */
+    /** Always counts on the same page in the same state, because the browser retains fields of the previous page. */
     private double listenersAfter(String[] pages, int rounds) {
         for (int round = 0; round < rounds; round++) {
-            browser.hurryThrough(pages);
+            browser.navigateRapidly(pages);
         }
         browser.run("location.hash = '#/locks'");
         browser.await("return document.title.startsWith('Locks') && !document.querySelector('main .skeleton')");
@@ -184,7 +185,7 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void an_address_that_was_cut_off_is_explained() {
+    void a_truncated_url_shows_the_not_found_page() {
         open("config/%E0%A4%A");
         browser.see("h1", "Page not found");
         browser.click("main a");
@@ -192,7 +193,7 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void the_editor_is_loaded_with_the_keys_and_the_chart_stays_in_its_panel() throws Exception {
+    void the_editor_loads_on_demand_and_the_chart_fits_its_panel() throws Exception {
         others.publish("orders", "size", "20");
         open("home");
         browser.see(".chart canvas");
@@ -207,12 +208,12 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void what_is_chosen_in_a_chart_is_the_time_of_all_charts_and_of_the_list() throws Exception {
+    void a_range_selected_in_a_chart_filters_the_activity_feed() throws Exception {
         others.publish("orders", "just-now", "1");
         open("home");
         browser.see("#timeline", "just-now");
-        browser.draw(".chart .u-over", 10, 40);
-        browser.seeNoMore("#timeline", "just-now");
+        browser.drag(".chart .u-over", 10, 40);
+        browser.awaitAbsent("#timeline", "just-now");
         String span = "return document.querySelector('#span [name=%s]').value";
         Object from = browser.run(span.formatted("from"));
         browser.screenshot("span");
@@ -222,14 +223,14 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void of_a_time_before_the_server_nothing_is_told() throws Exception {
+    void a_range_before_the_server_started_shows_no_activity_or_metrics() throws Exception {
         long now = System.currentTimeMillis();
         open("home?span=" + (now - 7_200_000) + "-" + (now - 3_600_000));
         browser.see("#timeline", "No activity in this time range");
-        browser.seeNoMore(".heading .num", ""); // nor do the charts tell the figures of now
+        browser.awaitAbsent(".heading .num", ""); // the charts do not show current values either
     }
 
-    /** @param id of no member: an address that is there already is not changed in passing */
+    /** @param id must not be a member, because the dialog does not change an existing member's address */
     private void addObserver(int id) {
         browser.click(".heading button");
         browser.fill("dialog input[name=serverId]", String.valueOf(id));
@@ -239,7 +240,7 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void the_key_is_asked_for_until_it_is_right_and_then_no_more() throws Exception {
+    void the_admin_key_is_prompted_for_until_it_is_correct_and_then_reused() throws Exception {
         Path keyFile = cluster.dataDir(1).resolve("admin.key");
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("a").acquire()) {
@@ -255,7 +256,7 @@ class PagesIT extends BrowserTestBase {
 
             browser.press(Keys.ESCAPE);
             browser.see("dialog .banner.bad", "Nothing was changed");
-            browser.seeNoMore("dialog h2", "Admin key required");
+            browser.awaitAbsent("dialog h2", "Admin key required");
             assertThat(browser.focusIsOn("dialog input[name=reason]")).isTrue();
 
             browser.press(Keys.ENTER);
@@ -274,10 +275,10 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void it_is_not_remembered_by_the_browser_and_asks_in_chinese_and_in_the_dark() throws IOException {
+    void the_admin_key_prompt_is_translated_and_returns_after_a_reload() throws IOException {
         open("home");
-        wear("dark");
-        speak("zh", "首页");
+        setTheme("dark");
+        setLanguage("zh", "首页");
         addObserver(9);
         browser.see("dialog h2", "仅限管理员");
         browser.screenshot("admin-key-dark-chinese");
@@ -291,7 +292,7 @@ class PagesIT extends BrowserTestBase {
         browser.press(Keys.ESCAPE);
         browser.see("dialog .banner.bad", "未做任何更改");
         browser.press(Keys.ESCAPE);
-        speak("en", "Home");
-        wear("auto");
+        setLanguage("en", "Home");
+        setTheme("auto");
     }
 }

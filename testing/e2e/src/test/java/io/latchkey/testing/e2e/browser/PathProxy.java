@@ -7,7 +7,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
 
-/** Serves a server below a path and a host of its own, as a company's proxy does. */
+/** A reverse proxy that serves a server under another host name and a path prefix. */
 final class PathProxy implements AutoCloseable {
     private static final String PATH = "/tools/latchkey";
 
@@ -18,7 +18,7 @@ final class PathProxy implements AutoCloseable {
 
     PathProxy(URI server) throws Exception {
         this.server = server;
-        HttpServer proxy = vertx.createHttpServer().requestHandler(this::pass);
+        HttpServer proxy = vertx.createHttpServer().requestHandler(this::forward);
         port = proxy.listen(0, "127.0.0.1")
                 .toCompletionStage()
                 .toCompletableFuture()
@@ -30,28 +30,28 @@ final class PathProxy implements AutoCloseable {
         return "http://localhost:" + port + PATH;
     }
 
-    private void pass(HttpServerRequest asked) {
-        if (!asked.uri().startsWith(PATH + "/")) {
-            asked.response().setStatusCode(404).end();
+    private void forward(HttpServerRequest incoming) {
+        if (!incoming.uri().startsWith(PATH + "/")) {
+            incoming.response().setStatusCode(404).end();
             return;
         }
-        asked.pause();
+        incoming.pause();
         RequestOptions options = new RequestOptions()
-                .setMethod(asked.method())
+                .setMethod(incoming.method())
                 .setHost(server.getHost())
                 .setPort(server.getPort())
-                .setURI(asked.uri().substring(PATH.length()))
-                .setHeaders(asked.headers().remove("Host"));
+                .setURI(incoming.uri().substring(PATH.length()))
+                .setHeaders(incoming.headers().remove("Host"));
         client.request(options)
-                .compose(request -> request.send(asked))
-                .compose(answer -> {
-                    asked.response()
-                            .setStatusCode(answer.statusCode())
+                .compose(request -> request.send(incoming))
+                .compose(response -> {
+                    incoming.response()
+                            .setStatusCode(response.statusCode())
                             .headers()
-                            .addAll(answer.headers());
-                    return answer.pipeTo(asked.response());
+                            .addAll(response.headers());
+                    return response.pipeTo(incoming.response());
                 })
-                .onFailure(failure -> asked.connection().close());
+                .onFailure(failure -> incoming.connection().close());
     }
 
     @Override

@@ -38,7 +38,7 @@ class PendingWorkIT extends BrowserTestBase {
 
     @BeforeAll
     void signInAndConnectInstances() throws Exception {
-        others.makeAdministrator("ann", PASSWORD);
+        others.createAdministrator("ann", PASSWORD);
         ann = others.as("ann", PASSWORD);
         ann.send("PUT", "access/users/anna", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
         anna = others.as("anna", PASSWORD);
@@ -144,7 +144,7 @@ class PendingWorkIT extends BrowserTestBase {
         browser.click("button[name=dismiss]");
         browser.reload();
         browser.see(".rollout-header", "Scheduled release 1");
-        browser.seeNoMore("main .outcome", "");
+        browser.awaitAbsent("main .outcome", "");
     }
 
     @Test
@@ -234,7 +234,7 @@ class PendingWorkIT extends BrowserTestBase {
         checkAccessibility("review-partial");
         browser.click("dialog input[name=partial]");
         browser.click("#publish-now");
-        browser.seeNoMore("#drafts", "limit");
+        browser.awaitAbsent("#drafts", "limit");
         assertThat(ann.send("GET", "namespaces/bank/keys/limit", "").getString("comment"))
                 .isEqualTo("Black Friday");
         assertThat(ann.has("bank", "retries")).isFalse();
@@ -254,7 +254,7 @@ class PendingWorkIT extends BrowserTestBase {
         browser.see(".toast", "were saved");
 
         editRow(KEY, "20");
-        browser.seeNoMore(".toast", "");
+        browser.awaitAbsent(".toast", "");
         browser.click("#publish-edits");
         browser.see("#steps-preview", "Manual gate");
         browser.see("#all:disabled");
@@ -329,6 +329,6 @@ class PendingWorkIT extends BrowserTestBase {
         open("config/misspelled");
 
         browser.see("h1", "Namespace misspelled not found");
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.matches(".*/namespaces/misspelled/.* 404 .*"));
+        assertThat(browser.consoleErrors()).allMatch(error -> error.matches(".*/namespaces/misspelled/.* 404 .*"));
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Somebody asks what was at three, and goes back to it. */
+/** Viewing and restoring a namespace at a point in time. */
 @Tag("e2e")
 class PointInTimeIT extends BrowserTestBase {
     PointInTimeIT() {
@@ -20,7 +20,7 @@ class PointInTimeIT extends BrowserTestBase {
     }
 
     @Test
-    void what_has_changed_since_a_moment_is_seen_with_who_and_why_and_taken_back() throws Exception {
+    void changes_since_a_point_in_time_are_attributed_and_restored() throws Exception {
         publish("night", "pool.max", "20", "Ann", "first");
         publish("night", "calm", "1", "Ann", "first");
         publish("night", "gone", "x", "Ann", "first");
@@ -69,7 +69,7 @@ class PointInTimeIT extends BrowserTestBase {
     }
 
     @Test
-    void a_moment_that_nobody_can_know_is_no_empty_past() throws Exception {
+    void evicted_history_and_future_times_are_reported_instead_of_shown_as_empty() throws Exception {
         others.publish("known", "busy", "0");
         others.publish("known", "calm", "1");
         Instant then = instantBetweenChanges();

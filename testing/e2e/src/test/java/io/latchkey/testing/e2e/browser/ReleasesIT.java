@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** What an editor does who changes something for real applications, on three servers. */
+/** Releases, gray releases, drafts and imports with real instances, on three servers. */
 @Tag("e2e")
 class ReleasesIT extends BrowserTestBase {
     private static final Duration LONG = Duration.ofMinutes(2);
@@ -33,9 +33,9 @@ class ReleasesIT extends BrowserTestBase {
         super(3, "");
     }
 
-    /** Ten instances of an application, of which one is the first to get changes. */
+    /** Connects ten instances, of which one is labelled as the canary. */
     @BeforeAll
-    void applications_follow() throws Exception {
+    void connectInstances() throws Exception {
         others.publish("shop", "pool.max", "10");
         others.publish("shop", "app.json", "{\"currency\": \"EUR\"}");
         for (int i = 0; i < INSTANCES; i++) {
@@ -53,19 +53,19 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @AfterAll
-    void they_end() {
+    void disconnectInstances() {
         views.forEach(ConfigView::close);
         clients.forEach(ConfigClient::close);
     }
 
-    private long having(String value) {
+    private long countInstancesWith(String value) {
         return views.stream()
                 .filter(view -> value.equals(view.getString("pool.max", "")))
                 .count();
     }
 
     @Test
-    void a_change_goes_to_one_in_ten_then_to_all_and_is_taken_back() throws Exception {
+    void a_gray_release_reaches_one_instance_is_promoted_and_is_rolled_back() throws Exception {
         openKey("shop", "pool.max");
         browser.write("20");
         browser.pressWithControl("s");
@@ -86,7 +86,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("#arriving", "1 of 1 targeted instance has 20");
         browser.screenshot("gray");
-        assertThat(having("20")).isEqualTo(1);
+        assertThat(countInstancesWith("20")).isEqualTo(1);
         assertThat(others.text("shop", "pool.max")).isEqualTo("10");
 
         browser.click("#arriving button.primary", "Publish to all");
@@ -96,7 +96,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#tab-delivery");
         browser.see("#panel-delivery", "10 of 10 instances have 20");
         browser.screenshot("delivery");
-        assertThat(having("20")).isEqualTo(INSTANCES);
+        assertThat(countInstancesWith("20")).isEqualTo(INSTANCES);
 
         browser.click("#tab-history");
         browser.click(".versions button", "Version 1");
@@ -107,11 +107,11 @@ class ReleasesIT extends BrowserTestBase {
         browser.see("main .badge", "Version 3");
         browser.click("#tab-delivery");
         browser.see("#panel-delivery", "10 of 10 instances have 10");
-        assertThat(having("10")).isEqualTo(INSTANCES);
+        assertThat(countInstancesWith("10")).isEqualTo(INSTANCES);
     }
 
     @Test
-    void what_others_have_published_meanwhile_is_seen_before_all_get_something_else() throws Exception {
+    void promoting_over_a_concurrent_publish_requires_confirmation() throws Exception {
         others.publish("incident", "pool.max", "20");
         openKey("incident", "pool.max");
         browser.write("50");
@@ -136,7 +136,7 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
-    void who_can_not_use_a_value_is_named_with_the_reason() throws Exception {
+    void an_instance_that_rejects_a_value_is_listed_with_its_reason() throws Exception {
         others.publish("shop", "broken/pool.max", "1");
         try (ConfigClient client = ConfigClient.connect(ClientOptions.builder(cluster.server(2))
                         .connectTimeout(LONG)
@@ -158,7 +158,7 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
-    void everything_is_found_by_one_search() throws Exception {
+    void the_search_finds_keys_locks_and_actions() throws Exception {
         others.publish("shop", "half/remembered", "needle in a haystack");
         try (LockClient client = LockClient.connect(cluster.server(1));
                 LockLease lease = client.lock("haystack/7").acquire()) {
@@ -171,10 +171,10 @@ class ReleasesIT extends BrowserTestBase {
             browser.see("[role=option]", "haystack/7");
             browser.screenshot("search");
             browser.fill("dialog input", "shop/half");
-            browser.seeNoMore("[role=option]", "haystack/7");
+            browser.awaitAbsent("[role=option]", "haystack/7");
             browser.see("[role=option][aria-selected=true]", "shop/half/remembered");
             browser.press(Keys.ENTER);
-            browser.seeWritten("needle");
+            browser.seeEditorText("needle");
             browser.see("code-editor:focus-within");
             browser.pressWithControl("k");
             browser.fill("dialog input", "nothing has this");
@@ -184,13 +184,13 @@ class ReleasesIT extends BrowserTestBase {
             browser.press(Keys.ENTER);
             browser.see("dialog h2", "Force release haystack/7?");
             browser.press(Keys.ESCAPE);
-            browser.seeNoMore("dialog", "");
+            browser.awaitAbsent("dialog", "");
             lease.ensureValid();
         }
     }
 
     @Test
-    void files_become_keys_after_a_look_and_come_out_as_they_were() throws Exception {
+    void an_import_is_previewed_published_and_rolled_back() throws Exception {
         others.publish("files", "same.txt", "same");
         others.publish("files", "other.txt", "before");
         open("config/files");
@@ -224,7 +224,7 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
-    void a_draft_is_seen_by_others_and_published_later() throws Exception {
+    void a_draft_is_listed_and_published_later() throws Exception {
         others.publish("drafts", "limit", "1");
         openKey("drafts", "limit");
         browser.write("2");
@@ -234,7 +234,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("dialog button[name=draft]");
         browser.see("#proposed", "Ann");
         assertThat(others.text("drafts", "limit")).isEqualTo("1");
-        browser.see("#proposed a ~ time"); // as it gets longer each second, it would push the link away from the mouse
+        browser.see("#proposed a ~ time"); // the age grows every second, so it must follow the link
         browser.click("#proposed a");
         browser.see("#drafts .plan", "1 → 2");
         browser.click("#drafts button[name=publish]");
@@ -245,7 +245,7 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
-    void an_outdated_draft_is_taken_into_the_editor_and_joined_with_what_is_live() throws Exception {
+    void an_outdated_draft_is_merged_with_the_published_value_in_the_editor() throws Exception {
         others.publish("late", "pool", "max=1\nmin=1\n");
         openKey("late", "pool");
         browser.append("name=x");
@@ -259,18 +259,18 @@ class ReleasesIT extends BrowserTestBase {
         browser.screenshot("draft-outdated");
         browser.click("#drafts .merge", "pool");
         browser.see(".toast", "merged with the current version 2");
-        browser.seeWritten("name=x");
-        browser.seeWritten("max=9");
+        browser.seeEditorText("name=x");
+        browser.seeEditorText("max=9");
         browser.click("#publish");
         browser.seeDiff("max=9", "name=x");
         browser.click("#publish-now");
         browser.see("main .badge", "Version 3");
         assertThat(others.text("late", "pool")).isEqualTo("max=9\nmin=1\nname=x");
-        browser.seeNoMore("#proposed", "");
+        browser.awaitAbsent("#proposed", "");
     }
 
     @Test
-    void what_differs_from_another_namespace_is_seen_and_copied_there() throws Exception {
+    void differences_from_another_namespace_are_filtered_and_copied() throws Exception {
         for (String namespace : List.of("staging", "live")) {
             others.publish(namespace, "same", "1");
             others.publish(namespace, "pool.yaml", "min: 1\nmax: " + (namespace.equals("live") ? "10" : "25") + "\n");
@@ -281,7 +281,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.see(".kind[aria-pressed=true] strong", "2");
         browser.see("#sides mark", "25");
         browser.click(".kind", "Not in live");
-        browser.seeNoMore("#sides th", "pool.yaml");
+        browser.awaitAbsent("#sides th", "pool.yaml");
         browser.click("#sides thead input");
         browser.click(".kind", "Different values");
         browser.click("#sides .row-actions button");
@@ -300,7 +300,7 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
-    void marks_of_an_unfinished_merge_are_asked_about_whichever_way_they_come() throws Exception {
+    void conflict_markers_require_confirmation_in_a_restore_a_copy_and_a_draft() throws Exception {
         String marked = "<<<<<<< theirs\nmax=1\n=======\nmax=2\n>>>>>>> mine\n";
         others.publish("marks-test", "pool", marked);
         others.publish("marks-test", "pool", "max=1\n");
@@ -329,7 +329,7 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
-    void a_value_goes_through_the_environments_of_an_application_on_one_page() throws Exception {
+    void a_value_is_promoted_through_all_environments_on_one_page() throws Exception {
         for (String environment : List.of("test", "staging", "production")) {
             others.publish("till-" + environment, "pool.yaml", "min: 1\nmax: 10\n");
             others.publish("till-" + environment, "same", "1");

@@ -103,7 +103,7 @@ class RolloutsIT extends BrowserTestBase {
 
     private void closeDialog() {
         browser.click("#arrived");
-        browser.seeNoMore("dialog", "");
+        browser.awaitAbsent("dialog", "");
     }
 
     private void checkAccessibility(String screenshot) throws Exception {
@@ -151,18 +151,18 @@ class RolloutsIT extends BrowserTestBase {
         browser.see("main .outcome", name + " rejected pool.max. “exceeds the connection limit”");
         awaitInstancesWith("10", INSTANCES);
         browser.click("main button[name=dismiss]");
-        browser.seeNoMore("main .rollout-header", "");
+        browser.awaitAbsent("main .rollout-header", "");
         open("config/rejected?tab=releases");
         browser.see("#releases .rollout-row", "Rolled back at step 1. " + name + " rejected pool.max");
-        browser.seeNoMore("#releases", "Gray release");
+        browser.awaitAbsent("#releases", "Gray release");
         browser.click("#releases .rollout-row button", "Details");
         browser.click("#releases summary");
         browser.see("#releases .rollout-events", "Step 1 selected 1 of 4 instances. " + name);
         checkAccessibility("rollout-history");
-        speak("zh", "配置");
+        setLanguage("zh", "配置");
         browser.see("#releases .outcome", name + " 拒绝了 pool.max");
         checkAccessibility("rollout-history-zh");
-        speak("en", "Configuration");
+        setLanguage("en", "Configuration");
         open("home");
         browser.see("#timeline li", "Rollout 1 ended automatically");
     }
@@ -262,7 +262,7 @@ class RolloutsIT extends BrowserTestBase {
     @Order(Integer.MAX_VALUE) // creates users
     void the_reviewer_sees_the_plan_and_publishing_the_draft_starts_the_rollout() throws Exception {
         subscribe("reviewed");
-        others.makeAdministrator("ann", PASSWORD);
+        others.createAdministrator("ann", PASSWORD);
         ConcurrentEditor ann = others.as("ann", PASSWORD);
         ann.send("PUT", "access/users/ben", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
         ann.send("PUT", "namespaces/reviewed/settings", "{'review': true}");

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /**
- * The ten minutes of {@code docs/run/security.md}: its own commands, typed at a terminal with the program that people
- * download, open three servers for a team. Only places are others.
+ * Runs the setup commands of {@code docs/run/security.md} in a terminal, with the packaged distribution and three
+ * servers. Only paths and URLs are replaced.
  */
 @Tag("e2e")
 class SecurityPageIT {
     private static final String PASSWORD = "correct horse";
     private static final int SERVERS = 3;
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(sh|yaml)\\n(.*?)^```$");
-    /** A question ends the text, since the program waits. */
+    /** A prompt is at the end of the output, because the command waits for input. */
     private static final Pattern QUESTION = Pattern.compile(
             "(?:^|\\n)(New password for \\w+|Repeat the password|Password for \\w+|User name for \\S+): $");
 
@@ -54,14 +54,14 @@ class SecurityPageIT {
         }
     }
 
-    /** What the page says to type or to write, in its order. */
+    /** Returns the page's code blocks, in order. */
     private static List<String> blocks() throws IOException {
         String page = Files.readString(Repository.ROOT.resolve("docs/run/security.md"));
         String section = page.substring(page.indexOf("\n## Enabling TLS"), page.indexOf("\n## Authentication by port"));
         return BLOCK.matcher(section).results().map(block -> block.group(2)).toList();
     }
 
-    /** Runs commands at a terminal, and answers what they ask. */
+    /** Runs commands in a terminal, and responds to their prompts. */
     private String type(String commands, Path bin, String api) throws Exception {
         Path script = Files.writeString(dir.resolve("commands.sh"), commands);
         ProcessBuilder shell =
@@ -71,24 +71,24 @@ class SecurityPageIT {
         shell.environment()
                 .putAll(Map.of("PATH", bin + ":" + System.getenv("PATH"), "HOME", dir.toString(), "LATCHKEY_API", api));
         Process typing = shell.start();
-        StringBuilder said = new StringBuilder();
+        StringBuilder output = new StringBuilder();
         try (Reader out = typing.inputReader();
                 Writer in = typing.outputWriter()) {
             for (int next = out.read(); next >= 0; next = out.read()) {
-                said.append((char) next);
-                Matcher question = QUESTION.matcher(said);
+                output.append((char) next);
+                Matcher question = QUESTION.matcher(output);
                 if (next == ' ' && question.find()) {
                     in.write((question.group(1).startsWith("User name") ? "ann" : PASSWORD) + "\n");
                     in.flush();
                 }
             }
         }
-        assertThat(typing.waitFor()).as(said.toString()).isZero();
-        return said.toString();
+        assertThat(typing.waitFor()).as(output.toString()).isZero();
+        return output.toString();
     }
 
     @Test
-    void its_commands_open_three_servers_for_a_team() throws Exception {
+    void the_documented_commands_enable_tls_and_authentication_on_three_servers() throws Exception {
         Path bin = bin();
         List<String> blocks = blocks();
         assertThat(blocks).hasSize(4);
@@ -101,18 +101,18 @@ class SecurityPageIT {
                 cluster.restart(server);
             }
             String api = cluster.api(2).replace("http://127.0.0.1", "https://localhost");
-            String said = type(blocks.get(3).replace("https://config.example:8080", api), bin, api);
-            assertThat(said)
+            String output = type(blocks.get(3).replace("https://config.example:8080", api), bin, api);
+            assertThat(output)
                     .contains("signed in to " + api + " as ann until", "created user ben with roles: editor")
                     .contains("yes: role editor allows: write config:")
                     .containsPattern("ann +127.0.0.1 +http +make +config:orders/pool.max +done");
             assertThat(dir.resolve("billing.token")).content().startsWith("lk_").hasLineCount(1);
-            seeByBrowser(cluster);
+            assertSignInOnAllServers(cluster);
         }
     }
 
-    /** Who has signed in at one server has signed in at all: browsers send the cookie to each port of a host. */
-    private static void seeByBrowser(Cluster cluster) {
+    /** One sign-in covers all servers, because browsers send a cookie to every port of a host. */
+    private static void assertSignInOnAllServers(Cluster cluster) {
         try (Browser browser = new Browser()) {
             for (int server = 1; server <= SERVERS; server++) {
                 browser.open(cluster.api(server).replace("http://127.0.0.1", "https://localhost")
@@ -122,9 +122,9 @@ class SecurityPageIT {
                     browser.fill(".door input[name=password]", PASSWORD);
                     browser.press(Keys.ENTER);
                 }
-                browser.seeWritten("17");
+                browser.seeEditorText("17");
             }
-            assertThat(browser.complaints()).isEmpty();
+            assertThat(browser.consoleErrors()).isEmpty();
         }
     }
 }

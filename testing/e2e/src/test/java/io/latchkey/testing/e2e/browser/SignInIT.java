@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** People sign in to the admin UI, and see what they may see. */
+/** Sign-in, permissions and the Access page. */
 @Tag("e2e")
 class SignInIT extends BrowserTestBase {
     private static final String PASSWORD = "correct horse";
-    private static final String DOOR = ".door";
+    private static final String SIGN_IN_PAGE = ".door";
     private static final List<String> PARTS = List.of("users", "roles", "tokens", "why", "audit");
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -38,7 +38,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @BeforeAll
-    void the_first_user_is_made_by_the_page() throws Exception {
+    void createFirstUser() throws Exception {
         others.publish("orders", "pool.max", "17");
         others.publish("orders", "proxied", "1");
         open("home");
@@ -50,7 +50,7 @@ class SignInIT extends BrowserTestBase {
         browser.fill("dialog input[name=again]", "another horse");
         browser.press(Keys.ENTER);
         browser.see("dialog .banner.bad", "do not match");
-        browser.seeNoMore("#open-port", ""); // without users, each port is open
+        browser.awaitAbsent("#open-port", ""); // without users, the warning does not apply
         browser.fill("dialog input[name=again]", PASSWORD);
         browser.press(Keys.ENTER);
         browser.fill(
@@ -71,7 +71,7 @@ class SignInIT extends BrowserTestBase {
         return client.send(request, BodyHandlers.ofString()).statusCode();
     }
 
-    /** What an administrator does by other means. */
+    /** Creates or updates a user through the API. */
     private void putUser(String name, String password, String role) throws IOException, InterruptedException {
         String body = "{\"password\": \"%s\", \"roles\": [\"%s\"]}".formatted(password, role);
         assertThat(send("PUT", "access/users/" + name, body, administrator())).isEqualTo(200);
@@ -85,7 +85,7 @@ class SignInIT extends BrowserTestBase {
         return "Basic " + Base64.getEncoder().encodeToString((name + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Opens a page as somebody who has not signed in before. */
+    /** Opens a page with a new sign-in. */
     private void openAs(String name, String password, String page) {
         browser.forgetCookies();
         open(page);
@@ -100,7 +100,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void who_signs_in_is_where_he_wanted_to_go_and_may_sign_out() {
+    void sign_in_returns_to_the_requested_page_and_sign_out_hides_it() {
         browser.forgetCookies();
         open("config/orders/pool.max");
         signIn("ann", "wrong horse");
@@ -108,7 +108,7 @@ class SignInIT extends BrowserTestBase {
         browser.press(Keys.ESCAPE, Keys.ESCAPE);
         assertThat(browser.focusIsOn(".door *")).isTrue();
         signIn("ann", PASSWORD);
-        browser.seeWritten("17");
+        browser.seeEditorText("17");
         assertThat(browser.run("return JSON.stringify(localStorage) + JSON.stringify(sessionStorage) +"
                                 + " document.cookie")
                         .toString())
@@ -116,7 +116,7 @@ class SignInIT extends BrowserTestBase {
         browser.click("#account");
         browser.click("#sign-out");
         browser.see(".door");
-        browser.seeNoMore("h1", "pool.max");
+        browser.awaitAbsent("h1", "pool.max");
     }
 
     @Test
@@ -142,12 +142,12 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void people_sign_in_and_edit_below_a_path_of_a_proxy() throws Exception {
+    void sign_in_and_editing_work_behind_a_proxy_with_a_path_prefix() throws Exception {
         browser.forgetCookies();
         try (PathProxy proxy = new PathProxy(URI.create(cluster.api(1)))) {
             browser.open(proxy.address() + "/#/config/orders/proxied");
             signIn("ann", PASSWORD);
-            browser.seeWritten("1");
+            browser.seeEditorText("1");
             browser.append("2");
             browser.click("#publish");
             browser.click("#publish-now");
@@ -156,8 +156,8 @@ class SignInIT extends BrowserTestBase {
         }
     }
 
-    /** Of a namespace; asks for values that change without a second person. */
-    private void endReviews() {
+    /** Clears the review setting of the displayed namespace. */
+    private void requestDisablingReviews() {
         browser.click("#namespace-menu");
         browser.click("[role=menuitem]", "Settings");
         browser.click("dialog input[name=review]");
@@ -166,23 +166,23 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void two_people_end_reviews() throws Exception {
+    void disabling_reviews_requires_two_users() throws Exception {
         putUser("bea", PASSWORD, "admin");
         assertThat(send("PUT", "namespaces/bank", "{}", administrator())).isEqualTo(201);
         assertThat(send("PUT", "namespaces/bank/settings", "{\"review\": true}", administrator()))
                 .isEqualTo(200);
         openAs("ann", PASSWORD, "config/bank");
         browser.see("main .badge", "approval required");
-        endReviews();
+        requestDisablingReviews();
         browser.see(".toast", "when a second user makes the same request");
         openAs("bea", PASSWORD, "config/bank");
-        endReviews();
+        requestDisablingReviews();
         browser.see(".toast", "were saved");
-        browser.seeNoMore("main .badge", "approval required");
+        browser.awaitAbsent("main .badge", "approval required");
     }
 
     @Test
-    void one_changes_ones_password_and_goes_on() throws Exception {
+    void a_user_changes_their_own_password() throws Exception {
         putUser("pat", PASSWORD, "viewer");
         openAs("pat", PASSWORD, "home");
         browser.click("#account");
@@ -199,7 +199,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void a_viewer_is_offered_what_he_may_do() {
+    void a_viewer_is_offered_only_permitted_actions() {
         openAs("ann", PASSWORD, "access");
         browser.click("#new-user");
         browser.fill("dialog input[name=user]", "vic");
@@ -213,20 +213,20 @@ class SignInIT extends BrowserTestBase {
         browser.see("#publish");
         openAs("vic", PASSWORD, "config/orders/pool.max");
         browser.see("#fixed", "no rule of vic (viewer) allows: write config:orders/pool.max");
-        browser.seeNoMore("#publish, #key-menu, #new-key, #new-namespace", "");
+        browser.awaitAbsent("#publish, #key-menu, #new-key, #new-namespace", "");
         browser.append("typed");
-        assertThat(browser.written()).isEqualTo("17");
+        assertThat(browser.editorText()).isEqualTo("17");
         browser.screenshot("viewer");
         go("home");
         browser.see("table td", "leader");
-        browser.seeNoMore(".heading button", "");
+        browser.awaitAbsent(".heading button", "");
         go("access");
         browser.see("h2", "Tokens");
-        browser.seeNoMore("main nav", "Users");
+        browser.awaitAbsent("main nav", "Users");
     }
 
     @Test
-    void a_colleague_may_edit_one_namespace_from_the_start() throws Exception {
+    void a_new_user_is_granted_write_access_to_one_namespace() throws Exception {
         openAs("ann", PASSWORD, "access/users");
         browser.click("#new-user");
         browser.fill("dialog input[name=user]", "eve");
@@ -242,11 +242,11 @@ class SignInIT extends BrowserTestBase {
         browser.press(Keys.ESCAPE);
         openAs("eve", PASSWORD, "config/orders/pool.max");
         browser.see("#publish");
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("/cluster - ")); // not shown to eve
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/cluster - ")); // not shown to eve
     }
 
     @Test
-    void roles_are_made_given_and_explained_and_users_are_disabled_and_removed() throws Exception {
+    void roles_are_created_assigned_and_explained_and_users_are_disabled_and_removed() throws Exception {
         putUser("tom", PASSWORD, "viewer");
         openAs("ann", PASSWORD, "access/roles");
         browser.click("#new-role");
@@ -257,7 +257,7 @@ class SignInIT extends BrowserTestBase {
         browser.fill("dialog textarea", "write orders");
         browser.see("dialog .banner.warn", "but not read: config:orders");
         browser.choose("dialog select[name=edits]", "orders");
-        browser.seeNoMore("dialog .banner.warn", "");
+        browser.awaitAbsent("dialog .banner.warn", "");
         browser.screenshot("new-role");
         browser.click("dialog button.primary");
         browser.see("td .mono", "orders");
@@ -284,62 +284,62 @@ class SignInIT extends BrowserTestBase {
         browser.see("td .badge", "disabled");
         browser.click("button[aria-label='Remove tom']");
         browser.click("dialog button.danger");
-        browser.seeNoMore("th", "tom");
+        browser.awaitAbsent("th", "tom");
         browser.click("main nav a", "Roles");
         browser.click("button[aria-label='Remove team']");
         browser.click("dialog button.danger");
-        browser.seeNoMore("th", "team");
+        browser.awaitAbsent("th", "team");
         browser.click("button[aria-label='Reset anonymous']");
         browser.click("dialog button.primary");
         browser.see("dialog .banner.bad", "already has its default rules");
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.matches(".*status of 4(00|09).*"));
+        assertThat(browser.consoleErrors()).allMatch(error -> error.matches(".*status of 4(00|09).*"));
     }
 
     @Test
-    void the_client_port_is_shut_and_opened_again_by_a_button_each() throws Exception {
+    void anonymous_access_to_the_client_port_is_disabled_and_enabled_again() throws Exception {
         openAs("ann", PASSWORD, "home");
         browser.see("#open-port", "unauthenticated clients can change all data");
-        wearAndCheck("open port", "open-port", "light", "dark", "header");
-        wear("auto");
+        checkInBothThemes("open port", "open-port", "light", "dark", "header");
+        setTheme("auto");
         browser.click("#open-port a");
         browser.see("#client-port", "unauthenticated clients can change all data");
-        try (ZooKeeper stranger = StockClients.connect(cluster.server(1))) {
+        try (ZooKeeper anonymous = StockClients.connect(cluster.server(1))) {
             browser.click("#close-port");
-            browser.see("#strangers td", "0x" + Long.toHexString(stranger.getSessionId()));
+            browser.see("#strangers td", "0x" + Long.toHexString(anonymous.getSessionId()));
             browser.screenshot("close-port");
-            stranger.getChildren("/config", false);
+            anonymous.getChildren("/config", false);
             browser.click("dialog button.danger");
             browser.see("#client-port", "requires authentication");
-            assertThatThrownBy(() -> stranger.getChildren("/config", false))
+            assertThatThrownBy(() -> anonymous.getChildren("/config", false))
                     .isInstanceOf(KeeperException.NoAuthException.class);
             go("home");
             browser.see("table td", "leader");
-            browser.seeNoMore("#open-port", "");
+            browser.awaitAbsent("#open-port", "");
             go("access");
             browser.click("#reopen-port");
             browser.see("dialog li", "write config:");
             browser.screenshot("reopen-port");
             browser.click("dialog button.danger");
             browser.see("#close-port");
-            stranger.getChildren("/config", false);
+            anonymous.getChildren("/config", false);
         }
         browser.click("main nav a", "Roles");
-        browser.seeNoMore("th", "anonymous-when-open");
+        browser.awaitAbsent("th", "anonymous-when-open");
     }
 
     @Test
-    void who_may_not_see_the_servers_sees_his_namespaces_and_no_way_to_a_refusal() throws Exception {
+    void a_user_without_cluster_permission_sees_only_their_namespaces() throws Exception {
         putUser("sam", PASSWORD, "service");
         openAs("sam", PASSWORD, "home");
         browser.see(".own-names a", "orders");
-        browser.seeNoMore("nav.main", "Clients");
+        browser.awaitAbsent("nav.main", "Clients");
         browser.run("location.hash = '#/sessions'");
         browser.see("main .banner.bad", "no rule of sam (service) allows: read server");
         browser.see("#health", "No permission to view cluster status");
         browser.screenshot("not-shown");
         go("config");
         browser.see("[role=treeitem]", "pool.max");
-        assertThat(browser.complaints()).allMatch(complaint -> complaint.contains("status of 403"));
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 403"));
     }
 
     @Test
@@ -357,12 +357,12 @@ class SignInIT extends BrowserTestBase {
         assertThat(send("GET", "namespaces/orders/keys/pool.max", "", token)).isEqualTo(200);
         browser.click("button[aria-label='Revoke billing']");
         browser.click("dialog button.danger");
-        browser.seeNoMore("th", "billing");
+        browser.awaitAbsent("th", "billing");
         assertThat(send("GET", "namespaces/orders/keys/pool.max", "", token)).isEqualTo(401);
     }
 
     @Test
-    void a_person_is_signed_out_by_all_names_and_the_tokens_that_stay_are_found() throws Exception {
+    void sign_out_covers_linked_accounts_and_their_remaining_tokens_are_listed() throws Exception {
         putUser("sid", PASSWORD, "viewer");
         putUser("sid-adm", PASSWORD, "viewer");
         String sid = basic("sid");
@@ -390,10 +390,10 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void what_one_has_typed_is_kept_when_the_sign_in_ends() throws Exception {
+    void edits_survive_an_expired_sign_in() throws Exception {
         putUser("eva", PASSWORD, "editor");
         openAs("eva", PASSWORD, "config/orders/pool.max");
-        browser.seeWritten("17");
+        browser.seeEditorText("17");
         browser.see("#publish");
         browser.write("18");
         browser.click("#publish");
@@ -403,17 +403,17 @@ class SignInIT extends BrowserTestBase {
         browser.screenshot("sign-in-again");
         assertThat(browser.focusIsOn(".door input[name=password]")).isTrue();
         browser.press("another horse", Keys.ENTER);
-        browser.seeNoMore(".door", "");
+        browser.awaitAbsent(".door", "");
         browser.click("#publish-now");
         browser.see("main", "by eva");
-        browser.seeWritten("18");
+        browser.seeEditorText("18");
         putUser("eva", PASSWORD, "editor");
         openAs("ann", PASSWORD, "config/orders/pool.max");
         browser.click("#tab-history");
         browser.click(".trail a");
         browser.see("td", "eva");
         browser.click("td a", "config:orders/pool.max");
-        browser.seeWritten("18");
+        browser.seeEditorText("18");
         browser.write("17");
         browser.click("#publish");
         browser.click("#publish-now");
@@ -421,7 +421,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void who_is_removed_while_he_writes_keeps_his_text() throws Exception {
+    void a_removed_user_can_download_unpublished_edits() throws Exception {
         putUser("tom", PASSWORD, "editor");
         openAs("tom", PASSWORD, "config/orders/pool.max");
         browser.see("#publish");
@@ -436,13 +436,13 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void records_are_found_by_a_part_of_a_name_in_any_case() throws Exception {
+    void audit_records_are_filtered_by_case_insensitive_substring_and_exported() throws Exception {
         putUser("zoe", PASSWORD, "editor");
         openAs("ann", PASSWORD, "access/audit");
         browser.fill("main input[name=target]", "ZOE");
         browser.press(Keys.ENTER);
         browser.see("td", "user zoe");
-        browser.seeNoMore("td", "session");
+        browser.awaitAbsent("td", "session");
         browser.fill("main input[name=who]", "AN");
         browser.press(Keys.ENTER);
         browser.see("td", "user zoe");
@@ -459,7 +459,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void records_are_found_by_action_and_time_also_after_a_reload() throws Exception {
+    void audit_filters_by_action_and_time_survive_a_reload() throws Exception {
         putUser("yan", PASSWORD, "editor");
         assertThat(send("DELETE", "access/users/yan", "", administrator())).isEqualTo(204);
         openAs("ann", PASSWORD, "access/audit");
@@ -467,12 +467,12 @@ class SignInIT extends BrowserTestBase {
         browser.choose("main select[name=action]", "delete");
         browser.choose("main input[name=since]", "2020-01-01T00:00");
         browser.click("main form button[type=submit]");
-        browser.seeNoMore("main td", "create");
+        browser.awaitAbsent("main td", "create");
         browser.see("main td", "user yan");
         browser.screenshot("audit-filtered");
         browser.reload();
         browser.see("main td", "user yan");
-        browser.seeNoMore("main td", "create");
+        browser.awaitAbsent("main td", "create");
         assertThat(browser.run("return document.querySelector('main select[name=action]').value"))
                 .isEqualTo("delete");
         assertThat(browser.run("return document.querySelector('main input[name=since]').value"))
@@ -482,44 +482,44 @@ class SignInIT extends BrowserTestBase {
         browser.see("main", "No records.");
     }
 
-    /** The sign-in page shows its choices, the others have them behind a button. */
-    private void wear(String theme, String header) {
-        if (header.equals(DOOR)) {
-            browser.choose(DOOR + " select[name=theme]", theme);
+    /** The sign-in page shows the theme selector directly, and other pages in a menu. */
+    private void setTheme(String theme, String header) {
+        if (header.equals(SIGN_IN_PAGE)) {
+            browser.choose(SIGN_IN_PAGE + " select[name=theme]", theme);
         } else {
-            wear(theme);
+            setTheme(theme);
         }
     }
 
-    private void wearAndCheck(String what, String screenshot, String theme, String otherTheme, String header)
+    private void checkInBothThemes(String what, String screenshot, String theme, String otherTheme, String header)
             throws IOException {
-        AccessibilityCheck looks = new AccessibilityCheck(browser);
-        wear(theme, header);
-        looks.check(what + ", " + theme, screenshot + "-" + theme);
-        wear(otherTheme, header);
-        looks.checkColours(what + ", " + otherTheme);
+        AccessibilityCheck accessibility = new AccessibilityCheck(browser);
+        setTheme(theme, header);
+        accessibility.check(what + ", " + theme, screenshot + "-" + theme);
+        setTheme(otherTheme, header);
+        accessibility.checkContrast(what + ", " + otherTheme);
     }
 
     @Test
-    void axe_finds_nothing_on_the_pages_about_access() throws IOException {
+    void the_sign_in_and_access_pages_pass_axe() throws IOException {
         browser.forgetCookies();
         open("access/users");
         browser.see(".door h1", "Sign in");
-        wearAndCheck("sign in, en", "door-en", "light", "dark", DOOR);
-        browser.choose(DOOR + " select[name=language]", "zh");
+        checkInBothThemes("sign in, en", "door-en", "light", "dark", SIGN_IN_PAGE);
+        browser.choose(SIGN_IN_PAGE + " select[name=language]", "zh");
         browser.see(".door h1", "登录");
-        wearAndCheck("sign in, zh", "door-zh", "dark", "light", DOOR);
+        checkInBothThemes("sign in, zh", "door-zh", "dark", "light", SIGN_IN_PAGE);
         signIn("ann", PASSWORD);
         browser.see("#account", "ann");
         for (String part : PARTS) {
             browser.run("location.hash = '#/access/' + args[0];", part);
             browser.see(".tabs a[aria-current][href$='" + part + "']");
-            speak("en", "Home");
-            wearAndCheck(part + ", en", "access-" + part + "-en", "light", "dark", "header");
-            speak("zh", "首页");
-            wearAndCheck(part + ", zh", "access-" + part + "-zh", "dark", "light", "header");
+            setLanguage("en", "Home");
+            checkInBothThemes(part + ", en", "access-" + part + "-en", "light", "dark", "header");
+            setLanguage("zh", "首页");
+            checkInBothThemes(part + ", zh", "access-" + part + "-zh", "dark", "light", "header");
         }
-        speak("en", "Home");
-        wear("auto");
+        setLanguage("en", "Home");
+        setTheme("auto");
     }
 }

@@ -12,14 +12,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What somebody writes goes where the page says, is not lost, and what he looks for is found. */
+/** Unpublished edits keep their target and survive conflicts, and names are displayed and filtered correctly. */
 @Tag("e2e")
 class UnsavedEditsIT extends BrowserTestBase {
     UnsavedEditsIT() {
         super(1, "");
     }
 
-    /** A file of so many lines, of which some are different. */
+    /** Returns 200 lines, with the word in the listed ones. */
     private static String lines(String word, int... changed) {
         return IntStream.rangeClosed(1, 200)
                 .mapToObj(i -> "line" + i + "=" + (IntStream.of(changed).anyMatch(c -> c == i) ? word : "same"))
@@ -27,7 +27,7 @@ class UnsavedEditsIT extends BrowserTestBase {
     }
 
     @Test
-    void who_stays_in_a_namespace_reads_its_name_and_publishes_there() throws Exception {
+    void cancelling_a_namespace_switch_keeps_the_selector_and_the_publish_target() throws Exception {
         others.publish("production", "pool", "10");
         others.publish("staging", "pool", "1");
         openKey("production", "pool");
@@ -52,11 +52,11 @@ class UnsavedEditsIT extends BrowserTestBase {
         assertThat(others.text("staging", "pool")).isEqualTo("1");
     }
 
-    /** Publishes from the dialog for conflicts, after another has changed the first line and many below. */
-    private void meetConflict(String key) throws IOException, InterruptedException {
+    /** Opens the conflict dialog, after another user has changed the first line and several later ones. */
+    private void provokeConflict(String key) throws IOException, InterruptedException {
         others.publish("kept", key, lines("old"));
         openKey("kept", key);
-        browser.seeWritten("line1=same");
+        browser.seeEditorText("line1=same");
         browser.run("""
                 const editor = document.querySelector('code-editor');
                 const text = editor.view.state.doc.line(1);
@@ -73,25 +73,25 @@ class UnsavedEditsIT extends BrowserTestBase {
     }
 
     @Test
-    void a_comparison_says_that_more_has_changed_below_and_leads_there() throws Exception {
-        meetConflict("long.properties");
+    void a_diff_indicates_further_changes_and_scrolls_to_them() throws Exception {
+        provokeConflict("long.properties");
         browser.screenshot("conflict-below");
         browser.see(".conflict .below", "More changes below: ");
         for (int i = 0; i < 3; i++) {
             browser.run("document.querySelector('.conflict .below:not([hidden])')?.click();"
                     + "await new Promise(drawn => requestAnimationFrame(() => requestAnimationFrame(drawn)));");
         }
-        browser.seeNoMore(".conflict .below", "");
+        browser.awaitAbsent(".conflict .below", "");
         browser.await("return [...document.querySelectorAll('.conflict diff-view')][0].shadowRoot"
                 + ".querySelector('.cm-merge-b').innerText.includes('line180=theirs')");
     }
 
     @Test
-    void the_comment_is_kept_while_one_chooses_between_marks() throws Exception {
-        meetConflict("marked.properties");
+    void the_comment_survives_resolving_merge_conflicts() throws Exception {
+        provokeConflict("marked.properties");
         browser.click("#merge");
-        browser.seeNoMore("dialog", "");
-        browser.seeWritten("<<<<<<<");
+        browser.awaitAbsent("dialog", "");
+        browser.seeEditorText("<<<<<<<");
         browser.click("#publish");
         browser.see("dialog .banner", "conflict markers");
         assertThat(browser.run("return document.querySelector('dialog input[name=comment]').value"))
@@ -99,7 +99,7 @@ class UnsavedEditsIT extends BrowserTestBase {
     }
 
     @Test
-    void text_with_marks_of_an_unfinished_merge_is_published_by_those_alone_who_say_so() throws Exception {
+    void publishing_conflict_markers_requires_confirmation() throws Exception {
         others.publish("kept", "half.txt", "a: 1");
         openKey("kept", "half.txt");
         browser.write("a: 2\n>>>>>>> main");
@@ -115,7 +115,7 @@ class UnsavedEditsIT extends BrowserTestBase {
     }
 
     @Test
-    void a_name_that_turns_the_direction_of_writing_is_shown_as_what_it_is() throws Exception {
+    void bidirectional_control_characters_in_a_key_name_are_escaped() throws Exception {
         others.publish("turned", "\u202Egnp.exe", "1");
         open("config/turned");
         browser.see("[role=treeitem]", "[U+202E]gnp.exe");
@@ -124,7 +124,7 @@ class UnsavedEditsIT extends BrowserTestBase {
     }
 
     @Test
-    void who_restores_later_than_somebody_publishes_is_told_and_sees_what_comes_back() throws Exception {
+    void a_restore_after_a_concurrent_publish_shows_the_new_diff_first() throws Exception {
         others.publish("kept", "restored", "one");
         others.publish("kept", "restored", "two");
         openKey("kept", "restored");
@@ -146,7 +146,7 @@ class UnsavedEditsIT extends BrowserTestBase {
     }
 
     @Test
-    void a_lock_is_found_by_a_part_of_its_name_or_owner_in_any_case() throws Exception {
+    void locks_are_filtered_by_a_case_insensitive_substring_of_name_or_owner() throws Exception {
         ClientOptions.Builder options = ClientOptions.builder(cluster.server(1))
                 .sessionTimeout(Duration.ofMinutes(2))
                 .owner("Billing-7");
@@ -156,7 +156,7 @@ class UnsavedEditsIT extends BrowserTestBase {
             open("locks");
             browser.see("#locks th", "orders/42");
             browser.fill("main input[type=search]", "ORDERS");
-            browser.seeNoMore("#locks th", "report");
+            browser.awaitAbsent("#locks th", "report");
             browser.see("#locks th", "orders/42");
             browser.fill("main input[type=search]", "billing ");
             browser.see("#locks th", "report");

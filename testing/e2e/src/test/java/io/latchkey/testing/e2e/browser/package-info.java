@@ -1,2 +1,2 @@
-/** The admin UI as people use it, in a real browser against a real node. */
+/** Tests of the admin UI in a real browser against real servers. */
 package io.latchkey.testing.e2e.browser;
