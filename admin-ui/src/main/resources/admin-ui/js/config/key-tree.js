@@ -24,9 +24,10 @@ const OVERSCAN = 8;
 function useFolders(filter, selected) {
   const [open, setOpen] = useState(() => new Set(route.value.query.get('open')?.split(',').filter(Boolean)));
   const [closed, setClosed] = useState(/** @type {Set<string>} */ (new Set()));
-  useEffect(() => { if (selected) setOpen(old => new Set([...old, ...parentFolders(selected)])); }, [selected]);
   useEffect(() => setClosed(new Set()), [filter]);
   const above = selected ? parentFolders(selected) : [];
+  // A new set rebuilds all rows.
+  useEffect(() => setOpen(old => (above.every(path => old.has(path)) ? old : new Set([...old, ...above]))), [selected]);
   const inUrl = [...open].filter(path => !above.includes(path)).slice(0, URL_FOLDERS_MAX).join(',');
   useEffect(() => setQuery({ open: inUrl }, true), [inUrl]);
   const flip = path => (filter ? setClosed : setOpen)(old => {

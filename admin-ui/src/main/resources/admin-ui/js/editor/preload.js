@@ -7,8 +7,11 @@ export { languageOf } from './base.js';
 
 /** Creates and discards a hidden editor to run CodeMirror's one-time initialization. */
 function warmUp(m) {
-  const host = new CodeEditor();
-  host.make(m, createShadowRoot(host)).destroy();
+  const host = document.body.appendChild(Object.assign(document.createElement('div'), { className: 'unseen' }));
+  const view = new CodeEditor().make(m, createShadowRoot(host));
+  view.coordsAtPos(0); // the first layout loads the styles and fonts
+  view.destroy();
+  host.remove();
 }
 
 const whenIdle = globalThis.requestIdleCallback ?? (act => setTimeout(act, 200));

@@ -100,10 +100,7 @@ export const sortNaturally = names => names.map(name => [naturalSortKey(name), n
  */
 function naturally(siblings) {
   if (siblings.length < 2 || !siblings.some(one => /\d/.test(one.row.name))) return siblings;
-  const order = new Map(siblings.map(one => [one, naturalSortKey(one.row.name)]));
-  /** @param {T} one */
-  const place = one => order.get(one) ?? '';
-  return siblings.sort((a, b) => (place(a) < place(b) ? -1 : place(a) > place(b) ? 1 : 0));
+  return siblings.map(one => ({ one, order: naturalSortKey(one.row.name) })).sort((a, b) => (a.order < b.order ? -1 : Number(a.order > b.order))).map(({ one }) => one);
 }
 
 /**
