@@ -128,7 +128,8 @@ function Confirmation({ change, rollouts, onResult }) {
   const ready = !busy && policy && keys.length > 0 && validation.known && recipients.ready && (!fresh || (plan !== null && preview.ready));
   const count = kind => formatNumber(chosen.filter(step => step.kind === kind).length);
   const releases = useMemo(() => splitIntoReleases(chosen).length, [chosen]);
-  const label = stored?.label ?? t(proposes ? 'publish.propose' : plan?.at ? 'rollout.schedule' : plan || (fresh && planForm.stepped) ? 'rollout.start' : first ? 'publish.first' : 'publish.now', { ns });
+  const deletes = fresh && chosen.every(step => !step.after);
+  const label = stored?.label ?? t(proposes ? 'publish.propose' : plan?.at ? 'rollout.schedule' : plan || (fresh && planForm.stepped) ? 'rollout.start' : first ? 'publish.first' : deletes ? 'remove.now' : 'publish.now', { ns });
   const failure = /** @type {any} */ (error ?? policyError);
   return html`<form class="change-form" onSubmit=${submit}><div class="part change-body">
       <p><strong class="ns" data-color=${colorOf(ns)}>${t('carry.text', { to: ns, changed: count('changed'), fresh: count('new'), gone: count('gone') })}</strong></p>
@@ -156,7 +157,7 @@ function Confirmation({ change, rollouts, onResult }) {
       <div class="signature"><${AuthorField} /><label class="field"><span>${t('sign.comment')}</span>
         <input name="comment" maxlength="500" required=${override} value=${form.comment ?? ''} onInput=${e => update({ comment: e.target.value })} /></label></div>`}
     <div class="actions">
-      <button id="publish-now" class="primary" type="submit" disabled=${!ready || invalid || blocked}>${label}</button>
+      <button id="publish-now" class=${deletes && !proposes ? 'danger' : 'primary'} type="submit" disabled=${!ready || invalid || blocked}>${label}</button>
       ${!stored && !proposes && html`<button type="submit" name="draft" disabled=${!ready}>${t('publish.draft')}</button>`}
       <button type="button" onClick=${closeChange}>${t('cancel')}</button></div>
   </form>`;

@@ -15,10 +15,10 @@ const ValueField = ({ step: { key, after }, onEdit }) => html`<textarea class="m
   onInput=${e => onEdit(key, { value: e.target.value.replaceAll('\n', lineEnd(after.value)), encoding: 'utf-8' })}></textarea>`;
 
 /**
- * @param {{steps: import('../logic/plan.js').Step[], open?: string, left?: string[], onLeft?: any, onEdit?: any}} props `open`: initially expanded key;
+ * @param {{steps: import('../logic/plan.js').Step[], open?: string, left?: string[], onLeft?: any, onEdit?: any, linkOf?: any}} props `open`: initially expanded key;
  *   `left`: keys that the user excluded
  */
-export function PlanTable({ steps, open = '', left = [], onLeft, onEdit }) {
+export function PlanTable({ steps, open = '', left = [], onLeft, onEdit, linkOf }) {
   const [seen, setSeen] = useState(open);
   const [shown, setShown] = useState(PAGE);
   const diff = ({ key, before, after }) => html`<tr key="seen"><td colspan="5"><${ValueDiff} name=${key} before=${before ?? ABSENT} after=${after ?? ABSENT}
@@ -26,7 +26,7 @@ export function PlanTable({ steps, open = '', left = [], onLeft, onEdit }) {
   return html`<table class="plan stacked"><tbody>${steps.slice(0, shown).map(step => html`<tr key=${step.key}>
       ${onLeft && steps.length > 1 && html`<td><input type="checkbox" aria-label=${step.key} checked=${!left.includes(step.key)}
         onChange=${e => onLeft(e.target.checked ? left.filter(key => key !== step.key) : [...left, step.key])} /></td>`}
-      <th scope="row" class="mono long">${escapeInvisible(step.key)}</th><td><span class="badge flat ${step.after ? '' : 'bad'}">${t(`import.${step.kind}`)}</span></td>
+      <th scope="row" class="mono long">${linkOf?.(step.key) ?? escapeInvisible(step.key)}</th><td><span class="badge flat ${step.after ? '' : 'bad'}">${t(`import.${step.kind}`)}</span></td>
       <td class="plan-change">${onEdit && step.after && isText(step.after) ? html`<${ValueField} step=${step} onEdit=${onEdit} />`
         : html`<${ValueChange} name=${step.key} before=${step.before} after=${step.after} />`}</td>
       <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(seen === step.key)} aria-label=${`${t('releases.see')} ${step.key}`}

@@ -66,7 +66,7 @@ const GrayRow = ({ ns, event }) => html`<tr><td></td><td><${Age} ms=${event.time
   <td class="long"><${Keys} ns=${ns} keys=${event.keys} total=${event.changed} /></td><td><${GrayEvent} event=${event} />${event.comment && ` · ${event.comment}`}</td><td></td></tr>`;
 
 /** An active rollout is not expandable, because the page already shows its progress. */
-function RolloutRow({ ns, rollout, timeMs, onChanged }) {
+function RolloutRow({ ns, rollout, timeMs, mayWrite, onChanged }) {
   const open = !rollout.active && route.value.query.get('rollout') === String(rollout.number);
   const name = rolloutName(rollout);
   return html`<tr class="rollout-row"><td></td><td><${Age} ms=${timeMs} /></td><td>${rollout.author}<${Reviewed} release=${rollout} /></td>
@@ -75,7 +75,7 @@ function RolloutRow({ ns, rollout, timeMs, onChanged }) {
         ${rollout.outcome && rollout.state !== 'completed' && html`<div class="quiet"><${RolloutEvent} event=${rollout.outcome} unstarted=${!rollout.gray} /></div>`}</td>
       <td class="row-actions">${!rollout.active && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('rollout.details')} ${name}`}
         onClick=${() => setQuery({ rollout: open ? '' : rollout.number }, true)}>${t('rollout.details')}</button>`}</td></tr>
-    ${open && html`<tr><td colspan="6"><${RolloutPanel} expanded ns=${ns} summary=${rollout} onChanged=${onChanged} /></td></tr>`}`;
+    ${open && html`<tr><td colspan="6"><${RolloutPanel} expanded ns=${ns} summary=${rollout} mayWrite=${mayWrite} onChanged=${onChanged} /></td></tr>`}`;
 }
 
 async function loadPage(ns, before) {
@@ -97,7 +97,7 @@ export function Releases({ ns, mayWrite }) {
     <thead><tr><th scope="col" class="num">${t('releases.number')}</th><th scope="col">${t('releases.when')}</th><th scope="col">${t('releases.who')}</th>
       <th scope="col">${t('releases.keys')}</th><th scope="col">${t('releases.why')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
     <tbody>${rows.map(release => (release.summary
-      ? html`<${RolloutRow} key=${`rollout ${release.summary.number}`} ns=${ns} rollout=${release.summary} timeMs=${release.timeMs} onChanged=${refresh} />`
+      ? html`<${RolloutRow} key=${`rollout ${release.summary.number}`} ns=${ns} rollout=${release.summary} timeMs=${release.timeMs} mayWrite=${mayWrite} onChanged=${refresh} />`
       : release.action ? html`<${GrayRow} key=${`gray ${release.number} ${release.zxid}`} ns=${ns} event=${release} />` : html`<tr key=${release.number}>
         <th scope="row" class="num">${release.number}</th><td><${Age} ms=${release.timeMs} /></td><td>${release.author}<${Reviewed} release=${release} /></td>
         <td class="long"><${Keys} ns=${ns} keys=${release.changes.map(change => change.key)} total=${release.changed} /></td>
