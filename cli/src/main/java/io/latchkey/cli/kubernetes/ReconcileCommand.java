@@ -58,9 +58,10 @@ public final class ReconcileCommand extends AdminCommand {
         for (Step step = advance(set); !(step instanceof Step.Done); step = advance(set)) {
             if (step instanceof Step.Wait wait) {
                 if (prepare && System.nanoTime() - start > PREPARE_TIMEOUT.toNanos()) {
-                    throw new CliException("cannot change the number of servers to " + replicas + ": " + wait.reason()
-                            + ". Repair the cluster with the current number, check it with 'latchkey status', and retry."
-                            + " If it has never started, uninstall it and delete its volumes instead");
+                    throw new CliException(
+                            "cannot change the number of servers to " + replicas + ": " + wait.reason()
+                                    + ". Repair the cluster with the current number, check it with 'latchkey status', and retry."
+                                    + " If it was installed with the wrong number, uninstall it, which keeps the data, and install it again");
                 }
                 report("waiting: " + wait.reason() + connectionError);
             }
