@@ -151,7 +151,7 @@ class EditingIT extends BrowserTestBase {
                 window.late = new Promise(arrived => {
                   window.fetch = (address, options) => String(address).includes('/slow/keys?')
                     ? new Promise(response => {
-                        window.release = () => { const late = real(address); answer(late); late.then(arrived); };
+                        window.release = () => { const late = real(address); response(late); late.then(arrived); };
                       })
                     : real(address, options);
                 });
