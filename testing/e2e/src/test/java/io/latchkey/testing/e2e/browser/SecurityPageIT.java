@@ -57,7 +57,8 @@ class SecurityPageIT {
     /** Returns the page's code blocks, in order. */
     private static List<String> blocks() throws IOException {
         String page = Files.readString(Repository.ROOT.resolve("docs/run/security.md"));
-        String section = page.substring(page.indexOf("\n## Enabling TLS"), page.indexOf("\n## Authentication by port"));
+        int start = page.indexOf("\n## Enabling TLS");
+        String section = page.substring(start, page.indexOf("\n## ", start + 1));
         return BLOCK.matcher(section).results().map(block -> block.group(2)).toList();
     }
 
