@@ -828,7 +828,8 @@ class Client:
         _close_all([each for each in list(_open) if each._client is self], "the client was closed", failure)
 
     def _call(self, request: _Request, cancelled: _Cancelled) -> Any:
-        return self._cluster.call(request, time.monotonic() + self.retry_timeout, lambda: self._closed or cancelled())[0]
+        deadline = time.monotonic() + self.retry_timeout
+        return self._cluster.call(request, deadline, lambda: self._closed or cancelled())[0]
 
     def _checked_cipher(self) -> Optional[_Cipher]:
         if self._cipher_error:

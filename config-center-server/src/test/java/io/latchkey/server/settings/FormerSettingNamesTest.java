@@ -41,7 +41,8 @@ class FormerSettingNamesTest {
         assertThatThrownBy(() -> load("peers: {tlsCa: /a, tlsAuthority: /b}", Map.of()))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll("peers.tlsCa", "peers.tlsAuthority");
-        assertThatThrownBy(() -> load("id: 1", Map.of("LATCHKEY_PEERS_TLS_CA", "/a", "LATCHKEY_PEERS_TLS_AUTHORITY", "/b")))
+        assertThatThrownBy(() ->
+                        load("id: 1", Map.of("LATCHKEY_PEERS_TLS_CA", "/a", "LATCHKEY_PEERS_TLS_AUTHORITY", "/b")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll("LATCHKEY_PEERS_TLS_CA", "LATCHKEY_PEERS_TLS_AUTHORITY");
     }

@@ -1,6 +1,5 @@
 package io.latchkey.compat.apollo;
 
-
 import io.latchkey.server.http.support.ApiResponse;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;

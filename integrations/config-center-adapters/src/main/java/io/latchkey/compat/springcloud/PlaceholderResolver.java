@@ -1,6 +1,5 @@
 package io.latchkey.compat.springcloud;
 
-
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;
