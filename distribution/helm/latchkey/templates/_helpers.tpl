@@ -45,7 +45,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- if .Values.plaintextClients -}}
 {{- $_ := set $ports "client" 2181 -}}
 {{- end -}}
-{{- if .Values.settings | dig "http" "clientsOf" "" | toString | contains "nacos" -}}
+{{- if pick (.Values.settings.http | default dict) "adapters" "clientsOf" | toString | contains "nacos" -}}
 {{- $_ := set $ports "nacos" (.Values.settings | dig "http" "nacosGrpcPort" 9080) -}}
 {{- end -}}
 {{- toJson $ports -}}
@@ -86,7 +86,7 @@ securityContext:
   "data" (dict "dir" "/var/lib/latchkey/data")
   "client" (dict "address" "0.0.0.0" "port" (ternary 2181 "none" .Values.plaintextClients) "tlsPort" 2281)
   "http" (merge (dict "enabled" true "address" "0.0.0.0" "port" 8080 "healthPort" 8081 "adminKeyFile" "/etc/latchkey/auth/admin-key") $tls)
-  "peers" (merge (dict "address" "0.0.0.0" "cluster" (include "latchkey.name" .) "secretFile" "/etc/latchkey/auth/peer-secret" "tlsAuthority" "/etc/latchkey/tls/ca.crt") $tls)
+  "peers" (merge (dict "address" "0.0.0.0" "cluster" (include "latchkey.name" .) "secretFile" "/etc/latchkey/auth/peer-secret" "tlsCa" "/etc/latchkey/tls/ca.crt") $tls)
 -}}
 {{- range $section, $settings := $fixed -}}
 {{- range $key, $_ := $settings -}}

@@ -37,7 +37,7 @@ class HelmChartTest {
     private static final String KUBERNETES_VERSION = "--kube-version=1.31.0";
     private static final String ALL_OPTIONS = "ingress.enabled=true,ingress.host=latchkey.example,alerts.enabled=true,"
             + "networkPolicy.enabled=true,podMonitor.enabled=true,podMonitor.tokenSecret=metrics,antiAffinity=required,"
-            + "tls.certManager.issuerRef.name=ca,plaintextClients=true,settings.http.clientsOf={nacos}";
+            + "tls.certManager.issuerRef.name=ca,plaintextClients=true,settings.http.adapters={nacos}";
 
     @TempDir
     private Path dir;
