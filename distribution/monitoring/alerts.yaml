@@ -67,12 +67,12 @@ groups:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeybehind
           summary: "{{ $labels.instance }} has lagged behind the leader for {{ $value | humanizeDuration }}"
           description: Fault tolerance is reduced until the server catches up. Check its disk, network and CPU.
-      - alert: LatchkeyWritesLost
+      - alert: LatchkeyWriteOutcomeUnknown
         expr: rate(latchkey_server_proposals_failed_total[15m]) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteslost
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteoutcomeunknown
           summary: Writes on {{ $labels.instance }} have an unknown outcome after leader changes
           description: >-
             No acknowledged write is lost, but clients received no result for these writes. Investigate the leader
@@ -214,12 +214,12 @@ groups:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeypossibledeadlock
           summary: "A possible deadlock has lasted more than 5 minutes"
           description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
-      - alert: LatchkeyHoldersDie
+      - alert: LatchkeyLockHoldersExpiring
         expr: max by (job) (rate(latchkey_lock_holds_ended_total{how="session_expired"}[5m])) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyholdersdie
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeylockholdersexpiring
           summary: Lock holders are crashing or stalling
           description: >-
             Sessions are expiring while they hold locks. Check the clients' hosts, garbage collection pauses and

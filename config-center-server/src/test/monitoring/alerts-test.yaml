@@ -1,5 +1,7 @@
-# What the alerts say of servers that fail, and that they say nothing of others.
-rule_files: [../../../../distribution/monitoring/alerts.yaml]
+# The alerts fire for failing servers, and only for those.
+rule_files:
+  - ../../../../distribution/monitoring/alerts.yaml
+  - ../../../../distribution/monitoring/alerts-deprecated.yaml
 evaluation_interval: 1m
 tests:
   - name: of two servers one ends after ten minutes, and a program that is none of ours never answers
@@ -116,14 +118,19 @@ tests:
               runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyleaderchanges"
               summary: "b has seen 15 leader changes in 15 minutes"
               description: "Check for slow disks, CPU saturation and an unstable network."
-      - alertname: LatchkeyWritesLost
+      - alertname: LatchkeyWriteOutcomeUnknown
         eval_time: 50m
         exp_alerts:
           - exp_labels: {severity: warning, instance: b}
             exp_annotations:
-              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteslost"
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteoutcomeunknown"
               summary: "Writes on b have an unknown outcome after leader changes"
               description: "No acknowledged write is lost, but clients received no result for these writes. Investigate the leader changes."
+      - alertname: LatchkeyWritesLost
+        eval_time: 50m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations: {summary: "Writes on b have an unknown outcome after leader changes"}
 
   - name: syncs of the disk take 10 ms on a, and a second on b, which gets full too
     interval: 1m
@@ -367,14 +374,19 @@ tests:
               runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeypossibledeadlock"
               summary: "A possible deadlock has lasted more than 5 minutes"
               description: "Sessions wait for each other's locks, but their other threads may still be working. Run 'latchkey locks --deadlocks'."
-      - alertname: LatchkeyHoldersDie
+      - alertname: LatchkeyLockHoldersExpiring
         eval_time: 30m
         exp_alerts:
           - exp_labels: {severity: warning, job: latchkey}
             exp_annotations:
-              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyholdersdie"
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeylockholdersexpiring"
               summary: "Lock holders are crashing or stalling"
               description: "Sessions are expiring while they hold locks. Check the clients' hosts, garbage collection pauses and network."
+      - alertname: LatchkeyHoldersDie
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: latchkey}
+            exp_annotations: {summary: Lock holders are crashing or stalling}
 
   - name: a certificate has 30 days, another one two
     interval: 1m
