@@ -1,5 +1,5 @@
 // Namespace, key and version endpoints.
-import { authorHeaders, call, json, orIfAbsent, query, send, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, send, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 const segments = key => key.split('/').map(encodeURIComponent).join('/');
@@ -43,7 +43,8 @@ export async function valuesOf(ns, names) {
   const found = new Map();
   for (let rest = [...names].sort(); rest.length;) {
     const asked = rest.slice(0, NAMED_KEYS_MAX);
-    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values`, json({ keys: asked })).catch(orIfAbsent({ entries: [] }));
+    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values`, json({ keys: asked }))
+      .catch(orIfUnsupported(async () => ({ entries: (await values(ns)).filter(entry => asked.includes(entry.key)) }))).catch(orIfAbsent({ entries: [] }));
     for (const entry of entries) found.set(entry.key, entry);
     rest = rest.filter(name => name > next);
   }

@@ -2,7 +2,7 @@
 import { toBase64, toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
 import { draftPath } from './config.js';
-import { authorHeaders, call, json, orIfAbsent, query, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
@@ -84,7 +84,17 @@ export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns,
 /** @param {string} ns @param {string} [request] lists only its drafts, with their values */
 export const drafts = (ns, request) => call('GET', `${namespacePath(ns)}/drafts${query({ request })}`);
 export const draft = (ns, key) => call('GET', draftPath(ns, key));
-export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request));
+export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request)).catch(orIfUnsupported(() => saveEachDraft(ns, request)));
+async function saveEachDraft(ns, { changes, versions, first, plan, author, comment }) {
+  const saved = [];
+  for (const { key, ifVersion, value, valueBase64, delete: deletion } of changes) {
+    saved.push(await call('PUT', `${draftPath(ns, key)}${query({ base: ifVersion, first: first && JSON.stringify(first), plan: plan && JSON.stringify(plan), deletion })}`, {
+      headers: { 'Content-Type': 'application/octet-stream', ...versionHeaders(versions[key]), ...authorHeaders(author, comment) },
+      body: toBytes(valueBase64 ? { value: valueBase64, encoding: 'base64' } : { value: value ?? '', encoding: 'utf-8' }),
+    }));
+  }
+  return { drafts: saved };
+}
 export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, key), { headers: versionHeaders(version) });
 /** @param {{key: string, version: number}[]} seen */
 export const approve = (ns, seen) => call('POST', `${namespacePath(ns)}/approvals`, json({ drafts: seen }));

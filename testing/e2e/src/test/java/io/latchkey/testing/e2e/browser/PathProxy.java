@@ -2,10 +2,12 @@ package io.latchkey.testing.e2e.browser;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
+import java.util.List;
 
 /** A reverse proxy that serves a server under another host name and a path prefix. */
 final class PathProxy implements AutoCloseable {
@@ -14,9 +16,12 @@ final class PathProxy implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = vertx.createHttpClient();
     private final URI server;
+    private final List<String> unsupportedPosts;
     private final int port;
 
-    PathProxy(URI server) throws Exception {
+    /** @param unsupportedPosts the ends of the paths for which POST fails with status 405, as on an earlier server */
+    PathProxy(URI server, String... unsupportedPosts) throws Exception {
+        this.unsupportedPosts = List.of(unsupportedPosts);
         this.server = server;
         HttpServer proxy = vertx.createHttpServer().requestHandler(this::forward);
         port = proxy.listen(0, "127.0.0.1")
@@ -33,6 +38,10 @@ final class PathProxy implements AutoCloseable {
     private void forward(HttpServerRequest incoming) {
         if (!incoming.uri().startsWith(PATH + "/")) {
             incoming.response().setStatusCode(404).end();
+            return;
+        } else if (incoming.method() == HttpMethod.POST
+                && unsupportedPosts.stream().anyMatch(incoming.path()::endsWith)) {
+            incoming.response().setStatusCode(405).end();
             return;
         }
         incoming.pause();
