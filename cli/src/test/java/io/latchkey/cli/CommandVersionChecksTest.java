@@ -108,12 +108,12 @@ class CommandVersionChecksTest {
         Path directory = Files.createDirectory(dir.resolve("folder"));
         Files.writeString(directory.resolve("pool"), "mine");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            server.done("put", "shop/pool", "1");
-            server.done("drafts", "save", "shop/pool", "draft");
-            server.done("drafts", "save", "shop/pool", "draft of others");
-            server.done("gray", "start", "shop/pool", "gray", "--percent", "10");
-            server.done("put", "shop/pool", "2");
-            server.done("put", "shop/pool", "3");
+            server.runOk("put", "shop/pool", "1");
+            server.runOk("drafts", "save", "shop/pool", "draft");
+            server.runOk("drafts", "save", "shop/pool", "draft of others");
+            server.runOk("gray", "start", "shop/pool", "gray", "--percent", "10");
+            server.runOk("put", "shop/pool", "2");
+            server.runOk("put", "shop/pool", "3");
             for (List<String> stale : List.of(
                     List.of("put", "shop/pool", "mine", "--if-version", "1"),
                     List.of("rm", "shop/pool", "--if-version", "1"),
@@ -125,7 +125,7 @@ class CommandVersionChecksTest {
                     List.of("gray", "promote", "shop", "1"))) {
                 CliRun run = server.run(stale.toArray(String[]::new));
                 assertThat(run.exitCode()).as(stale + ": " + run.err()).isEqualTo(ExitCode.CONFLICT);
-                assertThat(server.done("get", "shop/pool")).as(stale + "").isEqualTo("3\n");
+                assertThat(server.runOk("get", "shop/pool")).as(stale + "").isEqualTo("3\n");
             }
         }
     }

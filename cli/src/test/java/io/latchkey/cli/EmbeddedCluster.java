@@ -70,13 +70,13 @@ public final class EmbeddedCluster implements AutoCloseable {
         return IntStream.rangeClosed(1, SIZE).mapToObj(this::api).collect(Collectors.joining(","));
     }
 
-    public String clients(int id) {
+    public String connectString(int id) {
         return "127.0.0.1:" + servers.get(id - 1).verticle().clientPort();
     }
 
     /** Returns the connect string of all servers. */
-    public String clients() {
-        return IntStream.rangeClosed(1, SIZE).mapToObj(this::clients).collect(Collectors.joining(","));
+    public String connectString() {
+        return IntStream.rangeClosed(1, SIZE).mapToObj(this::connectString).collect(Collectors.joining(","));
     }
 
     /** Stops one server permanently. */

@@ -72,7 +72,7 @@ public final class EmbeddedServer implements AutoCloseable {
     }
 
     /** Runs a command that must succeed, and returns its standard output. */
-    public String done(String... arguments) {
+    public String runOk(String... arguments) {
         CliRun run = run(arguments);
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.out();

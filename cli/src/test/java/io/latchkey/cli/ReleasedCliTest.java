@@ -52,8 +52,8 @@ class ReleasedCliTest {
     void no_released_metric_is_removed() throws Exception {
         SortedSet<String> lines = new TreeSet<>();
         try (EmbeddedServer server = new EmbeddedServer(dir)) {
-            server.done("put", "limited/key", "value");
-            server.done("namespace", "limited", "--nodes", "100");
+            server.runOk("put", "limited/key", "value");
+            server.runOk("namespace", "limited", "--nodes", "100");
             get(server, "/metrics").lines().forEach(line -> {
                 String[] words = line.split(" ");
                 if (line.startsWith("# TYPE")) {

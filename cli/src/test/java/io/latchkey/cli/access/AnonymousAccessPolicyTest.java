@@ -96,7 +96,7 @@ class AnonymousAccessPolicyTest {
 
     private ZooKeeper connect(int server) throws Exception {
         CompletableFuture<Void> connected = new CompletableFuture<>();
-        ZooKeeper client = new ZooKeeper(cluster.clients(server), SESSION_MS, event -> {
+        ZooKeeper client = new ZooKeeper(cluster.connectString(server), SESSION_MS, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.complete(null);
             }

@@ -21,16 +21,16 @@ class ApolloAccessKeyCommandTest {
         try (EmbeddedServer server = new EmbeddedServer(
                 dir.resolve("data"),
                 Map.of(Settings.HTTP_ADMIN_KEY, KEY, AdapterSettings.APOLLO_KEY, "the same on all servers"))) {
-            server.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
+            server.runOk("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
             String secret =
-                    server.done("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
+                    server.runOk("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
             assertThat(secret).matches("[0-9a-f]{32}\n");
-            assertThat(server.done("tokens", "list", "--token-file", key))
+            assertThat(server.runOk("tokens", "list", "--token-file", key))
                     .contains("shop")
                     .doesNotContain(secret.strip());
         }
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("other"), Map.of(Settings.HTTP_ADMIN_KEY, KEY))) {
-            server.done("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
+            server.runOk("users", "add", "ann", "--role", "admin", "--password-file", key, "--admin-key-file", key);
             CliRun rejected =
                     server.run("tokens", "create", "shop", "--role", "service", "--apollo", "--token-file", key);
             assertThat(rejected.err()).contains("http.apolloKeyFile");

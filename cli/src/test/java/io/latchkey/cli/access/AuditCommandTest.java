@@ -33,7 +33,7 @@ class AuditCommandTest {
         password = Files.writeString(dir.resolve("password"), "correct horse\n");
         String key = Files.writeString(dir.resolve("key"), KEY + "\n").toString();
         String file = password.toString();
-        server.done("users", "add", "ann", "--role", "admin", "--password-file", file, "--admin-key-file", key);
+        server.runOk("users", "add", "ann", "--role", "admin", "--password-file", file, "--admin-key-file", key);
         assertThat(run("put", "orders/pool.max", "1").exitCode()).isZero();
         assertThat(run("put", "orders/db/url", "1").exitCode()).isZero();
         assertThat(run("rm", "orders/db/url").exitCode()).isZero();

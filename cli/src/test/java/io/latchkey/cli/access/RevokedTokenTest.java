@@ -45,7 +45,7 @@ class RevokedTokenTest {
         server = new EmbeddedServer(dir.resolve("data"), Map.of(Settings.HTTP_ADMIN_KEY, KEY));
         password = Files.writeString(dir.resolve("password"), "correct horse\n").toString();
         String key = Files.writeString(dir.resolve("key"), KEY + "\n").toString();
-        server.done("users", "add", "ann", "--role", "admin", "--password-file", password, "--admin-key-file", key);
+        server.runOk("users", "add", "ann", "--role", "admin", "--password-file", password, "--admin-key-file", key);
     }
 
     @AfterAll
@@ -56,7 +56,7 @@ class RevokedTokenTest {
     private static String asAdmin(String command) {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of("--user", "ann", "--password-file", password));
-        return server.done(words.toArray(String[]::new));
+        return server.runOk(words.toArray(String[]::new));
     }
 
     private static JsonNode createToken(String name) throws Exception {

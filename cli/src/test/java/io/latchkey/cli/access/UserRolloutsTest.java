@@ -32,7 +32,7 @@ class UserRolloutsTest {
         password = Files.writeString(dir.resolve("password"), "correct horse\n").toString();
         String key = Files.writeString(dir.resolve("key"), KEY + "\n").toString();
         for (String name : List.of("ann", "ben", "cleo")) {
-            server.done("users", "add", name, "--role", "admin", "--password-file", password, "--admin-key-file", key);
+            server.runOk("users", "add", name, "--role", "admin", "--password-file", password, "--admin-key-file", key);
         }
     }
 

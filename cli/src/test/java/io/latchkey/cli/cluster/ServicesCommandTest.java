@@ -34,13 +34,13 @@ class ServicesCommandTest {
     void services_and_their_instances_are_listed() throws Exception {
         try (EmbeddedServer server = start();
                 LockClient client = LockClient.connect("127.0.0.1:" + port)) {
-            assertThat(server.done("services")).contains("no services are registered");
+            assertThat(server.runOk("services")).contains("no services are registered");
             client.group("workers").join("10.0.0.7:9000".getBytes(UTF_8));
 
-            assertThat(server.done("services")).containsPattern("workers +group +1 +/locks/_groups/workers");
-            assertThat(server.done("services", "--search", "WORK")).contains("workers");
-            assertThat(server.done("services", "--search", "orders")).contains("no service matches");
-            assertThat(server.done("services", "workers")).containsPattern("10.0.0.7:9000 +group +\\S+ .* id=");
+            assertThat(server.runOk("services")).containsPattern("workers +group +1 +/locks/_groups/workers");
+            assertThat(server.runOk("services", "--search", "WORK")).contains("workers");
+            assertThat(server.runOk("services", "--search", "orders")).contains("no service matches");
+            assertThat(server.runOk("services", "workers")).containsPattern("10.0.0.7:9000 +group +\\S+ .* id=");
             assertThat(server.run("services", "work").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         }
     }
@@ -58,7 +58,7 @@ class ServicesCommandTest {
                 client.create(
                         "/" + base + "/orders/1", json.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             }
-            assertThat(server.done("services", "orders", "--limit", "1"))
+            assertThat(server.runOk("services", "orders", "--limit", "1"))
                     .containsPattern("prod:80 .* /prod/orders ")
                     .containsPattern("test:80 .* /test/orders ");
         }
@@ -71,10 +71,10 @@ class ServicesCommandTest {
                 ZooKeeper client = new ZooKeeper("127.0.0.1:" + port, 40_000, connected::complete)) {
             Waiting.get(connected);
             client.create("/job", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            assertThat(server.done("locks", "/job")).contains("is free");
+            assertThat(server.runOk("locks", "/job")).contains("is free");
 
             client.create("/job/active", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            assertThat(server.done("locks", "/job")).contains("unknown layout").doesNotContain("free");
+            assertThat(server.runOk("locks", "/job")).contains("unknown layout").doesNotContain("free");
 
             for (String id : new String[] {"b", "a"}) {
                 client.create(
@@ -83,7 +83,7 @@ class ServicesCommandTest {
                         Ids.OPEN_ACL_UNSAFE,
                         CreateMode.EPHEMERAL_SEQUENTIAL);
             }
-            assertThat(server.done("locks", "/job")).containsPattern("leader +b .*\\Rcandidate +a ");
+            assertThat(server.runOk("locks", "/job")).containsPattern("leader +b .*\\Rcandidate +a ");
             assertThat(server.run("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes")
                             .err())
                     .contains("is a Curator LeaderLatch");

@@ -33,7 +33,7 @@ class WebhooksCommandTest {
         receiver.start();
         String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/sesame";
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            assertThat(server.done("webhooks", "list")).contains("no webhooks");
+            assertThat(server.runOk("webhooks", "list")).contains("no webhooks");
             assertThat(server.run("webhooks", "add", "ci", url, "--event", "relase")
                             .err())
                     .contains("release.published");
@@ -44,17 +44,17 @@ class WebhooksCommandTest {
             assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(failed.out()).contains("not delivered: HTTP 503");
             status.set(204);
-            assertThat(server.done("webhooks", "test", "ci")).contains("delivered: HTTP 204");
+            assertThat(server.runOk("webhooks", "test", "ci")).contains("delivered: HTTP 204");
             bodies.clear();
 
-            server.done("put", "billing/rate", "1");
-            server.done("put", "orders/pool.max", "50");
+            server.runOk("put", "billing/rate", "1");
+            server.runOk("put", "orders/pool.max", "50");
             assertThat(Waiting.take(bodies)).contains("release.published", "pool.max");
-            assertThat(server.done("webhooks", "list"))
+            assertThat(server.runOk("webhooks", "list"))
                     .containsPattern("ci +127.0.0.1:\\d+ +release, ?gray +orders")
                     .doesNotContain("sesame", "whsec_");
 
-            assertThat(server.done("webhooks", "remove", "ci")).contains("removed webhook ci");
+            assertThat(server.runOk("webhooks", "remove", "ci")).contains("removed webhook ci");
             assertThat(server.run("webhooks", "remove", "ci").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
 
             String header =
@@ -62,11 +62,11 @@ class WebhooksCommandTest {
             assertThat(server.run("webhooks", "add", "chat", url, "--service-secret-file", header)
                             .err())
                     .contains("dingtalk or feishu");
-            server.done("webhooks", "add", "chat", url, "--format", "slack", "--authorization-file", header);
-            assertThat(server.done("webhooks", "list")).containsPattern("9 types +all +slack");
-            server.done("webhooks", "test", "chat");
+            server.runOk("webhooks", "add", "chat", url, "--format", "slack", "--authorization-file", header);
+            assertThat(server.runOk("webhooks", "list")).containsPattern("9 types +all +slack");
+            server.runOk("webhooks", "test", "chat");
             assertThat(bodies).anyMatch(body -> body.startsWith("Bearer t0ken {\"text\":\"Latchkey: "));
-            assertThat(server.done("webhooks", "list", "-o", "json"))
+            assertThat(server.runOk("webhooks", "list", "-o", "json"))
                     .contains("slack")
                     .doesNotContain("t0ken");
         } finally {

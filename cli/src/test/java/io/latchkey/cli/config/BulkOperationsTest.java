@@ -56,7 +56,7 @@ class BulkOperationsTest {
     }
 
     private static void importLarge(String namespace, char content, int count) throws IOException {
-        server.done(
+        server.runOk(
                 "import", namespace, largeFiles(namespace, content, count).toString(), "--on-conflict", "overwrite");
     }
 
@@ -94,11 +94,11 @@ class BulkOperationsTest {
     @Tag("e2e")
     void undo_restores_all_keys_beyond_the_deleted_key_retention_limit() throws Exception {
         publishSmall("tenants", 10_500, "t/%d");
-        String[] undo = undoCommand(server.done("rm", "tenants/t/", "-r", "--yes", "-o", "json"));
-        server.done("put", "tenants/later", "x");
-        server.done("rm", "tenants/later");
+        String[] undo = undoCommand(server.runOk("rm", "tenants/t/", "-r", "--yes", "-o", "json"));
+        server.runOk("put", "tenants/later", "x");
+        server.runOk("rm", "tenants/later");
 
-        server.done(undo);
+        server.runOk(undo);
 
         assertThat(initials("tenants")).hasSize(10_500);
     }
@@ -106,16 +106,16 @@ class BulkOperationsTest {
     @Test
     void namespace_with_many_key_prefixes_is_deleted_and_restored() throws Exception {
         publishSmall("folders", 2_000, "f%d/key");
-        String[] undo = undoCommand(server.done("rm", "folders", "-r", "--yes", "-o", "json"));
-        assertThat(server.done("ls")).doesNotContain("folders");
-        server.done(undo);
+        String[] undo = undoCommand(server.runOk("rm", "folders", "-r", "--yes", "-o", "json"));
+        assertThat(server.runOk("ls")).doesNotContain("folders");
+        server.runOk(undo);
         assertThat(initials("folders")).hasSize(2_000);
     }
 
     @Test
     void an_irreversible_deletion_is_reported_and_requires_a_flag() throws Exception {
-        server.done("put", "brief/a", "1");
-        server.done("namespace", "brief", "--revisions", "1");
+        server.runOk("put", "brief/a", "1");
+        server.runOk("namespace", "brief", "--revisions", "1");
 
         assertThat(server.run("rm", "brief/", "-r", "--dry-run").err())
                 .contains("cannot be undone", "'a'", "--allow-irreversible");
@@ -125,7 +125,7 @@ class BulkOperationsTest {
         assertThat(initials("brief")).isEqualTo("1");
 
         JsonNode done = Json.mapper()
-                .readTree(server.done("rm", "brief/", "-r", "--yes", "--allow-irreversible", "-o", "json"));
+                .readTree(server.runOk("rm", "brief/", "-r", "--yes", "--allow-irreversible", "-o", "json"));
         assertThat(done.path("irreversible")).hasSize(1);
         assertThat(initials("brief")).isEmpty();
     }
@@ -133,7 +133,7 @@ class BulkOperationsTest {
     @Test
     void deletion_is_irreversible_if_its_releases_would_be_evicted_before_the_undo() throws Exception {
         importLarge("few", 'a', 4);
-        server.done("namespace", "few", "--releases", "2");
+        server.runOk("namespace", "few", "--releases", "2");
         CliRun run = server.run("rm", "few/", "-r", "--yes");
         assertThat(run.exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(run.err()).contains("--allow-irreversible");
@@ -142,18 +142,18 @@ class BulkOperationsTest {
 
     @Test
     void deleting_a_namespace_again_does_not_silently_discard_the_retained_settings() {
-        server.done("put", "twice/a", "1");
-        server.done("namespace", "twice", "--description", "the first");
-        server.done("rm", "twice", "-r", "--yes");
-        server.done("put", "twice/a", "2");
+        server.runOk("put", "twice/a", "1");
+        server.runOk("namespace", "twice", "--description", "the first");
+        server.runOk("rm", "twice", "-r", "--yes");
+        server.runOk("put", "twice/a", "2");
         assertThat(server.run("rm", "twice", "-r", "--yes").exitCode()).isEqualTo(ExitCode.CONFLICT);
-        server.done("rm", "twice", "-r", "--yes", "--allow-irreversible");
+        server.runOk("rm", "twice", "-r", "--yes", "--allow-irreversible");
     }
 
     @Test
     void a_quota_that_only_a_later_release_would_exceed_prevents_the_first_write() throws Exception {
-        server.done("put", "small/x", "x");
-        server.done("namespace", "small", "--nodes", "4");
+        server.runOk("put", "small/x", "x");
+        server.runOk("namespace", "small", "--nodes", "4");
         CliRun run = server.run("import", "small", largeFiles("small", 'a', 4).toString());
         assertThat(run.exitCode()).as(run.err()).isEqualTo(ExitCode.CONFLICT);
         assertThat(initials("small")).isEqualTo("x");
@@ -161,7 +161,7 @@ class BulkOperationsTest {
 
     @Test
     void a_malformed_value_in_a_later_release_prevents_the_first_write() throws Exception {
-        server.done("put", "formats/x", "x");
+        server.runOk("put", "formats/x", "x");
         Path files = largeFiles("formats", 'a', 4);
         Files.writeString(files.resolve("z.json"), "{");
         assertThat(server.run("import", "formats", files.toString()).exitCode()).isNotZero();
@@ -172,7 +172,7 @@ class BulkOperationsTest {
     void a_large_rollback_is_split_and_can_be_resumed() throws Exception {
         importLarge("shop", 'a', 7); // releases 1 to 3
         importLarge("shop", 'b', 7);
-        assertThat(server.done("rollback", "shop", "--to-release", "3", "--dry-run"))
+        assertThat(server.runOk("rollback", "shop", "--to-release", "3", "--dry-run"))
                 .contains("7 keys in 3 releases");
         assertThat(initials("shop")).isEqualTo("bbbbbbb");
 
@@ -183,7 +183,7 @@ class BulkOperationsTest {
         assertThat(first.path("more").asBoolean()).isTrue();
         assertThat(initials("shop")).isEqualTo("aaabbbb");
 
-        server.done("rollback", "shop", "--to-release", "3");
+        server.runOk("rollback", "shop", "--to-release", "3");
         assertThat(initials("shop")).isEqualTo("aaaaaaa");
     }
 
@@ -196,8 +196,8 @@ class BulkOperationsTest {
                 .forEach(i -> changes.addObject().put("key", "k" + i).put("delete", true));
         api.sendJson("POST", "/namespaces/wide/releases", body);
 
-        server.done("rollback", "wide", "--release", "3");
-        server.done("rollback", "wide", "--release", "3");
+        server.runOk("rollback", "wide", "--release", "3");
+        server.runOk("rollback", "wide", "--release", "3");
 
         assertThat(initials("wide")).isEqualTo("aaaaa");
         assertThat(api.get("/namespaces/wide/releases").path("releases")).hasSize(5);
@@ -205,8 +205,8 @@ class BulkOperationsTest {
 
     @Test
     void no_release_is_undone_if_a_later_one_in_the_list_cannot_be() throws Exception {
-        server.done("put", "list/a", "1");
-        server.done("put", "list/a", "2");
+        server.runOk("put", "list/a", "1");
+        server.runOk("put", "list/a", "2");
         assertThat(server.run("rollback", "list", "--release", "2,99").exitCode())
                 .isEqualTo(ExitCode.NOT_FOUND);
         assertThat(initials("list")).isEqualTo("2");
@@ -214,15 +214,15 @@ class BulkOperationsTest {
 
     @Test
     void copying_to_drafts_checks_for_conflicts_first_and_can_be_resumed() throws Exception {
-        server.done("put", "source/a", "1");
-        server.done("put", "source/b", "2");
-        server.done("drafts", "save", "target/b", "other");
+        server.runOk("put", "source/a", "1");
+        server.runOk("put", "source/b", "2");
+        server.runOk("drafts", "save", "target/b", "other");
         assertThat(server.run("copy", "source", "target", "--draft").exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(api.get("/namespaces/target/drafts").path("drafts")).hasSize(1);
 
         api.send("DELETE", "/namespaces/target/drafts/b", Map.of(), null);
-        server.done("copy", "source", "target", "--draft", "--only", "a");
-        server.done("copy", "source", "target", "--draft");
+        server.runOk("copy", "source", "target", "--draft", "--only", "a");
+        server.runOk("copy", "source", "target", "--draft");
         assertThat(api.get("/namespaces/target/drafts").path("drafts")).hasSize(2);
     }
 }

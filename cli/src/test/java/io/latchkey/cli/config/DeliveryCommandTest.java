@@ -48,9 +48,9 @@ class DeliveryCommandTest {
     void instances_on_every_server_are_counted_even_after_a_server_stops() throws Exception {
         List<Application> applications = new ArrayList<>();
         try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
-            applications.add(Application.start(cluster.clients(1) + "," + cluster.clients(2), "shop"));
-            applications.add(Application.start(cluster.clients(2) + "," + cluster.clients(1), "pay"));
-            applications.add(Application.start(cluster.clients(3) + "," + cluster.clients(1), "mail"));
+            applications.add(Application.start(cluster.connectString(1) + "," + cluster.connectString(2), "shop"));
+            applications.add(Application.start(cluster.connectString(2) + "," + cluster.connectString(1), "pay"));
+            applications.add(Application.start(cluster.connectString(3) + "," + cluster.connectString(1), "mail"));
             String api = cluster.api(); // a server that has just lost its leader is skipped
 
             CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api);
@@ -81,7 +81,7 @@ class DeliveryCommandTest {
     @Test
     void an_unconfirmed_change_succeeds_with_a_warning_unless_strict() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
-            Application shop = Application.start(cluster.clients(1), "shop");
+            Application shop = Application.start(cluster.connectString(1), "shop");
             ConfigView view = shop.view();
             view.onChange(change -> {
                 if (change.key().equals("pool.max")) {
@@ -127,14 +127,14 @@ class DeliveryCommandTest {
     @Test
     void gray_releases_select_by_name_and_appear_in_the_history() throws Exception {
         try (EmbeddedServer server = new EmbeddedServer(dir)) {
-            server.done("put", "orders/pool.max", "20");
+            server.runOk("put", "orders/pool.max", "20");
             CliRun gray = server.run("gray", "start", "orders/pool.max", "50", "--instance", "orders-7");
             assertThat(gray.exitCode()).as(gray.err()).isZero();
             assertThat(gray.err()).contains("WARNING: no connected instance matches");
-            server.done("put", "orders/pool.max", "30");
-            server.done("gray", "widen", "orders", "1", "--instance", "orders-8", "-m", "another canary");
+            server.runOk("put", "orders/pool.max", "30");
+            server.runOk("gray", "widen", "orders", "1", "--instance", "orders-8", "-m", "another canary");
 
-            assertThat(server.done("releases", "orders"))
+            assertThat(server.runOk("releases", "orders"))
                     .containsSubsequence("GRAY 1 CHANGED", "another canary", "CHANGE", "GRAY 1 STARTED", "CHANGE");
             assertThat(server.run("get", "orders/pool.max", "--at", "2").err())
                     .contains("gray release 1 (pool.max for orders-7) was active");
@@ -146,8 +146,8 @@ class DeliveryCommandTest {
     @Test
     void gray_commands_warn_about_unknown_dropped_and_rejecting_instances() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
-            Application shop = Application.start(cluster.clients(1), "shop");
-            Application pay = Application.start(cluster.clients(1), "pay");
+            Application shop = Application.start(cluster.connectString(1), "shop");
+            Application pay = Application.start(cluster.connectString(1), "pay");
             String api = cluster.api(1);
             CliRun.of("put", "orders/pool.max", "20", "--api", api);
             awaitDelivery(api, "2 applied");
@@ -191,7 +191,7 @@ class DeliveryCommandTest {
     @Test
     void gray_release_is_started_retargeted_and_promoted() throws Exception {
         try (EmbeddedCluster cluster = new EmbeddedCluster(dir, Map.of())) {
-            Application shop = Application.start(cluster.clients(), "shop");
+            Application shop = Application.start(cluster.connectString(), "shop");
             String api = cluster.api();
             assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api)
                             .out())

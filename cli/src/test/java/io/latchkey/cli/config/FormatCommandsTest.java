@@ -27,17 +27,17 @@ class FormatCommandsTest {
                     .contains("WARNING: 'app.yaml' is not valid YAML");
 
             Path schema = Files.writeString(dir.resolve("schema.json"), "\uFEFF{\"required\": [\"max\"]}");
-            assertThat(server.done("formats", "orders")).isEqualTo("check: warn\n");
-            assertThat(server.done("formats", "orders", "teams/*", "--format", "yaml", "--schema", schema.toString()))
+            assertThat(server.runOk("formats", "orders")).isEqualTo("check: warn\n");
+            assertThat(server.runOk("formats", "orders", "teams/*", "--format", "yaml", "--schema", schema.toString()))
                     .contains("teams/*  yaml    yes");
             assertThat(server.run("put", "orders/teams/a", "min: 1").err()).contains("\"max\"", "schema");
-            assertThat(server.done("formats", "orders", "teams/*", "--remove", "--check", "refuse"))
+            assertThat(server.runOk("formats", "orders", "teams/*", "--remove", "--check", "refuse"))
                     .isEqualTo("check: refuse\n");
-            assertThat(server.done("put", "orders/teams/a", "min: 1")).contains("version 1");
+            assertThat(server.runOk("put", "orders/teams/a", "min: 1")).contains("version 1");
 
             assertThat(server.run("drafts", "save", "orders/b.json", "{").err()).contains("WARNING: 'b.json'");
             assertThat(server.run("drafts", "publish", "orders").exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(server.done("drafts", "publish", "orders", "--force")).contains("1 key changed");
+            assertThat(server.runOk("drafts", "publish", "orders", "--force")).contains("1 key changed");
         }
     }
 }

@@ -80,7 +80,7 @@ class GitRolloutTest {
 
     /** Publishes {@code max = 1} and connects instances that reject the value {@code bad}. */
     private void fleet(String namespace, int size, String... applications) throws Exception {
-        server.done("put", namespace + "/max", "1");
+        server.runOk("put", namespace + "/max", "1");
         for (String application : applications) {
             for (int i = 0; i < size; i++) {
                 String name = application + "-" + i;
@@ -140,14 +140,14 @@ class GitRolloutTest {
                     .isNotEmpty()
                     .extracting(name -> name.split("-", -1)[0])
                     .doesNotHaveDuplicates();
-            assertThat(server.done("get", "orders/max")).isEqualTo("1\n");
+            assertThat(server.runOk("get", "orders/max")).isEqualTo("1\n");
             Waiting.until(
                     "the chat has the rollback",
                     () -> messages.stream().anyMatch(text -> text.contains("rolled back")));
 
             commit("orders", "2");
             assertThat(run(ExitCode.OK, commands.get(2))).contains("completed: published to all instances");
-            assertThat(server.done("get", "orders/max")).isEqualTo("2\n");
+            assertThat(server.runOk("get", "orders/max")).isEqualTo("2\n");
         } finally {
             chat.stop(0);
         }
@@ -156,7 +156,7 @@ class GitRolloutTest {
     @Test
     void check_command_decides_each_gate_and_apply_continues_a_waiting_rollout() throws Exception {
         fleet("gated", 2, "web");
-        server.done("namespace", "gated", "--steps", "1,gate", "--hold", "1s");
+        server.runOk("namespace", "gated", "--steps", "1,gate", "--hold", "1s");
         commit("gated", "2");
 
         assertThat(apply(
@@ -170,7 +170,7 @@ class GitRolloutTest {
 
     @Test
     void applying_another_commit_aborts_the_rollout_in_progress() throws Exception {
-        server.done("put", "git/max", "1");
+        server.runOk("put", "git/max", "1");
         commit("git", "2");
         apply(ExitCode.OK, "--rollout", "--detach");
         commit("git", "3");
@@ -187,9 +187,9 @@ class GitRolloutTest {
 
     @Test
     void new_plan_replaces_the_active_rollout_only_if_the_namespace_accepts_it() throws Exception {
-        server.done("put", "replan/max", "1");
-        server.done("namespace", "replan", "--steps", "1", "--hold", "1h", "--require-rollout", "true");
-        server.done("put", "replan/max", "9", "--at", "1h");
+        server.runOk("put", "replan/max", "1");
+        server.runOk("namespace", "replan", "--steps", "1", "--hold", "1h", "--require-rollout", "true");
+        server.runOk("put", "replan/max", "9", "--at", "1h");
         commit("replan", "2");
         assertThat(apply(ExitCode.OK, "--detach")).contains("replan rollout 1 is scheduled for the same keys");
 
@@ -203,13 +203,13 @@ class GitRolloutTest {
     @Test
     void a_failed_rollout_leaves_later_namespaces_unchanged() throws Exception {
         fleet("first", 1, "web");
-        server.done("put", "second/max", "1");
-        server.done("namespace", "first", "--require-rollout", "true");
+        server.runOk("put", "second/max", "1");
+        server.runOk("namespace", "first", "--require-rollout", "true");
         commit("first", "bad");
         commit("second", "2");
 
         assertThat(apply(ExitCode.CONFLICT, "--no-rollout")).contains("first: requires a rollout");
         assertThat(apply(ExitCode.ROLLOUT_ENDED)).contains("second: not changed", "the first step reaches all");
-        assertThat(server.done("get", "second/max")).isEqualTo("1\n");
+        assertThat(server.runOk("get", "second/max")).isEqualTo("1\n");
     }
 }

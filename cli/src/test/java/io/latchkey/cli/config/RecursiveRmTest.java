@@ -35,12 +35,12 @@ class RecursiveRmTest {
 
     private static void fill(String namespace) {
         for (String key : new String[] {"db", "db/url", "db/user", "dbx", "rate"}) {
-            server.done("put", namespace + "/" + key, "of " + key);
+            server.runOk("put", namespace + "/" + key, "of " + key);
         }
     }
 
     private static String keys(String namespace) {
-        return server.done("ls", namespace, "--names")
+        return server.runOk("ls", namespace, "--names")
                 .replace(namespace + "/", "")
                 .replace("\n", " ");
     }
@@ -50,7 +50,7 @@ class RecursiveRmTest {
                 .filter(line -> line.startsWith("undo with: latchkey "))
                 .findFirst()
                 .orElseThrow();
-        server.done(command.substring("undo with: latchkey ".length()).split(" "));
+        server.runOk(command.substring("undo with: latchkey ".length()).split(" "));
     }
 
     @Test
@@ -59,64 +59,64 @@ class RecursiveRmTest {
         CliRun unconfirmed = server.run("rm", "shop/db/", "--recursive");
         assertThat(unconfirmed.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(unconfirmed.err()).contains("delete 2 keys of shop/db/?", "nothing was changed");
-        assertThat(server.done("rm", "shop/db/", "-r", "--dry-run"))
+        assertThat(server.runOk("rm", "shop/db/", "-r", "--dry-run"))
                 .contains("- shop/db/url  (version 1)", "this would delete 2 keys of shop/db/");
         assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
 
-        String output = server.done("rm", "shop/db/", "-r", "--yes", "-m", "moved");
+        String output = server.runOk("rm", "shop/db/", "-r", "--yes", "-m", "moved");
         assertThat(output).contains("shop release 6, 2 keys changed");
         assertThat(keys("shop")).isEqualTo("db dbx rate ");
         undo(output);
-        String withItsOwnValue = server.done("rm", "shop/db", "-r", "--yes");
+        String withItsOwnValue = server.runOk("rm", "shop/db", "-r", "--yes");
         assertThat(keys("shop")).isEqualTo("dbx rate ");
         undo(withItsOwnValue);
         assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
-        assertThat(server.done("get", "shop/db")).isEqualTo("of db\n");
+        assertThat(server.runOk("get", "shop/db")).isEqualTo("of db\n");
     }
 
     @Test
     void namespace_is_deleted_and_restored_with_drafts_gray_releases_and_settings() {
         fill("bank");
-        server.done("namespace", "bank", "--description", "ours");
-        server.done("drafts", "save", "bank/rate", "2");
-        server.done("gray", "start", "bank/rate", "3", "--percent", "5");
+        server.runOk("namespace", "bank", "--description", "ours");
+        server.runOk("drafts", "save", "bank/rate", "2");
+        server.runOk("gray", "start", "bank/rate", "3", "--percent", "5");
         assertThat(server.run("rm", "bank").err()).contains("is not empty");
         assertThat(server.run("rm", "bank", "-r").err())
                 .contains("the namespace bank with 5 keys, 1 draft, 1 gray release and its settings?");
-        String all = server.done("rm", "bank", "-r", "--yes");
-        assertThat(server.done("ls")).doesNotContain("bank");
+        String all = server.runOk("rm", "bank", "-r", "--yes");
+        assertThat(server.runOk("ls")).doesNotContain("bank");
         undo(all);
         assertThat(keys("bank")).isEqualTo("db db/url db/user dbx rate ");
-        assertThat(server.done("namespace", "bank")).contains("ours");
-        assertThat(server.done("drafts", "list", "bank")).contains("rate");
-        assertThat(server.done("gray", "list", "bank")).contains("rate");
+        assertThat(server.runOk("namespace", "bank")).contains("ours");
+        assertThat(server.runOk("drafts", "list", "bank")).contains("rate");
+        assertThat(server.runOk("gray", "list", "bank")).contains("rate");
 
-        server.done("rm", "bank/", "-r", "--yes");
-        assertThat(server.done("namespace", "bank")).contains("ours");
-        undo(server.done("rm", "bank", "-r", "--yes"));
-        assertThat(server.done("namespace", "bank")).as("without keys too").contains("ours");
+        server.runOk("rm", "bank/", "-r", "--yes");
+        assertThat(server.runOk("namespace", "bank")).contains("ours");
+        undo(server.runOk("rm", "bank", "-r", "--yes"));
+        assertThat(server.runOk("namespace", "bank")).as("without keys too").contains("ours");
     }
 
     @Test
     void large_deletion_is_split_into_releases_that_can_be_undone() {
         for (String key : new String[] {"a", "b", "c"}) {
-            server.done("put", "big/" + key, key.repeat(900_000));
+            server.runOk("put", "big/" + key, key.repeat(900_000));
         }
-        String all = server.done("rm", "big", "-r", "--yes");
+        String all = server.runOk("rm", "big", "-r", "--yes");
         assertThat(all).contains("--release 6,5,4 --with-settings");
         undo(all);
-        assertThat(server.done("get", "big/c")).hasSize(900_001);
+        assertThat(server.runOk("get", "big/c")).hasSize(900_001);
     }
 
     /** The user confirms the versions that existed when the prompt was shown. */
     @Test
     void key_changed_during_the_confirmation_prompt_aborts_the_deletion() {
-        server.done("put", "race/a", "1");
-        server.done("put", "race/b", "1");
+        server.runOk("put", "race/a", "1");
+        server.runOk("put", "race/b", "1");
         InputStream slow = new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)) {
             @Override
             public synchronized int read(byte[] bytes, int from, int length) {
-                server.done("put", "race/b", "2");
+                server.runOk("put", "race/b", "2");
                 return super.read(bytes, from, length);
             }
         };
@@ -131,7 +131,7 @@ class RecursiveRmTest {
 
     @Test
     void invalid_option_combinations_and_missing_targets_are_rejected() {
-        server.done("put", "odd/a", "1");
+        server.runOk("put", "odd/a", "1");
         assertThat(server.run("rm", "odd/a", "--dry-run").err()).contains("--dry-run requires --recursive");
         assertThat(server.run("rm", "odd/a", "-r", "--if-version", "1").err())
                 .contains("--if-version cannot be combined");
@@ -139,7 +139,7 @@ class RecursiveRmTest {
         assertThat(server.run("rm", "none", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(server.run("rollback", "odd/a", "--with-settings").exitCode())
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(server.done("rm", "odd/a")).isEqualTo("odd/a deleted\n");
-        assertThat(server.done("rm", "odd")).isEqualTo("odd deleted\n");
+        assertThat(server.runOk("rm", "odd/a")).isEqualTo("odd/a deleted\n");
+        assertThat(server.runOk("rm", "odd")).isEqualTo("odd deleted\n");
     }
 }

@@ -37,7 +37,7 @@ class RolloutCommandTest {
 
     @Test
     void the_exit_code_distinguishes_paused_completed_and_aborted() {
-        server.done("put", "shop/max", "1");
+        server.runOk("put", "shop/max", "1");
         assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout start shop/max 2 --set min=1 --steps all --hold 1h"))
                 .contains("(steps all, hold 1h)", "paused: no instance", "latchkey rollout resume shop 1");
         run(ExitCode.OK, "rollout resume shop");
@@ -46,7 +46,7 @@ class RolloutCommandTest {
         assertThat(run(ExitCode.OK, "rollout status shop --follow"))
                 .contains("completed: published to all instances as release 2")
                 .doesNotContain("healthy");
-        assertThat(server.done("get", "shop/min")).isEqualTo("1\n");
+        assertThat(server.runOk("get", "shop/min")).isEqualTo("1\n");
 
         run(ExitCode.OK, "rollout start shop/max --delete --detach");
         run(ExitCode.OK, "rollout abort shop -m mistake --author ann");
@@ -56,17 +56,17 @@ class RolloutCommandTest {
 
     @Test
     void scheduled_release_is_reported_as_cancelled_after_its_key_changes() {
-        server.done("put", "later/max", "1");
+        server.runOk("put", "later/max", "1");
         run(ExitCode.CONFLICT, "put later/max 2 --at 1h --if-version 7");
         assertThat(run(ExitCode.OK, "put later/max 2 --at 1h")).contains("later rollout 1 scheduled");
-        assertThat(server.done("get", "later/max")).isEqualTo("1\n");
-        server.done("put", "later/max", "3");
+        assertThat(server.runOk("get", "later/max")).isEqualTo("1\n");
+        server.runOk("put", "later/max", "3");
         assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status later --follow")).contains("cancelled: max changed");
     }
 
     @Test
     void command_without_a_number_selects_the_active_rollout_unless_ambiguous() {
-        server.done("put", "many/a", "1");
+        server.runOk("put", "many/a", "1");
         assertThat(run(ExitCode.OK, "put many/a 2 --at 1h")).containsPattern("at \\S+T\\d\\d:\\d\\d:\\d\\dZ");
         run(ExitCode.OK, "put many/b 2 --at 2h");
         assertThat(run(ExitCode.USAGE, "rollout abort many")).contains("(2, 1)", "NUMBER");
@@ -82,7 +82,7 @@ class RolloutCommandTest {
 
     @Test
     void set_rejects_a_repeated_namespace_unless_the_first_key_has_that_prefix() {
-        server.done("put", "b/k", "1");
+        server.runOk("put", "b/k", "1");
         assertThat(run(ExitCode.USAGE, "rollout start b/k 3 --set b/j=1 --detach"))
                 .contains("use 'j'");
         assertThat(run(ExitCode.OK, "rollout start b/b/k 3 --set b/j=1 --detach"))
@@ -109,14 +109,14 @@ class RolloutCommandTest {
 
     @Test
     void start_warns_about_an_exclusion_that_matches_no_application() {
-        server.done("put", "typo/max", "1");
+        server.runOk("put", "typo/max", "1");
         assertThat(run(ExitCode.OK, "rollout start typo/max 2 --exclude a,b --detach"))
                 .contains("--exclude 'a,b' matches no connected application", "repeat --exclude");
     }
 
     @Test
     void drafts_diff_shows_the_rollout_plan() {
-        server.done("put", "bank/max", "1");
+        server.runOk("put", "bank/max", "1");
         run(
                 ExitCode.OK,
                 "drafts save bank/max 2 --steps 1,50% --hold 90s --on-harm pause --exclude cron --exclude batch");
@@ -137,9 +137,9 @@ class RolloutCommandTest {
             """)
     void command_reports_the_superseded_rollout_once(String name, String command) {
         String namespace = "ends-" + name;
-        server.done("put", namespace + "-source/max", "4");
-        server.done("put", namespace + "/max", "1");
-        server.done("put", namespace + "/max", "2");
+        server.runOk("put", namespace + "-source/max", "4");
+        server.runOk("put", namespace + "/max", "1");
+        server.runOk("put", namespace + "/max", "2");
         run(ExitCode.OK, "rollout start " + namespace + "/max 9 --detach");
 
         assertThat(run(ExitCode.OK, command.replace("NS", namespace)))
@@ -149,8 +149,8 @@ class RolloutCommandTest {
 
     @Test
     void rollback_reports_the_rollout_that_it_keeps_or_would_supersede() {
-        server.done("put", "left/other", "1");
-        server.done("put", "left/other", "2");
+        server.runOk("put", "left/other", "1");
+        server.runOk("put", "left/other", "2");
         run(ExitCode.OK, "rollout start left/max 9 --detach");
 
         assertThat(run(ExitCode.OK, "rollback left --to-release 1 --dry-run")).contains("would end rollout 1");
@@ -167,15 +167,15 @@ class RolloutCommandTest {
     void a_command_follows_the_required_plan_unless_it_is_overridden(String name, String command) {
         String namespace = "policy-" + name;
         String line = command.replace("NS", namespace);
-        server.done("put", namespace + "-source/max", "4");
-        server.done("put", namespace + "/max", "1");
+        server.runOk("put", namespace + "-source/max", "4");
+        server.runOk("put", namespace + "/max", "1");
         assertThat(run(ExitCode.OK, "namespace " + namespace + " --steps 2 --hold 1h --require-rollout true"))
                 .contains("steps 2,all, hold 1h");
 
         assertThat(run(ExitCode.CONFLICT, line + " --no-rollout")).contains("requires a rollout");
         assertThat(run(ExitCode.CONFLICT, line + " --hold 1m")).contains("the hold must be at least");
         assertThat(run(ExitCode.ROLLOUT_PAUSED, line)).contains("(steps 2,all, hold 1h)");
-        assertThat(server.done("get", namespace + "/max")).isEqualTo("1\n");
+        assertThat(server.runOk("get", namespace + "/max")).isEqualTo("1\n");
         assertThat(run(ExitCode.OK, line + " --override -m outage")).contains("rollout 1 is superseded");
     }
 

@@ -14,14 +14,14 @@ class DraftBatchTest {
     @Test
     void copied_drafts_form_one_review_request(@TempDir Path dir) throws Exception {
         try (EmbeddedServer server = new EmbeddedServer(dir, Map.of())) {
-            server.done("put", "source/a", "1");
-            server.done("put", "source/b", "2");
-            server.done("put", "target/old", "3");
+            server.runOk("put", "source/a", "1");
+            server.runOk("put", "source/b", "2");
+            server.runOk("put", "target/old", "3");
 
-            server.done("copy", "source", "target", "--draft", "--prune", "-m", "as tested");
+            server.runOk("copy", "source", "target", "--draft", "--prune", "-m", "as tested");
 
             JsonNode drafts = new ObjectMapper()
-                    .readTree(server.done("drafts", "list", "target", "-o", "json"))
+                    .readTree(server.runOk("drafts", "list", "target", "-o", "json"))
                     .path("drafts");
             assertThat(drafts.findValuesAsText("kind")).containsExactly("PUT", "PUT", "DELETE");
             assertThat(drafts.findValuesAsText("comment")).containsOnly("as tested");

@@ -49,31 +49,31 @@ class ImportExportTest {
 
     @Test
     void export_and_import_round_trip_byte_for_byte() throws Exception {
-        server.done("put", "out/app.yaml", "\uFEFFa: 1\r\n");
-        server.done("put", "out/db", "a folder too");
-        server.done("put", "out/db/url", "jdbc:a");
-        server.done("put", "out/empty", "");
+        server.runOk("put", "out/app.yaml", "\uFEFFa: 1\r\n");
+        server.runOk("put", "out/db", "a folder too");
+        server.runOk("put", "out/db/url", "jdbc:a");
+        server.runOk("put", "out/empty", "");
         Path directory = dir.resolve("exported");
         Path zip = dir.resolve("exported.zip");
-        assertThat(server.done("export", "out", directory.toString())).contains("4 keys of out", "4 changed");
+        assertThat(server.runOk("export", "out", directory.toString())).contains("4 keys of out", "4 changed");
         assertThat(Files.readString(directory.resolve("app.yaml"))).isEqualTo("\uFEFFa: 1\r\n");
         assertThat(Files.readString(directory.resolve("db/.value"))).isEqualTo("a folder too");
-        assertThat(server.done("export", "out", directory.toString())).contains("0 changed");
-        server.done("export", "out", zip.toString());
+        assertThat(server.runOk("export", "out", directory.toString())).contains("0 changed");
+        server.runOk("export", "out", zip.toString());
         byte[] first = Files.readAllBytes(zip);
-        server.done("export", "out", zip.toString());
+        server.runOk("export", "out", zip.toString());
         assertThat(Files.readAllBytes(zip)).isEqualTo(first);
 
-        assertThat(server.done("import", "in", directory.toString(), "-m", "moved"))
+        assertThat(server.runOk("import", "in", directory.toString(), "-m", "moved"))
                 .contains("+ in/db/url", "4 keys changed");
-        assertThat(server.done("import", "in", zip.toString())).contains("4 unchanged", "nothing to change");
-        assertThat(server.done("diff", "in", "out")).isEmpty();
-        assertThat(server.done("diff", "in", directory.toString())).isEmpty();
+        assertThat(server.runOk("import", "in", zip.toString())).contains("4 unchanged", "nothing to change");
+        assertThat(server.runOk("diff", "in", "out")).isEmpty();
+        assertThat(server.runOk("diff", "in", directory.toString())).isEmpty();
 
-        server.done("rm", "out/db/url");
+        server.runOk("rm", "out/db/url");
         CliRun stale = server.run("export", "out", directory.toString());
         assertThat(stale.err()).contains("db/url", "--prune");
-        assertThat(server.done("export", "out", directory.toString(), "--prune"))
+        assertThat(server.runOk("export", "out", directory.toString(), "--prune"))
                 .contains("3 keys", "1 deleted");
         assertThat(server.run("diff", "out", directory.toString()).out()).isEmpty();
         assertFails(server.run("export", "none", directory.toString()), ExitCode.NOT_FOUND, "'none'");
@@ -85,13 +85,13 @@ class ImportExportTest {
             "a\\b", "C:x", "notes~", ".git/config", "Thumbs.db", "app.metadata", ".metadata.yml", "\u914d \u7f6e"
         };
         for (String key : odd) {
-            server.done("put", "odd/" + key, "<<<<<<< " + key + "\n");
+            server.runOk("put", "odd/" + key, "<<<<<<< " + key + "\n");
         }
         Path zip = dir.resolve("odd.zip");
-        server.done("export", "odd", zip.toString());
-        assertThat(server.done("import", "odd2", zip.toString())).contains("8 items read, odd2 has 8 keys\n");
-        assertThat(server.done("diff", "odd", "odd2")).isEmpty();
-        assertThat(server.done("import", "odd2", zip.toString(), "-o", "json"))
+        server.runOk("export", "odd", zip.toString());
+        assertThat(server.runOk("import", "odd2", zip.toString())).contains("8 items read, odd2 has 8 keys\n");
+        assertThat(server.runOk("diff", "odd", "odd2")).isEmpty();
+        assertThat(server.runOk("import", "odd2", zip.toString(), "-o", "json"))
                 .startsWith("[")
                 .contains("\"items\" : 8", "\"keys\" : 8");
         CliRun directory = server.run("export", "odd", dir.resolve("odd").toString());
@@ -116,30 +116,30 @@ class ImportExportTest {
                 ExitCode.FAILED,
                 "Git LFS",
                 "--force");
-        server.done("apply", "-f", directory.toString(), "--force");
-        assertThat(server.done("get", "stray/a.txt")).isEqualTo(lfs);
+        server.runOk("apply", "-f", directory.toString(), "--force");
+        assertThat(server.runOk("get", "stray/a.txt")).isEqualTo(lfs);
     }
 
     @Test
     void prune_deletes_the_key_of_the_last_file_in_a_directory() throws Exception {
         Path directory = files("last", Map.of("last-a/x", "1", "last-b/x", "1"));
         String[] apply = {"apply", "-f", directory.toString(), "--prune"};
-        server.done(apply);
+        server.runOk(apply);
         Files.delete(directory.resolve("last-a/x"));
-        assertThat(server.done(apply))
+        assertThat(server.runOk(apply))
                 .contains("- last-a/x", "undo with: latchkey rollback last-a --release 2")
                 .doesNotContain("rollback last-b");
         assertThat(server.run("get", "last-a/x").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
-        server.done("put", "last-a/x", "1");
+        server.runOk("put", "last-a/x", "1");
         Files.delete(directory.resolve("last-a"));
-        assertThat(server.done(apply)).doesNotContain("last-a");
-        assertThat(server.done("apply", "-f", directory.toString(), "--prune", "--owns", "last-*"))
+        assertThat(server.runOk(apply)).doesNotContain("last-a");
+        assertThat(server.runOk("apply", "-f", directory.toString(), "--prune", "--owns", "last-*"))
                 .contains("- last-a/x");
     }
 
     @Test
     void import_conflicts_fail_skip_or_overwrite_according_to_on_conflict() throws Exception {
-        server.done("put", "choice/a", "old");
+        server.runOk("put", "choice/a", "old");
         String directory = files("choice", Map.of("a", "new", "b", "1", ".DS_Store", "x", ".git/config", "x"))
                 .toString();
         assertFails(
@@ -151,14 +151,14 @@ class ImportExportTest {
         CliRun dry = server.run("import", "choice", directory, "--on-conflict", "overwrite", "--dry-run");
         assertThat(dry.out()).contains("~ choice/a  (version 1)", "+ choice/b");
         assertThat(dry.err()).contains("skipped: .DS_Store, .git");
-        assertThat(server.done("get", "choice/a")).isEqualTo("old\n");
-        assertThat(server.done("import", "choice", directory, "--on-conflict", "skip"))
+        assertThat(server.runOk("get", "choice/a")).isEqualTo("old\n");
+        assertThat(server.runOk("import", "choice", directory, "--on-conflict", "skip"))
                 .contains("= choice/a", "1 key");
-        assertThat(server.done("get", "choice/a")).isEqualTo("old\n");
-        server.done("import", "choice", directory, "--on-conflict", "overwrite");
-        assertThat(server.done("get", "choice/a")).isEqualTo("new\n");
-        server.done("import", "choice/deep", directory);
-        assertThat(server.done("get", "choice/deep/b")).isEqualTo("1\n");
+        assertThat(server.runOk("get", "choice/a")).isEqualTo("old\n");
+        server.runOk("import", "choice", directory, "--on-conflict", "overwrite");
+        assertThat(server.runOk("get", "choice/a")).isEqualTo("new\n");
+        server.runOk("import", "choice/deep", directory);
+        assertThat(server.runOk("get", "choice/deep/b")).isEqualTo("1\n");
     }
 
     @Test
@@ -170,18 +170,18 @@ class ImportExportTest {
         assertThat(first.exitCode()).as(first.err()).isZero();
         assertThat(first.out()).contains("red release 1, 2 keys", "blue release 1, 1 key");
         assertThat(first.err()).contains("skipped README.md");
-        assertThat(server.done(apply)).contains("red: nothing to change", "blue: nothing to change");
+        assertThat(server.runOk(apply)).contains("red: nothing to change", "blue: nothing to change");
 
         files("git", Map.of("blue/limits.json", "{\"max\": 1}", "red/app.yaml", "a: ["));
         assertFails(server.run(apply), ExitCode.FAILED, "red: 'app.yaml' is not valid YAML: line 1");
-        assertThat(server.done("get", "blue/limits.json"))
+        assertThat(server.runOk("get", "blue/limits.json"))
                 .as("all are tried before the first")
                 .isEqualTo("{}\n");
         files("git", Map.of("blue/limits.json", "{}", "red/app.yaml", "a: 2\n"));
         Files.delete(directory.resolve("red/db/url"));
-        assertThat(server.done("apply", "-f", directory.toString(), "--prune", "--dry-run"))
+        assertThat(server.runOk("apply", "-f", directory.toString(), "--prune", "--dry-run"))
                 .contains("- red/db/url");
-        assertThat(server.done("apply", "-f", directory.toString(), "--prune")).contains("red release 2, 2 keys");
+        assertThat(server.runOk("apply", "-f", directory.toString(), "--prune")).contains("red release 2, 2 keys");
         assertThat(server.run("get", "red/db/url").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertFails(
                 server.run("apply", "-f", files("flat", Map.of("a", "1")).toString()),
@@ -194,39 +194,39 @@ class ImportExportTest {
         Path directory = files("much", Map.of("a", "a".repeat(900_000), "b", "b".repeat(900_000)));
         CliRun run = server.run("import", "much", directory.toString());
         assertThat(run.err()).contains("2 releases");
-        assertThat(server.done("ls", "much")).contains("much/a", "much/b");
+        assertThat(server.runOk("ls", "much")).contains("much/a", "much/b");
     }
 
     @Test
     void namespaces_are_compared_and_copied() throws Exception {
-        server.done("put", "test/app.yaml", "a: 1\nb: 2\n");
-        server.done("put", "test/new", "1");
-        server.done("put", "live/app.yaml", "a: 1\nb: 1\n");
-        server.done("put", "live/gone", "1");
+        server.runOk("put", "test/app.yaml", "a: 1\nb: 2\n");
+        server.runOk("put", "test/new", "1");
+        server.runOk("put", "live/app.yaml", "a: 1\nb: 1\n");
+        server.runOk("put", "live/gone", "1");
         CliRun diff = server.run("diff", "live", "test");
         assertThat(diff.exitCode()).isEqualTo(1);
         assertThat(diff.out()).contains("-b: 1", "+b: 2", "+++ test new", "--- live gone");
         assertThat(server.run("diff", "live", "test", "--brief").out()).isEqualTo("~ app.yaml\n- gone\n+ new\n");
         try (EmbeddedServer other = new EmbeddedServer(dir.resolve("other"))) {
-            server.done("copy", "test", "live", "--to-api", other.api());
-            assertThat(other.done("get", "live/new")).isEqualTo("1\n");
-            assertThat(server.done("diff", "test", "live", "--to-api", other.api()))
+            server.runOk("copy", "test", "live", "--to-api", other.api());
+            assertThat(other.runOk("get", "live/new")).isEqualTo("1\n");
+            assertThat(server.runOk("diff", "test", "live", "--to-api", other.api()))
                     .isEmpty();
         }
-        assertThat(server.done("copy", "test", "live", "--prune")).contains("3 keys changed");
-        assertThat(server.done("diff", "live", "test")).isEmpty();
+        assertThat(server.runOk("copy", "test", "live", "--prune")).contains("3 keys changed");
+        assertThat(server.runOk("diff", "live", "test")).isEmpty();
         assertFails(server.run("copy", "absent", "live", "--prune"), ExitCode.NOT_FOUND, "absent");
     }
 
     @Test
     void copy_saves_one_key_as_a_draft_and_diff_compares_with_an_earlier_release() throws Exception {
-        server.done("put", "shop-test/pool.max", "20");
-        server.done("put", "shop-test/other", "1");
-        server.done("put", "shop/pool.max", "10");
-        assertThat(server.done("copy", "shop-test", "shop", "--only", "pool.max", "--draft", "-m", "as tested"))
+        server.runOk("put", "shop-test/pool.max", "20");
+        server.runOk("put", "shop-test/other", "1");
+        server.runOk("put", "shop/pool.max", "10");
+        assertThat(server.runOk("copy", "shop-test", "shop", "--only", "pool.max", "--draft", "-m", "as tested"))
                 .contains("1 draft saved", "latchkey drafts publish shop");
-        assertThat(server.done("get", "shop/pool.max")).isEqualTo("10\n");
-        assertThat(server.done("drafts", "publish", "shop")).contains("1 key changed");
+        assertThat(server.runOk("get", "shop/pool.max")).isEqualTo("10\n");
+        assertThat(server.runOk("drafts", "publish", "shop")).contains("1 key changed");
         assertThat(server.run("diff", "shop", "shop", "--at", "1").out()).contains("-10", "+20");
         assertFails(server.run("copy", "shop-test", "shop", "--only", "none"), ExitCode.NOT_FOUND, "'none'");
         assertFails(server.run("copy", "shop-test", "shop", "--only", "other", "--prune"), ExitCode.USAGE, "--prune");
@@ -245,8 +245,8 @@ class ImportExportTest {
     void symbolic_link_outside_the_directory_is_rejected() throws Exception {
         Path directory = files("links", Map.of("..data/a", "1"));
         Files.createSymbolicLink(directory.resolve("a"), Path.of("..data/a"));
-        server.done("import", "links", directory.toString());
-        assertThat(server.done("get", "links/a")).isEqualTo("1\n");
+        server.runOk("import", "links", directory.toString());
+        assertThat(server.runOk("get", "links/a")).isEqualTo("1\n");
         Path secret = Files.write(dir.resolve("secret"), "s".getBytes(UTF_8));
         Files.createSymbolicLink(directory.resolve("b"), secret);
         assertFails(

@@ -33,7 +33,7 @@ class ReviewedFilesTest {
                 dir.resolve("data"), Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PASSWORD_ROUNDS, "10000"));
         password = Files.writeString(dir.resolve("password"), "correct horse\n");
         Path key = Files.writeString(dir.resolve("key"), KEY + "\n");
-        server.done(
+        server.runOk(
                 "users",
                 "add",
                 "ann",

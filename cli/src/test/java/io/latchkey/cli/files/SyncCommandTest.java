@@ -62,8 +62,8 @@ class SyncCommandTest {
         EmbeddedServer server = new EmbeddedServer(dir.resolve("data"));
         int port = Integer.parseInt(server.api().replaceAll(".*:", ""));
         try {
-            server.done("put", "web/site.conf", "one");
-            server.done("put", "web/more/a.conf", "a");
+            server.runOk("put", "web/site.conf", "one");
+            server.runOk("put", "web/more/a.conf", "a");
             background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
             assertThat(readLine(runs)).isEqualTo("ran");
@@ -76,17 +76,17 @@ class SyncCommandTest {
 
             Path two = Files.writeString(dir.resolve("site.conf"), "two");
             Path added = Files.writeString(dir.resolve("new.conf"), "new");
-            server.done("put", "web", "-f", two.toString(), "-f", added.toString());
+            server.runOk("put", "web", "-f", two.toString(), "-f", added.toString());
             readLine(runs);
             assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("two");
             assertThat(Files.readString(conf.resolve("new.conf"))).isEqualTo("new");
 
             server.close();
             try (EmbeddedServer restarted = new EmbeddedServer(dir.resolve("data"), port)) {
-                restarted.done("rm", "web/more/a.conf");
+                restarted.runOk("rm", "web/more/a.conf");
                 readLine(runs);
                 assertThat(conf.resolve("more")).doesNotExist();
-                restarted.done("put", "web/site.conf", "three");
+                restarted.runOk("put", "web/site.conf", "three");
                 readLine(runs);
                 assertThat(Files.readString(conf.resolve("site.conf"))).isEqualTo("three");
             }
@@ -100,22 +100,22 @@ class SyncCommandTest {
     void once_writes_the_files_exits_and_tracks_them_across_runs() throws Exception {
         Path conf = dir.resolve("conf");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            server.done("put", "web/a", "1");
-            server.done("put", "web/b", "1");
+            server.runOk("put", "web/a", "1");
+            server.runOk("put", "web/b", "1");
             String[] once = {"sync", "web", conf.toString(), "--once"};
-            assertThat(server.done(once)).isEqualTo("a\nb\n");
-            assertThat(server.done(once)).isEmpty();
-            server.done("rm", "web/b");
-            assertThat(server.done(once)).isEqualTo("b\n");
+            assertThat(server.runOk(once)).isEqualTo("a\nb\n");
+            assertThat(server.runOk(once)).isEmpty();
+            server.runOk("rm", "web/b");
+            assertThat(server.runOk(once)).isEqualTo("b\n");
             assertThat(conf.resolve("b")).doesNotExist();
 
             Files.writeString(conf.resolve("c"), "of somebody else");
-            server.done("put", "web/c", "2");
+            server.runOk("put", "web/c", "2");
             CliRun rejected = server.run(once);
             assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(rejected.err()).contains("c already exists", "--overwrite");
             assertThat(Files.readString(conf.resolve("c"))).isEqualTo("of somebody else");
-            assertThat(server.done("sync", "web", conf.toString(), "--once", "--overwrite"))
+            assertThat(server.runOk("sync", "web", conf.toString(), "--once", "--overwrite"))
                     .isEqualTo("c\n");
             for (String none : new String[] {"web/none", "web/none/"}) {
                 CliRun nothing = server.run("sync", none, dir.resolve("none").toString(), "--once");
@@ -125,10 +125,10 @@ class SyncCommandTest {
             assertThat(server.run("sync", "other", dir.resolve("o").toString(), "--once")
                             .exitCode())
                     .isEqualTo(ExitCode.NOT_FOUND);
-            server.done("put", "other/a", "1");
+            server.runOk("put", "other/a", "1");
             assertThat(server.run("sync", "other", conf.toString(), "--once").err())
                     .contains("is synchronized with web");
-            server.done("put", "web/a", "3");
+            server.runOk("put", "web/a", "3");
             for (String exec : List.of("exit 7", "exit 8", "exit 0", "exit 9")) {
                 int expected = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
                 assertThat(server.run("sync", "web", conf.toString(), "--once", "--exec", exec)
@@ -144,7 +144,7 @@ class SyncCommandTest {
         Path conf = dir.resolve("conf");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             for (String key : List.of("a", ".latchkey-sync.json", "b/.latchkey-sync.lock", "b/.value")) {
-                server.done("put", "web/" + key, "1");
+                server.runOk("put", "web/" + key, "1");
             }
             CliRun once = server.run("sync", "web", conf.toString(), "--once");
             assertThat(once.exitCode()).as(once.err()).isZero();
@@ -167,7 +167,7 @@ class SyncCommandTest {
         ExecutorService background = Executors.newSingleThreadExecutor();
         try (EmbeddedServer server = new EmbeddedServer(
                 dir.resolve("data"), generatedKey ? Map.of() : Map.of(Settings.HTTP_ADMIN_KEY, secret))) {
-            server.done("put", "web/site.conf", "one");
+            server.runOk("put", "web/site.conf", "one");
             Future<CliRun> sync = background.submit(() -> CliRun.of(
                     "sync",
                     "web",
@@ -180,18 +180,18 @@ class SyncCommandTest {
                     "echo ran > " + runs));
             assertThat(readLine(runs)).isEqualTo("ran");
             String[] ann = {"--user", "ann", "--password-file", password.toString()};
-            server.done(with(
+            server.runOk(with(
                     List.of("users", "add", "ann", "--role", "admin", "--password-file", password.toString()),
                     "--admin-key-file",
                     key.toString()));
             for (String value :
                     List.of("two", "three")) { // after the first user is created, and after the access token is revoked
-                server.done(with(List.of("put", "web/site.conf", value), ann));
-                String text = server.done(with(List.of("tokens", "create", "site", "--role", "service"), ann));
+                server.runOk(with(List.of("put", "web/site.conf", value), ann));
+                String text = server.runOk(with(List.of("tokens", "create", "site", "--role", "service"), ann));
                 Files.writeString(token, text);
                 assertThat(readLine(runs)).isEqualTo("ran");
                 assertThat(conf.resolve("site.conf")).content().isEqualTo(value);
-                server.done(with(List.of("tokens", "revoke", text.split("_")[1]), ann));
+                server.runOk(with(List.of("tokens", "revoke", text.split("_")[1]), ann));
             }
             background.shutdownNow();
             assertThat(sync.get().err())
@@ -208,8 +208,8 @@ class SyncCommandTest {
         Path file = conf.resolve("site.conf");
         ExecutorService background = Executors.newSingleThreadExecutor();
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            server.done("put", "web/site.conf", "one");
-            server.done("put", "web/other.conf", "unchanged");
+            server.runOk("put", "web/site.conf", "one");
+            server.runOk("put", "web/other.conf", "unchanged");
             Future<CliRun> sync = background.submit(() -> CliRun.of(
                     "sync",
                     "web",
@@ -225,32 +225,33 @@ class SyncCommandTest {
                     "--exec",
                     "! grep -q fatal " + file));
             Waiting.until(
-                    "it is an instance", () -> server.done("delivery", "web").contains("1 applied"));
+                    "it is an instance", () -> server.runOk("delivery", "web").contains("1 applied"));
 
             CliRun invalid = server.run("put", "web/site.conf", "invalid", "--wait", "300s");
             assertThat(invalid.err()).contains("sync (web-1): refused: site.conf the --check command exited with 1");
             assertThat(file).hasContent("one");
             CliRun fatal = server.run("put", "web/site.conf", "fatal", "--wait", "300s");
             assertThat(fatal.err()).contains("refused: site.conf the --exec command exited with 1");
-            assertThat(server.done("put", "web/site.conf", "two", "--wait", "300s", "--strict"))
+            assertThat(server.runOk("put", "web/site.conf", "two", "--wait", "300s", "--strict"))
                     .contains("1 of 1 instance");
             assertThat(file).hasContent("two");
 
-            server.done("gray", "start", "web/site.conf", "canary", "--label", "zone=a");
+            server.runOk("gray", "start", "web/site.conf", "canary", "--label", "zone=a");
             Waiting.until(
                     "it has applied the gray value",
-                    () -> server.done("delivery", "web").contains("1 with a gray value"));
+                    () -> server.runOk("delivery", "web").contains("1 with a gray value"));
             assertThat(file).hasContent("canary");
 
             Path init = dir.resolve("init");
-            server.done("sync", "web", init.toString(), "--once", "--label", "zone=a");
+            server.runOk("sync", "web", init.toString(), "--once", "--label", "zone=a");
             assertThat(init.resolve("site.conf")).hasContent("two");
 
             background.shutdownNow();
             assertThat(sync.get().err()).contains("replaced the gray values with the published ones");
             assertThat(file).hasContent("two");
             Waiting.until(
-                    "it has deregistered", () -> !server.done("delivery", "web").contains("web-1"));
+                    "it has deregistered",
+                    () -> !server.runOk("delivery", "web").contains("web-1"));
             CliRun strict = server.run("put", "web/site.conf", "three", "--wait", "300s", "--strict");
             assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(strict.err()).contains("no instance has confirmed");
@@ -288,10 +289,10 @@ class SyncCommandTest {
         EmbeddedServer server = new EmbeddedServer(data);
         int port = Integer.parseInt(server.api().replaceAll(".*:", ""));
         try {
-            server.done("put", "web/site.conf", "good");
-            server.done("backup", backup.toString());
-            server.done("put", "web/late.conf", "late");
-            server.done("put", "web/site.conf", "bad");
+            server.runOk("put", "web/site.conf", "good");
+            server.runOk("backup", backup.toString());
+            server.runOk("put", "web/late.conf", "late");
+            server.runOk("put", "web/site.conf", "bad");
             Future<CliRun> sync = background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
             Future<CliRun> watch = background.submit(() -> CliRun.of(
@@ -305,7 +306,7 @@ class SyncCommandTest {
             if (newWrites > 0) {
                 try (EmbeddedServer elsewhere = new EmbeddedServer(data)) {
                     for (int i = 0; i < newWrites; i++) {
-                        elsewhere.done("put", "other/key", "v" + i);
+                        elsewhere.runOk("put", "other/key", "v" + i);
                     }
                 }
             }
@@ -315,7 +316,7 @@ class SyncCommandTest {
                 assertThat(conf.resolve("late.conf")).doesNotExist();
                 // 'watch' reports no change that precedes its reconnection
                 for (int i = 0; !watch.isDone(); i++) {
-                    restarted.done("put", "web/end", "v" + i);
+                    restarted.runOk("put", "web/end", "v" + i);
                     readLine(runs);
                 }
                 assertThat(watch.get().err()).contains("the cluster's data was replaced");
@@ -400,7 +401,7 @@ class SyncCommandTest {
         Path conf = Files.createSymbolicLink(dir.resolve("conf"), Files.createDirectory(dir.resolve("elsewhere")));
         ExecutorService background = Executors.newSingleThreadExecutor();
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            server.done("put", "web/site.conf", "one");
+            server.runOk("put", "web/site.conf", "one");
             background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--exec", "echo ran > " + runs));
             assertThat(readLine(runs)).isEqualTo("ran");
@@ -417,8 +418,8 @@ class SyncCommandTest {
         Path file = Files.writeString(dir.resolve("app.yaml"), "by the installation");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            server.done("put", "web/conf/app.yaml", "a: 1");
-            server.done("put", "web/conf/other.yaml", "b: 1");
+            server.runOk("put", "web/conf/app.yaml", "a: 1");
+            server.runOk("put", "web/conf/other.yaml", "b: 1");
             String[] once = {"sync", "web/conf/app.yaml", file.toString(), "--once", "--exec", "exit 3"};
             assertThat(server.run(once).exitCode()).isEqualTo(3);
             assertThat(server.run(once).exitCode())
@@ -434,11 +435,11 @@ class SyncCommandTest {
                         .containsExactlyInAnyOrder("app.yaml", "data");
             }
             Path directory = Files.createDirectory(dir.resolve("folder"));
-            server.done("sync", "web/conf/app.yaml", directory.toString(), "--once");
+            server.runOk("sync", "web/conf/app.yaml", directory.toString(), "--once");
             assertThat(directory.resolve("app.yaml")).content().isEqualTo("a: 1");
             Path link = Files.createSymbolicLink(dir.resolve("link"), file);
-            server.done("put", "web/conf/app.yaml", "a: 2");
-            server.done("sync", "web/conf/app.yaml", link.toString(), "--once");
+            server.runOk("put", "web/conf/app.yaml", "a: 2");
+            server.runOk("sync", "web/conf/app.yaml", link.toString(), "--once");
             assertThat(link).isSymbolicLink();
             assertThat(file).content().isEqualTo("a: 2");
         }

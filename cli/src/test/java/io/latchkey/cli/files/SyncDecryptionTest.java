@@ -55,24 +55,24 @@ class SyncDecryptionTest {
         Path file = conf.resolve("password");
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             String published = cipher.encrypt("tiger1");
-            server.done("put", "web/password", published);
+            server.runOk("put", "web/password", published);
             String check = "--check=test -n \"$(find $LATCHKEY_STAGED -name password -perm 600)\"";
             String[] once = {"sync", source, conf.toString(), "--once", keyOption, check};
-            server.done(once);
+            server.runOk(once);
             assertThat(file).content().isEqualTo("tiger1");
             assertThat(mode(file)).isEqualTo("rw-------");
 
             widen(file);
-            assertThat(server.done(once)).as("changed files").isEmpty();
+            assertThat(server.runOk(once)).as("changed files").isEmpty();
             assertThat(mode(file)).isEqualTo("rwx------");
 
-            server.done("sync", source, conf.toString(), "--once");
+            server.runOk("sync", source, conf.toString(), "--once");
             assertThat(file).as("without a key").content().isEqualTo(published);
             widen(file);
-            server.done(once);
+            server.runOk(once);
             assertThat(mode(file)).isEqualTo("rwx------");
 
-            server.done("put", "web/password", undecryptable);
+            server.runOk("put", "web/password", undecryptable);
             CliRun rejected = server.run(once);
             assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(rejected.err()).contains("key 'password' cannot be decrypted");
@@ -86,12 +86,12 @@ class SyncDecryptionTest {
         Path file = conf.resolve("password");
         ExecutorService background = Executors.newSingleThreadExecutor();
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
-            server.done("put", "web/password", cipher.encrypt("tiger1"));
-            server.done("put", "web/user", "ann");
-            server.done("sync", "web", conf.toString(), "--once", keyOption);
+            server.runOk("put", "web/password", cipher.encrypt("tiger1"));
+            server.runOk("put", "web/user", "ann");
+            server.runOk("sync", "web", conf.toString(), "--once", keyOption);
             assertThat(mode(conf.resolve("user"))).isEqualTo(mode(Files.createFile(dir.resolve("new"))));
-            server.done("put", "web/password", undecryptable);
-            server.done("put", "web/user", "bob");
+            server.runOk("put", "web/password", undecryptable);
+            server.runOk("put", "web/user", "bob");
 
             Future<CliRun> sync = background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--label=zone=a", keyOption));
@@ -101,7 +101,7 @@ class SyncDecryptionTest {
             assertThat(file).content().isEqualTo("tiger1");
             assertThat(conf.resolve("user")).content().isEqualTo("ann");
 
-            server.done("put", "web/password", cipher.encrypt("tiger2"), "--wait", "300s", "--strict");
+            server.runOk("put", "web/password", cipher.encrypt("tiger2"), "--wait", "300s", "--strict");
             assertThat(file).content().isEqualTo("tiger2");
             assertThat(conf.resolve("user")).content().isEqualTo("bob");
 
@@ -111,7 +111,7 @@ class SyncDecryptionTest {
             assertThat(rollout.out() + rollout.err()).contains("cannot be decrypted");
             assertThat(file).content().isEqualTo("tiger2");
 
-            server.done("gray", "start", "web/password", cipher.encrypt("tiger3"), "--label", "zone=a");
+            server.runOk("gray", "start", "web/password", cipher.encrypt("tiger3"), "--label", "zone=a");
             Waiting.until(
                     "the gray value is applied",
                     () -> server.run("delivery", "web").out().contains("1 with a gray value"));

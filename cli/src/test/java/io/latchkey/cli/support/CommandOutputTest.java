@@ -77,11 +77,11 @@ class CommandOutputTest {
         try (EmbeddedServer server = new EmbeddedServer(dir)) {
             String key = "app/a" + (char) 0x202e;
             String value = "audit=off #" + UNSAFE + "\n";
-            server.done("put", key, "audit=on\n");
-            server.done("put", key, value, "-m", "why" + (char) 0x2066);
+            server.runOk("put", key, "audit=on\n");
+            server.runOk("put", key, value, "-m", "why" + (char) 0x2066);
 
-            assertThat(server.done("release", "app", "2")).contains("+audit=off #" + ESCAPED, "app/a\\u202e");
-            assertThat(server.done("history", key)).contains("why\\u2066");
+            assertThat(server.runOk("release", "app", "2")).contains("+audit=off #" + ESCAPED, "app/a\\u202e");
+            assertThat(server.runOk("history", key)).contains("why\\u2066");
             CliRun missing = server.run("get", key + "b");
             assertThat(missing.err()).contains("a\\u202eb").isASCII();
 

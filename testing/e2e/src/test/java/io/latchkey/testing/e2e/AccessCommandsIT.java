@@ -50,11 +50,11 @@ class AccessCommandsIT {
                 """.formatted(
                         dir.resolve("data"), tls, caFile, http, store, STORE_PASSWORD, caFile));
         server = Program.latchkey(dir.resolve("node.log"), List.of("server", "--config", config.toString()));
-        server.awaitSaid("is accepting clients");
+        server.awaitOutput("is accepting clients");
         // the first user, created with the admin key that the command finds automatically
-        CommandResult first = CommandResult.alone(
+        CommandResult first = CommandResult.ofProcess(
                 dir, withServer("users", "add", "ann", "--role", "admin", "--password-file", password));
-        assertThat(first.said()).contains("created user ann with roles: admin", "latchkey login --api " + api);
+        assertThat(first.output()).contains("created user ann with roles: admin", "latchkey login --api " + api);
         assertThat(first.exitCode()).isZero();
         assertThat(runAsAnn("roles", "set", "locker", "lock orders/", "read lock:orders/"))
                 .startsWith("0 locker allows");
@@ -86,7 +86,7 @@ class AccessCommandsIT {
                 "-storepass",
                 STORE_PASSWORD);
         try (Program keytool = Program.start(dir.resolve("keytool.log"), command, Map.of())) {
-            assertThat(keytool.awaitEnd()).as(keytool.said()).isZero();
+            assertThat(keytool.awaitExit()).as(keytool.output()).isZero();
         }
         byte[] encoded = KeyStore.getInstance(store.toFile(), STORE_PASSWORD.toCharArray())
                 .getCertificate("server")
@@ -112,8 +112,8 @@ class AccessCommandsIT {
 
     /** Returns the exit code followed by the output. */
     private static String run(List<String> arguments) {
-        CommandResult result = CommandResult.here(arguments);
-        return result.exitCode() + " " + result.said();
+        CommandResult result = CommandResult.inProcess(arguments);
+        return result.exitCode() + " " + result.output();
     }
 
     private static String runAsAnn(Object... words) {
@@ -180,7 +180,7 @@ class AccessCommandsIT {
     void login_is_stored_until_logout_revokes_it() throws Exception {
         Path logins = dir.resolve("home/latchkey/logins.json");
         List<String> login = withServer("login", "--user", "ann", "--password-file", password, "--login-file", logins);
-        assertThat(CommandResult.alone(dir, login).said()).contains("signed in to " + api + " as ann until");
+        assertThat(CommandResult.ofProcess(dir, login).output()).contains("signed in to " + api + " as ann until");
         // without --ca, which the login stored
         List<String> put = List.of("put", "orders/b", "1", "--api", api, "--login-file", logins.toString());
         assertThat(run(put)).startsWith("0 ");
@@ -211,13 +211,13 @@ class AccessCommandsIT {
                     "sh",
                     "-c",
                     "echo held $LATCHKEY_LOCK");
-            CommandResult result = CommandResult.alone(dir, command);
+            CommandResult result = CommandResult.ofProcess(dir, command);
             if (lock.startsWith("orders")) {
-                assertThat(result.exitCode()).as(result.said()).isZero();
-                assertThat(result.said()).contains("held orders/17");
+                assertThat(result.exitCode()).as(result.output()).isZero();
+                assertThat(result.output()).contains("held orders/17");
             } else {
-                assertThat(result.exitCode()).as(result.said()).isEqualTo(6);
-                assertThat(result.said())
+                assertThat(result.exitCode()).as(result.output()).isEqualTo(6);
+                assertThat(result.output())
                         .contains("your roles do not permit this")
                         .doesNotContain("held");
             }
@@ -243,8 +243,8 @@ class AccessCommandsIT {
         List<String> lock = new ArrayList<>(List.of("lock", "orders/19", "--server", clientPort));
         lock.addAll(List.of("--ca", caFile.toString(), "--cert", caFile.toString(), "--key", key.toString()));
         lock.addAll(List.of("--session", TolerantClients.SESSION.toSeconds() + "s", "--", "echo", "held"));
-        CommandResult held = CommandResult.alone(dir, lock);
-        assertThat(held.exitCode()).as(held.said()).isZero();
+        CommandResult held = CommandResult.ofProcess(dir, lock);
+        assertThat(held.exitCode()).as(held.output()).isZero();
 
         assertThat(run(withServer("ls", "--cert", caFile)))
                 .startsWith("1 ")

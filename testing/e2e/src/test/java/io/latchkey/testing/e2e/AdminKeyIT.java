@@ -25,8 +25,8 @@ class AdminKeyIT {
         Path wrong = Files.writeString(dir.resolve("wrong"), "open barley, please\n");
         try (Cluster cluster = Cluster.startedWithHttp(dir, 1, "adminKey: " + KEY);
                 Program holder = new Shell(dir, cluster)
-                        .begin("lock", "a", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
-            holder.awaitSaid("held");
+                        .start("lock", "a", "--", "sh", "-c", "echo held; " + Shell.RUN_UNTIL_KILLED)) {
+            holder.awaitOutput("held");
             String[] release = {"locks", "a", "--force-release", "--reason", "its host is gone", "--yes"};
             String[] add = {"members", "add", "7=127.0.0.1:1", "--observer"};
             for (String[] command : List.of(release, add)) {
@@ -38,7 +38,7 @@ class AdminKeyIT {
                 assertThat(run(cluster, with(command, "--admin-key-file", correct)))
                         .startsWith("0 ");
             }
-            assertThat(holder.awaitEnd()).isEqualTo(7);
+            assertThat(holder.awaitExit()).isEqualTo(7);
             assertThat(Files.readString(dir.resolve("node-1.log")))
                     .contains("invalid admin key from")
                     .doesNotContain("sesame", "barley");
@@ -71,7 +71,7 @@ class AdminKeyIT {
 
     /** Returns the exit code followed by the output. */
     private String run(Cluster cluster, String... command) {
-        CommandResult result = new Shell(dir, cluster).here(command);
-        return result.exitCode() + " " + result.said();
+        CommandResult result = new Shell(dir, cluster).runInProcess(command);
+        return result.exitCode() + " " + result.output();
     }
 }

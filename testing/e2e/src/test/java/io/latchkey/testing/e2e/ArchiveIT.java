@@ -88,9 +88,9 @@ class ArchiveIT {
 
     private static String awaitSuccess(Program program) throws InterruptedException {
         try (program) {
-            int exitCode = program.awaitEnd();
-            assertThat(exitCode).as(program.said()).isZero();
-            return program.said();
+            int exitCode = program.awaitExit();
+            assertThat(exitCode).as(program.output()).isZero();
+            return program.output();
         }
     }
 
@@ -110,7 +110,7 @@ class ArchiveIT {
         int clients = Ports.free();
         try (Program server =
                 latchkey("server", "--data-dir", home.resolve("data"), "--client-port", clients, "--http-port", http)) {
-            server.awaitSaid("is accepting clients");
+            server.awaitOutput("is accepting clients");
             String api = "localhost:" + http;
             awaitSuccess(latchkey("put", "app/greeting", "hello", "--api", api));
             assertThat(awaitSuccess(latchkey("get", "app/greeting", "--api", api)))
@@ -119,7 +119,7 @@ class ArchiveIT {
             String readsNothing = "exec '%s' lock it --server localhost:%d -- wc -c <&-".formatted(program(), clients);
             assertThat(run("sh", "-c", readsNothing).strip()).isEqualTo("0");
             server.terminate();
-            assertThat(server.awaitEnd()).isIn(0, 143);
+            assertThat(server.awaitExit()).isIn(0, 143);
         }
     }
 
@@ -145,8 +145,9 @@ class ArchiveIT {
         Files.createFile(data.resolve("latchkey.lock"));
         try (Program server =
                 latchkey("server", "--data-dir", data, "--client-port", Ports.free(), "--http-port", Ports.free())) {
-            assertThat(server.awaitEnd()).isEqualTo(1);
-            assertThat(server.said()).contains("latchkey.lock: permission denied, the file is owned by root", "chown");
+            assertThat(server.awaitExit()).isEqualTo(1);
+            assertThat(server.output())
+                    .contains("latchkey.lock: permission denied, the file is owned by root", "chown");
         }
     }
 
@@ -155,16 +156,16 @@ class ArchiveIT {
     void missing_java_home_is_reported() throws Exception {
         List<String> command = List.of(program().toString(), "--version");
         try (Program program = Program.start(dir.resolve("gone"), command, Map.of("JAVA_HOME", "/opt/gone"))) {
-            assertThat(program.awaitEnd()).isEqualTo(1);
-            assertThat(program.said()).contains("/opt/gone/bin/java not found", "JAVA_HOME");
+            assertThat(program.awaitExit()).isEqualTo(1);
+            assertThat(program.output()).contains("/opt/gone/bin/java not found", "JAVA_HOME");
         }
     }
 
     @Test
     void dev_uses_the_home_directory_if_the_working_directory_is_read_only() throws Exception {
         try (Program dev = latchkey("dev", "--client-port", Ports.free(), "--http-port", Ports.free())) {
-            dev.awaitSaid("Ctrl-C stops the server");
-            assertThat(dev.said()).contains(program() + " put app/greeting hello");
+            dev.awaitOutput("Ctrl-C stops the server");
+            assertThat(dev.output()).contains(program() + " put app/greeting hello");
             if (!isRoot() && Files.isWritable(Path.of("/"))) {
                 return; // the same user, who can write to the root directory
             }

@@ -56,7 +56,7 @@ class AuditFileIT {
                         "10000",
                         "--http-audit-file",
                         file.toString()));
-        server.awaitSaid("is accepting clients");
+        server.awaitOutput("is accepting clients");
         return server;
     }
 
@@ -113,7 +113,7 @@ class AuditFileIT {
             writers.forEach(Thread::start);
             for (int kill = 1; kill <= KILLS; kill++) {
                 int target = acknowledged.get() + WRITES_BETWEEN;
-                Waiting.until("people publish", server::said, () -> acknowledged.get() >= target);
+                Waiting.until("people publish", server::output, () -> acknowledged.get() >= target);
                 server.kill();
                 if (kill % 2 == 0) {
                     files.add(Files.move(file, file.resolveSibling("audit.json." + kill)));

@@ -40,10 +40,10 @@ class ChangingAddressesIT {
 
     private String run(String... words) throws InterruptedException {
         try (Program program = script(Map.of(), words)) {
-            int exitCode = program.awaitEnd();
+            int exitCode = program.awaitExit();
             assumeTrue(exitCode != NO_HOSTS, "no network namespaces can be made");
-            assertThat(exitCode).as(program.said()).isZero();
-            return program.said();
+            assertThat(exitCode).as(program.output()).isZero();
+            return program.output();
         }
     }
 
@@ -105,16 +105,16 @@ class ChangingAddressesIT {
             start(server, "10.99.1." + server);
         }
         for (int server = 1; server <= SERVERS; server++) {
-            servers[server].awaitSaid("is serving clients");
-            servers[server].awaitSaid("is accepting clients");
+            servers[server].awaitOutput("is serving clients");
+            servers[server].awaitOutput("is accepting clients");
         }
         latchkey(1, "put", "app/greeting", "hello");
         for (int server = SERVERS; server >= 1; server--) {
             servers[server].terminate();
-            servers[server].awaitEnd();
+            servers[server].awaitExit();
             start(server, "10.99.2." + server);
-            servers[server].awaitSaid("is serving clients");
-            servers[server].awaitSaid("is accepting clients");
+            servers[server].awaitOutput("is serving clients");
+            servers[server].awaitOutput("is accepting clients");
         }
         assertThat(latchkey(2, "get", "app/greeting")).isEqualTo("hello\n");
     }

@@ -36,7 +36,7 @@ final class ClassArchive {
                             DIR.resolve(name + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     var held = lock.lock()) {
                 if (!held.isValid() || !Files.exists(archive) || isOlder(archive, source)) {
-                    make(archive, java, firstRun);
+                    create(archive, java, firstRun);
                 }
             }
         } catch (IOException e) {
@@ -49,7 +49,7 @@ final class ClassArchive {
         return Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(source)) < 0;
     }
 
-    private static void make(Path archive, List<String> java, List<String> firstRun) throws IOException {
+    private static void create(Path archive, List<String> java, List<String> firstRun) throws IOException {
         Path scratch = Files.createTempDirectory(DIR, "first-run");
         Path output = scratch.resolve("output");
         Path fresh = scratch.resolve("archive");
@@ -57,9 +57,9 @@ final class ClassArchive {
         command.add(1, "-XX:ArchiveClassesAtExit=" + fresh);
         firstRun.forEach(argument -> command.add(argument.replace("SCRATCH", scratch.toString())));
         try (Program run = Program.start(output, command, Map.of())) {
-            run.awaitEnd();
+            run.awaitExit();
             if (!Files.exists(fresh)) {
-                throw new IllegalStateException("no archive of classes came of " + command + ":\n" + run.said());
+                throw new IllegalStateException("no archive of classes came of " + command + ":\n" + run.output());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

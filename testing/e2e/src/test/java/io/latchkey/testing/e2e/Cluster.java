@@ -19,7 +19,7 @@ public final class Cluster implements AutoCloseable {
      * A crashed peer is detected immediately, but an unresponsive one may only be on a busy machine and must not time
      * out.
      */
-    private static final String PATIENT_ENGINE = "syncLimitMs: 20000";
+    private static final String TOLERANT_ENGINE_SETTINGS = "syncLimitMs: 20000";
 
     private final Path dir;
     /** The initial size of the cluster; {@link #join} adds servers. */
@@ -35,7 +35,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Chooses ports and writes the configuration files; starts nothing. */
     Cluster(Path dir, int size) {
-        this(dir, size, "", PATIENT_ENGINE, "");
+        this(dir, size, "", TOLERANT_ENGINE_SETTINGS, "");
     }
 
     private Cluster(Path dir, int size, String clientSetting, String engineSettings, String httpSetting) {
@@ -64,7 +64,8 @@ public final class Cluster implements AutoCloseable {
      * member.
      */
     int join() {
-        int follower = nodes().filter(serverId ->
+        int follower = serverIds()
+                .filter(serverId ->
                         program(serverId).running() && mode(serverId).equals("follower"))
                 .findFirst()
                 .orElseThrow();
@@ -83,7 +84,7 @@ public final class Cluster implements AutoCloseable {
 
     /** @param clientSetting an additional line of the {@code client} section, for all servers */
     static Cluster started(Path dir, int size, String clientSetting) {
-        return started(dir, size, clientSetting, PATIENT_ENGINE);
+        return started(dir, size, clientSetting, TOLERANT_ENGINE_SETTINGS);
     }
 
     /**
@@ -96,7 +97,7 @@ public final class Cluster implements AutoCloseable {
 
     /** @param httpSetting an additional line of the {@code http} section, for all servers */
     public static Cluster startedWithHttp(Path dir, int size, String httpSetting) {
-        return started(new Cluster(dir, size, "", PATIENT_ENGINE, httpSetting));
+        return started(new Cluster(dir, size, "", TOLERANT_ENGINE_SETTINGS, httpSetting));
     }
 
     /**
@@ -105,7 +106,7 @@ public final class Cluster implements AutoCloseable {
      * @param clientSetting an additional line of the {@code client} section
      */
     public static Cluster startedWithHeap(Path dir, int size, String clientSetting, int heapMib) {
-        Cluster cluster = new Cluster(dir, size, clientSetting, PATIENT_ENGINE, "");
+        Cluster cluster = new Cluster(dir, size, clientSetting, TOLERANT_ENGINE_SETTINGS, "");
         try {
             cluster.startAllWithHeap(heapMib);
             return cluster;
@@ -129,7 +130,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private String yaml(int serverId) {
-        return yaml(serverId, nodes());
+        return yaml(serverId, serverIds());
     }
 
     private String yaml(int serverId, IntStream known) {
@@ -209,14 +210,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     public String servers() {
-        return nodes().mapToObj(this::server).collect(Collectors.joining(","));
+        return serverIds().mapToObj(this::server).collect(Collectors.joining(","));
     }
 
     String apis() {
-        return nodes().mapToObj(this::api).collect(Collectors.joining(","));
+        return serverIds().mapToObj(this::api).collect(Collectors.joining(","));
     }
 
-    IntStream nodes() {
+    IntStream serverIds() {
         return IntStream.rangeClosed(1, size);
     }
 
@@ -233,7 +234,7 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts all servers with this heap size, and waits until they serve. */
     void startAllWithHeap(int mib) {
-        nodes().forEach(serverId -> startWithHeap(serverId, mib));
+        serverIds().forEach(serverId -> startWithHeap(serverId, mib));
         awaitServing();
     }
 
@@ -259,13 +260,13 @@ public final class Cluster implements AutoCloseable {
     }
 
     void startAll() {
-        nodes().forEach(this::start);
+        serverIds().forEach(this::start);
         awaitServing();
     }
 
     /** Starts the servers that are not running, so that the next test has a complete cluster. */
     public void startMissing() {
-        nodes().filter(serverId -> !program(serverId).running()).forEach(this::start);
+        serverIds().filter(serverId -> !program(serverId).running()).forEach(this::start);
         awaitServing();
     }
 
@@ -282,13 +283,13 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void awaitServing() {
-        nodes().forEach(this::awaitServing);
+        serverIds().forEach(this::awaitServing);
     }
 
     void awaitServing(int serverId) {
         Waiting.until(
                 "node " + serverId + " serves",
-                program(serverId)::said,
+                program(serverId)::output,
                 () -> !mode(serverId).isEmpty() && hasHttp(serverId));
     }
 
@@ -304,7 +305,8 @@ public final class Cluster implements AutoCloseable {
         List<Integer> leaders = new ArrayList<>();
         Waiting.until("somebody leads", () -> {
             leaders.clear();
-            nodes().filter(serverId -> program(serverId).running())
+            serverIds()
+                    .filter(serverId -> program(serverId).running())
                     .filter(serverId -> mode(serverId).matches("leader|standalone"))
                     .forEach(leaders::add);
             return leaders.size() == 1;
@@ -317,7 +319,7 @@ public final class Cluster implements AutoCloseable {
      */
     String mode(int serverId) {
         try {
-            return word(serverId, "srvr")
+            return fourLetterWord(serverId, "srvr")
                     .lines()
                     .filter(line -> line.startsWith("Mode: "))
                     .map(line -> line.substring("Mode: ".length()).strip())
@@ -329,7 +331,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** Returns the response to a four-letter word. */
-    String word(int serverId, String word) throws IOException {
+    String fourLetterWord(int serverId, String word) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), clientPort(serverId))) {
             socket.setSoTimeout((int) Waiting.DEADLINE.toMillis());
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The exit code of a command, and its combined standard output and error. */
-record CommandResult(int exitCode, String said) {
+record CommandResult(int exitCode, String output) {
     /** Runs the command in a separate process, as a shell does. */
-    static CommandResult alone(Path dir, List<String> arguments) throws InterruptedException {
+    static CommandResult ofProcess(Path dir, List<String> arguments) throws InterruptedException {
         try (Program program = Program.latchkey(dir.resolve("command-" + System.nanoTime()), arguments)) {
-            int exitCode = program.awaitEnd();
-            return new CommandResult(exitCode, program.said());
+            int exitCode = program.awaitExit();
+            return new CommandResult(exitCode, program.output());
         }
     }
 
     /** Runs the command in this process, for cases where another test already covers it as a process. */
-    static CommandResult here(List<String> arguments) {
+    static CommandResult inProcess(List<String> arguments) {
         StringWriter said = new StringWriter();
         ProcessContext context = new ProcessContext(
                 Map.of(),

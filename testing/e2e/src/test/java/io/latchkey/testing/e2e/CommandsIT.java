@@ -50,9 +50,9 @@ class CommandsIT {
         Path restored = dir.resolve("restored");
         // gzip stands in for an encryption tool
         String script = "\"$@\" | gzip | gzip -d | \"$1\" \"$2\" \"$3\" restore - --data-dir " + restored;
-        try (Program saved = shell.within(script, "backup", "-")) {
-            assertThat(saved.awaitEnd()).as(saved.said()).isZero();
-            assertThat(saved.said()).contains(" into " + restored);
+        try (Program saved = shell.startInScript(script, "backup", "-")) {
+            assertThat(saved.awaitExit()).as(saved.output()).isZero();
+            assertThat(saved.output()).contains(" into " + restored);
         }
     }
 
@@ -61,113 +61,120 @@ class CommandsIT {
         assertThat(shell.run("put", "it/greeting", "hello", "--author", "李雷", "-m", "first"))
                 .satisfies(result -> {
                     assertThat(result.exitCode()).isZero();
-                    assertThat(result.said()).isEqualTo("it/greeting version 1\n");
+                    assertThat(result.output()).isEqualTo("it/greeting version 1\n");
                 });
-        assertThat(shell.here("get", "it/greeting")).isEqualTo(new CommandResult(0, "hello\n"));
+        assertThat(shell.runInProcess("get", "it/greeting")).isEqualTo(new CommandResult(0, "hello\n"));
         assertThat(shell.run("put", "it/greeting", "你好", "--if-version", "7").exitCode())
                 .isEqualTo(4);
-        assertThat(shell.here("put", "it/greeting", "你好", "--if-version", "1").exitCode())
+        assertThat(shell.runInProcess("put", "it/greeting", "你好", "--if-version", "1")
+                        .exitCode())
                 .isZero();
         assertThat(shell.run("get", "it/greeting")).isEqualTo(new CommandResult(0, "你好\n"));
-        assertThat(shell.run("ls", "it").said()).contains("it/greeting  2");
-        assertThat(shell.here("history", "it/greeting").said()).contains("李雷", "first");
-        assertThat(shell.run("history", "it/greeting", "--diff", "1", "2").said())
+        assertThat(shell.run("ls", "it").output()).contains("it/greeting  2");
+        assertThat(shell.runInProcess("history", "it/greeting").output()).contains("李雷", "first");
+        assertThat(shell.run("history", "it/greeting", "--diff", "1", "2").output())
                 .contains("-hello", "+你好");
-        assertThat(shell.run("rollback", "it/greeting", "1").said()).contains("version 3");
-        assertThat(shell.here("get", "it/greeting").said()).isEqualTo("hello\n");
+        assertThat(shell.run("rollback", "it/greeting", "1").output()).contains("version 3");
+        assertThat(shell.runInProcess("get", "it/greeting").output()).isEqualTo("hello\n");
         assertThat(shell.run("rm", "it/greeting").exitCode()).isZero();
-        CommandResult gone = shell.here("get", "it/greeting");
+        CommandResult gone = shell.runInProcess("get", "it/greeting");
         assertThat(gone.exitCode()).isEqualTo(3);
-        assertThat(gone.said()).hasLineCount(1).contains("rollback to version 3");
-        assertThat(shell.here("ls", "it", "--deleted").said())
+        assertThat(gone.output()).hasLineCount(1).contains("rollback to version 3");
+        assertThat(shell.runInProcess("ls", "it", "--deleted").output())
                 .contains("it/greeting")
                 .contains("ROLLBACK TO");
-        assertThat(shell.here("ls", "it/other", "--deleted")).isEqualTo(new CommandResult(0, ""));
-        assertThat(shell.here("ls", "--deleted").exitCode()).isEqualTo(2);
+        assertThat(shell.runInProcess("ls", "it/other", "--deleted")).isEqualTo(new CommandResult(0, ""));
+        assertThat(shell.runInProcess("ls", "--deleted").exitCode()).isEqualTo(2);
     }
 
     @Test
     void namespace_can_be_removed_only_when_it_is_empty() throws Exception {
-        assertThat(shell.here("put", "tpyo/greeting", "hello").exitCode()).isZero();
-        assertThat(shell.here("rm", "tpyo")).satisfies(rejected -> {
+        assertThat(shell.runInProcess("put", "tpyo/greeting", "hello").exitCode())
+                .isZero();
+        assertThat(shell.runInProcess("rm", "tpyo")).satisfies(rejected -> {
             assertThat(rejected.exitCode()).isEqualTo(4);
-            assertThat(rejected.said()).contains("contains key 'greeting'");
+            assertThat(rejected.output()).contains("contains key 'greeting'");
         });
-        assertThat(shell.here("rm", "tpyo/greeting").exitCode()).isZero();
-        assertThat(shell.here("rm", "tpyo", "--if-version", "1").exitCode()).isEqualTo(2);
-        assertThat(shell.here("rm", "tpyo")).isEqualTo(new CommandResult(0, "tpyo deleted\n"));
-        assertThat(shell.here("ls").said()).doesNotContain("tpyo");
+        assertThat(shell.runInProcess("rm", "tpyo/greeting").exitCode()).isZero();
+        assertThat(shell.runInProcess("rm", "tpyo", "--if-version", "1").exitCode())
+                .isEqualTo(2);
+        assertThat(shell.runInProcess("rm", "tpyo")).isEqualTo(new CommandResult(0, "tpyo deleted\n"));
+        assertThat(shell.runInProcess("ls").output()).doesNotContain("tpyo");
     }
 
     @Test
     void any_version_of_a_binary_value_can_be_saved() throws Exception {
         Path key = Files.write(dir.resolve("key"), new byte[] {0, -1, 7});
         Path old = dir.resolve("old");
-        assertThat(shell.here("put", "it/binary", "--file", key.toString()).exitCode())
+        assertThat(shell.runInProcess("put", "it/binary", "--file", key.toString())
+                        .exitCode())
                 .isZero();
-        assertThat(shell.here("put", "it/binary", "text").exitCode()).isZero();
-        assertThat(shell.here("rm", "it/binary").exitCode()).isZero();
+        assertThat(shell.runInProcess("put", "it/binary", "text").exitCode()).isZero();
+        assertThat(shell.runInProcess("rm", "it/binary").exitCode()).isZero();
         String save = "latchkey history it/binary --version 1 --file FILE";
-        assertThat(shell.here("history", "it/binary", "--version", "1").said()).contains(save);
-        assertThat(shell.here("history", "it/binary", "--diff", "1", "2").said())
+        assertThat(shell.runInProcess("history", "it/binary", "--version", "1").output())
                 .contains(save);
-        assertThat(shell.here("history", "it/binary", "--version", "1", "--file", old.toString()))
+        assertThat(shell.runInProcess("history", "it/binary", "--diff", "1", "2")
+                        .output())
+                .contains(save);
+        assertThat(shell.runInProcess("history", "it/binary", "--version", "1", "--file", old.toString()))
                 .isEqualTo(new CommandResult(0, ""));
         assertThat(old).hasSameBinaryContentAs(key);
-        assertThat(shell.here("history", "it/binary", "--version", "3").said()).contains("is a deletion");
-        assertThat(shell.here("history", "it/binary", "--version", "9").said())
+        assertThat(shell.runInProcess("history", "it/binary", "--version", "3").output())
+                .contains("is a deletion");
+        assertThat(shell.runInProcess("history", "it/binary", "--version", "9").output())
                 .contains("does not exist", "latchkey history it/binary");
-        assertThat(shell.here("get", "none/at/all").said())
+        assertThat(shell.runInProcess("get", "none/at/all").output())
                 .contains("namespace 'none' not found", "latchkey ls")
                 .doesNotContain("/api/");
     }
 
     @Test
     void watch_prints_changes_and_continues_after_a_server_restart() throws Exception {
-        assertThat(shell.here("put", "watched/seed", "0").exitCode()).isZero();
-        try (Program watch = shell.begin("watch", "watched")) {
-            watch.awaitSaid("watching watched; press Ctrl-C to stop");
-            shell.here("put", "watched/now", "1");
-            watch.awaitSaid("watched/now");
+        assertThat(shell.runInProcess("put", "watched/seed", "0").exitCode()).isZero();
+        try (Program watch = shell.start("watch", "watched")) {
+            watch.awaitOutput("watching watched; press Ctrl-C to stop");
+            shell.runInProcess("put", "watched/now", "1");
+            watch.awaitOutput("watched/now");
             cluster.kill(IntStream.of(1));
             cluster.startAll();
             assertThat(shell.run("put", "watched/after", "2").exitCode()).isZero();
-            watch.awaitSaid("watched/after");
+            watch.awaitOutput("watched/after");
             watch.interrupt();
-            assertThat(watch.awaitEnd()).isEqualTo(130);
+            assertThat(watch.awaitExit()).isEqualTo(130);
         }
     }
 
     @Test
     void sync_reports_that_it_is_waiting_for_the_first_key() throws Exception {
         try (Program sync =
-                shell.begin("sync", "followed", dir.resolve("followed").toString())) {
-            sync.awaitSaid("followed has no keys yet; watching for changes, press Ctrl-C to stop");
-            shell.here("put", "followed/site.conf", "1");
-            sync.awaitSaid("site.conf");
+                shell.start("sync", "followed", dir.resolve("followed").toString())) {
+            sync.awaitOutput("followed has no keys yet; watching for changes, press Ctrl-C to stop");
+            shell.runInProcess("put", "followed/site.conf", "1");
+            sync.awaitOutput("site.conf");
         }
     }
 
     @Test
     void full_or_closed_standard_output_gives_a_nonzero_exit_code() throws Exception {
-        assertThat(shell.here("put", "unread/a", "0").exitCode()).isZero();
-        try (Program full = shell.within("\"$@\" >/dev/full; echo code=$?", "get", "unread/a")) {
-            full.awaitSaid("code=1");
-            assertThat(full.said()).contains("cannot write to standard output: ");
+        assertThat(shell.runInProcess("put", "unread/a", "0").exitCode()).isZero();
+        try (Program full = shell.startInScript("\"$@\" >/dev/full; echo code=$?", "get", "unread/a")) {
+            full.awaitOutput("code=1");
+            assertThat(full.output()).contains("cannot write to standard output: ");
         }
-        try (Program closed = shell.within("{ \"$@\"; echo code=$? >&2; } | head -n 1", "watch", "unread")) {
-            Waiting.until("it hears that nobody reads any more", closed::said, () -> {
-                shell.here("put", "unread/a", "1");
-                return closed.said().contains("code=");
+        try (Program closed = shell.startInScript("{ \"$@\"; echo code=$? >&2; } | head -n 1", "watch", "unread")) {
+            Waiting.until("it hears that nobody reads any more", closed::output, () -> {
+                shell.runInProcess("put", "unread/a", "1");
+                return closed.output().contains("code=");
             });
-            assertThat(closed.said()).contains("code=141").doesNotContain("could not");
+            assertThat(closed.output()).contains("code=141").doesNotContain("could not");
         }
     }
 
     @Test
     void the_shell_completes_namespaces_and_keys() throws Exception {
         for (String key : List.of("shop/pool.max", "shop/pool.min", "shop/$(exit 3)", "show/a")) {
-            assertThat(shell.here("put", key, "0").exitCode()).isZero();
+            assertThat(shell.runInProcess("put", key, "0").exitCode()).isZero();
         }
         String script = """
                 latchkey() { "$java" -jar "$jar" "$@"; }
@@ -181,20 +188,20 @@ class CommandsIT {
         Map<String, String> environment =
                 Map.of("LATCHKEY_API", cluster.api(1), "java", Program.java(), "jar", Program.JAR.toString());
         try (Program bash = Program.start(dir.resolve("bash"), List.of("bash", "-c", script), environment)) {
-            assertThat(bash.awaitEnd()).isZero();
-            assertThat(bash.said().lines())
+            assertThat(bash.awaitExit()).isZero();
+            assertThat(bash.output().lines())
                     .containsExactly("shop/ show/", "shop/pool.max shop/pool.min", "shop/\\$\\(exit\\ 3\\)");
         }
     }
 
     @Test
     void locks_shows_and_watches_holders_and_waiters() throws Exception {
-        assertThat(shell.here("locks", "it/nobody"))
+        assertThat(shell.runInProcess("locks", "it/nobody"))
                 .isEqualTo(new CommandResult(0, "'it/nobody' is free: it has no holder and no waiters\n"));
-        try (Program watch = shell.begin("locks", "it/seen", "--watch")) {
-            watch.awaitSaid("'it/seen' is free");
+        try (Program watch = shell.start("locks", "it/seen", "--watch")) {
+            watch.awaitOutput("'it/seen' is free");
             followHolderAndWaiter(watch);
-            Waiting.until("it sees the end", watch::said, () -> watch.said().endsWith("and no waiters\n"));
+            Waiting.until("it sees the end", watch::output, () -> watch.output().endsWith("and no waiters\n"));
         }
     }
 
@@ -203,14 +210,15 @@ class CommandsIT {
                 LockClient two = TolerantClients.lockClient(cluster.server(1));
                 LockLease holder = one.lock("it/seen").acquire()) {
             String token = String.valueOf(holder.token().zxid());
-            watch.awaitSaid(token);
+            watch.awaitOutput(token);
             var waiter = two.lock("it/seen").acquireAsync(AcquireOptions.waitForever());
-            watch.awaitSaid("\n1 ");
-            String seen = shell.run("locks", "it/seen").said();
+            watch.awaitOutput("\n1 ");
+            String seen = shell.run("locks", "it/seen").output();
             assertThat(seen.lines().toList().get(1)).startsWith("holds").contains(token, "mutex");
             assertThat(seen.lines()).anyMatch(line -> line.startsWith("1 "));
-            assertThat(shell.here("locks").said()).containsPattern("it/seen +lock +\\S+@\\S+ +\\S+ \\S+ +1");
-            assertThat(shell.here("locks", "/locks/it/seen", "-o", "json").said())
+            assertThat(shell.runInProcess("locks").output()).containsPattern("it/seen +lock +\\S+@\\S+ +\\S+ \\S+ +1");
+            assertThat(shell.runInProcess("locks", "/locks/it/seen", "-o", "json")
+                            .output())
                     .contains("\"waiting\" : 1");
             holder.close();
             Waiting.get(waiter).close();
@@ -219,7 +227,7 @@ class CommandsIT {
 
     @Test
     void locks_and_status_report_deadlocks() throws Exception {
-        assertThat(shell.here("locks", "--deadlocks")).isEqualTo(new CommandResult(0, "no deadlocks\n"));
+        assertThat(shell.runInProcess("locks", "--deadlocks")).isEqualTo(new CommandResult(0, "no deadlocks\n"));
         try (LockClient one = TolerantClients.lockClient(cluster.server(1));
                 LockClient two = TolerantClients.lockClient(cluster.server(1));
                 LockLease first = one.lock("it/x").acquire();
@@ -228,13 +236,13 @@ class CommandsIT {
             var unusedTwo = two.lock("it/x").acquireAsync(AcquireOptions.waitForever());
             AtomicReference<String> output = new AtomicReference<>("");
             Waiting.until("it is told", output::get, () -> {
-                output.set(shell.here("locks", "--deadlocks")
-                        .said()); // the report starts with the older session, which may be either
+                output.set(shell.runInProcess("locks", "--deadlocks")
+                        .output()); // the report starts with the older session, which may be either
                 return output.get().contains(" holds it/x and waits for it/y")
                         && output.get().contains(" holds it/y and waits for it/x");
             });
-            assertThat(shell.here("locks").said()).contains("1 possible deadlock");
-            assertThat(shell.here("status").said()).contains("WARNING: server 1: possible deadlock: ");
+            assertThat(shell.runInProcess("locks").output()).contains("1 possible deadlock");
+            assertThat(shell.runInProcess("status").output()).contains("WARNING: server 1: possible deadlock: ");
             first.ensureValid();
             second.ensureValid();
         }
@@ -242,31 +250,32 @@ class CommandsIT {
 
     @Test
     void lock_and_elect_warn_when_a_kazoo_client_joins_the_queue() throws Exception {
-        String command = "echo held; " + Shell.UNTIL_ENDED;
-        try (Program holder = shell.begin("lock", "it/kazoo", "--", "sh", "-c", command);
-                Program leader = shell.begin("elect", "it-kazoo", "--", "sh", "-c", command);
+        String command = "echo held; " + Shell.RUN_UNTIL_KILLED;
+        try (Program holder = shell.start("lock", "it/kazoo", "--", "sh", "-c", command);
+                Program leader = shell.start("elect", "it-kazoo", "--", "sh", "-c", command);
                 CuratorFramework kazoo = CuratorFrameworkFactory.newClient(cluster.server(1), new RetryForever(100))) {
-            holder.awaitSaid("held");
-            leader.awaitSaid("held");
+            holder.awaitOutput("held");
+            leader.awaitOutput("held");
             kazoo.start();
             for (String queue : List.of("/locks/it/kazoo", "/elections/it-kazoo")) {
                 kazoo.create().withMode(CreateMode.EPHEMERAL_SEQUENTIAL).forPath(queue + "/6ce2149b__lock__");
             }
-            holder.awaitSaid("kazoo client also uses /locks/it/kazoo");
-            leader.awaitSaid("kazoo client also uses /elections/it-kazoo");
+            holder.awaitOutput("kazoo client also uses /locks/it/kazoo");
+            leader.awaitOutput("kazoo client also uses /elections/it-kazoo");
         }
     }
 
     @Test
     @Tag("trap-20")
     void force_release_requires_a_reason_and_notifies_the_holder() throws Exception {
-        try (Program holder = shell.begin("lock", "it/forced", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
-            holder.awaitSaid("held");
-            assertThat(shell.here("locks", "it/forced", "--force-release", "--yes")
+        try (Program holder =
+                shell.start("lock", "it/forced", "--", "sh", "-c", "echo held; " + Shell.RUN_UNTIL_KILLED)) {
+            holder.awaitOutput("held");
+            assertThat(shell.runInProcess("locks", "it/forced", "--force-release", "--yes")
                             .exitCode())
                     .as("without a reason")
                     .isEqualTo(2);
-            assertThat(shell.here(
+            assertThat(shell.runInProcess(
                                     "locks",
                                     "it/forced",
                                     "--force-release",
@@ -290,13 +299,13 @@ class CommandsIT {
                     "--yes");
             assertThat(forced).satisfies(result -> {
                 assertThat(result.exitCode()).isZero();
-                assertThat(result.said()).contains("force-released it/forced");
+                assertThat(result.output()).contains("force-released it/forced");
             });
-            assertThat(holder.awaitEnd()).isEqualTo(7);
-            assertThat(holder.said()).contains("LOST the lock it/forced (ENTRY_REMOVED)");
+            assertThat(holder.awaitExit()).isEqualTo(7);
+            assertThat(holder.output()).contains("LOST the lock it/forced (ENTRY_REMOVED)");
             assertThat(StockClients.children(cluster.server(1), "/latchkey/forced-releases"))
                     .hasSize(1);
-            assertThat(shell.here("locks", "it/forced", "--force-release", "--reason", "again", "--yes")
+            assertThat(shell.runInProcess("locks", "it/forced", "--force-release", "--reason", "again", "--yes")
                             .exitCode())
                     .isEqualTo(3);
         }
@@ -306,21 +315,23 @@ class CommandsIT {
     void status_shows_the_leader() throws Exception {
         CommandResult status = shell.run("status");
         assertThat(status.exitCode()).isZero();
-        assertThat(status.said()).contains("leader", cluster.api(1), "yes");
-        assertThat(shell.here("status", "-o", "json").said()).contains("\"serving\" : true");
+        assertThat(status.output()).contains("leader", cluster.api(1), "yes");
+        assertThat(shell.runInProcess("status", "-o", "json").output()).contains("\"serving\" : true");
     }
 
     @Test
     void missing_key_and_unreachable_server_have_different_exit_codes() throws Exception {
-        assertThat(shell.here("get", "it/none")).satisfies(none -> {
+        assertThat(shell.runInProcess("get", "it/none")).satisfies(none -> {
             assertThat(none.exitCode()).isEqualTo(3);
-            assertThat(none.said()).as("a command, no address of the HTTP API").endsWith("; see latchkey ls\n");
+            assertThat(none.output())
+                    .as("a command, no address of the HTTP API")
+                    .endsWith("; see latchkey ls\n");
         });
         Path output = dir.resolve("nobody");
         try (Program get =
                 Program.latchkey(output, List.of("get", "a/b", "--api", "http://127.0.0.1:" + Ports.free()))) {
-            assertThat(get.awaitEnd()).isEqualTo(5);
-            assertThat(get.said()).hasLineCount(1).contains("bin/latchkey dev");
+            assertThat(get.awaitExit()).isEqualTo(5);
+            assertThat(get.output()).hasLineCount(1).contains("bin/latchkey dev");
         }
     }
 }

@@ -29,13 +29,13 @@ final class CountingClient implements AutoCloseable {
     private final ZooKeeper client;
     private final CountDownLatch connected = new CountDownLatch(1);
     private final List<KeeperState> states = new CopyOnWriteArrayList<>();
-    private final ConcurrentLinkedQueue<String> mistakes = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<String> violations = new ConcurrentLinkedQueue<>();
     private final List<Long> zxids = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger acknowledged = new AtomicInteger();
-    private final Semaphore room = new Semaphore(OUTSTANDING);
+    private final Semaphore inFlightPermits = new Semaphore(OUTSTANDING);
     private final Thread writer;
     private int sent;
-    private volatile boolean ending;
+    private volatile boolean stopping;
 
     CountingClient(String server, String path) throws Exception {
         this.path = path;
@@ -53,8 +53,8 @@ final class CountingClient implements AutoCloseable {
 
     private void write() {
         try {
-            while (!ending && mistakes.isEmpty()) {
-                room.acquire();
+            while (!stopping && violations.isEmpty()) {
+                inFlightPermits.acquire();
                 byte[] data = String.valueOf(++sent).getBytes(StandardCharsets.UTF_8);
                 client.setData(
                         path,
@@ -63,11 +63,11 @@ final class CountingClient implements AutoCloseable {
                         (code, p, context, stat) -> {
                             int expected = acknowledged.incrementAndGet();
                             if (code != Code.OK.intValue() || stat.getVersion() != expected) {
-                                mistakes.add("write " + expected + ": " + Code.get(code) + ", " + stat);
+                                violations.add("write " + expected + ": " + Code.get(code) + ", " + stat);
                             } else {
                                 zxids.add(stat.getMzxid());
                             }
-                            room.release();
+                            inFlightPermits.release();
                         },
                         null);
             }
@@ -92,8 +92,8 @@ final class CountingClient implements AutoCloseable {
     }
 
     /** Returns the violations: responses other than OK, and versions that skip or repeat. */
-    List<String> mistakes() {
-        return List.copyOf(mistakes);
+    List<String> violations() {
+        return List.copyOf(violations);
     }
 
     /** Returns the connection states so far. */
@@ -102,10 +102,10 @@ final class CountingClient implements AutoCloseable {
     }
 
     /** Stops writing, waits for all responses, and returns the znode's version and the number of writes sent. */
-    List<Integer> end() throws Exception {
-        ending = true;
+    List<Integer> stop() throws Exception {
+        stopping = true;
         writer.join();
-        if (!room.tryAcquire(OUTSTANDING, BOUND_SECONDS, TimeUnit.SECONDS)) {
+        if (!inFlightPermits.tryAcquire(OUTSTANDING, BOUND_SECONDS, TimeUnit.SECONDS)) {
             throw new AssertionError(path + ": " + acknowledged + " of " + sent + " writes were answered");
         }
         return List.of(client.exists(path, false).getVersion(), sent);
@@ -113,7 +113,7 @@ final class CountingClient implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        ending = true;
+        stopping = true;
         writer.interrupt();
         client.close();
     }

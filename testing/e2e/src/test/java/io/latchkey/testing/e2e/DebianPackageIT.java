@@ -40,10 +40,10 @@ class DebianPackageIT {
         List<String> command = List.of(
                 "unshare", "--mount", "sh", SCRIPT.toString(), debianPackage().toString(), copy.toString());
         try (Program script = Program.start(dir.resolve("output"), command, Map.of())) {
-            int exitCode = script.awaitEnd();
+            int exitCode = script.awaitExit();
             assumeTrue(exitCode != NO_COPY, "no copy of this machine can be made");
-            assertThat(exitCode).as(script.said()).isZero();
-            assertThat(script.said().lines())
+            assertThat(exitCode).as(script.output()).isZero();
+            assertThat(script.output().lines())
                     .contains(
                             "the configuration of server 1 is valid",
                             "/var/lib/latchkey: latchkey 700",

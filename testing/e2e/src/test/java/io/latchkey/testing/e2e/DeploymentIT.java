@@ -95,7 +95,7 @@ class DeploymentIT {
             onServer(host, commands);
             if (commands.contains("systemctl restart")) {
                 servers.get(host).terminate();
-                servers.get(host).awaitEnd();
+                servers.get(host).awaitExit();
                 start(host);
                 awaitReady(host);
             } else if (commands.contains("systemctl start")) {
@@ -115,7 +115,7 @@ class DeploymentIT {
         String probe = "https://localhost:" + port(host, "8080") + "/readyz";
         Waiting.until(
                 host + " is ready",
-                servers.get(host)::said,
+                servers.get(host)::output,
                 () -> new ProcessBuilder(
                                         "curl",
                                         "-sf",
@@ -162,8 +162,10 @@ class DeploymentIT {
                 "PATH", Repository.DISTRIBUTION.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         List<String> shell = List.of("bash", "-ec", "cd \"$1\"\n" + PRELUDE + script, "bash", directory.toString());
         try (Program program = Program.start(Files.createTempFile(dir, "shell", ".log"), shell, environment)) {
-            assertThat(program.awaitEnd()).as("%s%n%s", script, program.said()).isZero();
-            return program.said();
+            assertThat(program.awaitExit())
+                    .as("%s%n%s", script, program.output())
+                    .isZero();
+            return program.output();
         }
     }
 }

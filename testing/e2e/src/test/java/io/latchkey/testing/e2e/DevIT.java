@@ -59,8 +59,8 @@ class DevIT {
         Path other = Files.createDirectories(dir.resolve("data/nodes-3"));
         String apollo = "http://localhost:" + httpPort + "/apollo";
         try (Program dev = dev("--clients-of", "apollo")) {
-            dev.awaitSaid(READY);
-            assertThat(dev.said())
+            dev.awaitOutput(READY);
+            assertThat(dev.output())
                     .contains(server(), "http://localhost:" + httpPort, "apollo.meta=" + apollo)
                     .contains("unused data: " + other + "; to use it: latchkey dev --servers 3");
             try (ZooKeeper client = StockClients.connect(server())) {
@@ -79,11 +79,11 @@ class DevIT {
                     .content()
                     .contains("apolloKeyFile: \"" + key + "\"");
             dev.interrupt();
-            assertThat(dev.awaitEnd()).isIn(0, 130);
-            assertThat(dev.said().replace(BLOCKED_THREAD_WARNING, "")).doesNotContain("Exception");
+            assertThat(dev.awaitExit()).isIn(0, 130);
+            assertThat(dev.output().replace(BLOCKED_THREAD_WARNING, "")).doesNotContain("Exception");
         }
         try (Program dev = dev()) {
-            dev.awaitSaid(READY);
+            dev.awaitOutput(READY);
             try (ZooKeeper client = StockClients.connect(server())) {
                 assertThat(client.getData("/kept", false, null)).isEqualTo("here".getBytes(StandardCharsets.UTF_8));
             }
@@ -94,15 +94,15 @@ class DevIT {
     void three_servers_start_with_one_command_and_stop_on_ctrl_c() throws Exception {
         // the other servers use the following ports
         try (Program dev = dev("--nodes", "3")) {
-            dev.awaitSaid(READY);
-            assertThat(dev.said()).contains("leader").contains("127.0.0.1:" + (clientPort + 2));
+            dev.awaitOutput(READY);
+            assertThat(dev.output()).contains("leader").contains("127.0.0.1:" + (clientPort + 2));
             try (ZooKeeper one = StockClients.connect(server());
                     ZooKeeper three = StockClients.connect("127.0.0.1:" + (clientPort + 2))) {
                 one.create("/shared", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
                 Waiting.until("the third node shows it", () -> three.exists("/shared", false) != null);
             }
             dev.interrupt();
-            dev.awaitEnd();
+            dev.awaitExit();
             for (int i = 0; i < 3; i++) {
                 try (ServerSocket socket = new ServerSocket(clientPort + i, 1, InetAddress.getLoopbackAddress())) {
                     assertThat(socket.isBound()).isTrue();
@@ -115,13 +115,13 @@ class DevIT {
     void port_in_use_prints_one_line_with_the_flag_to_change() throws Exception {
         try (ServerSocket busy = new ServerSocket(clientPort, 1, InetAddress.getLoopbackAddress());
                 Program dev = dev()) {
-            assertThat(dev.awaitEnd()).isEqualTo(1);
-            assertThat(dev.said()).hasLineCount(1).contains(String.valueOf(busy.getLocalPort()), "--client-port");
+            assertThat(dev.awaitExit()).isEqualTo(1);
+            assertThat(dev.output()).hasLineCount(1).contains(String.valueOf(busy.getLocalPort()), "--client-port");
         }
         try (ServerSocket busy = new ServerSocket(httpPort, 1, InetAddress.getLoopbackAddress());
                 Program dev = dev()) {
-            assertThat(dev.awaitEnd()).isEqualTo(1);
-            assertThat(dev.said()).hasLineCount(1).contains(String.valueOf(busy.getLocalPort()), "--http-port");
+            assertThat(dev.awaitExit()).isEqualTo(1);
+            assertThat(dev.output()).hasLineCount(1).contains(String.valueOf(busy.getLocalPort()), "--http-port");
         }
     }
 
@@ -129,8 +129,8 @@ class DevIT {
     void uncreatable_data_directory_prints_one_line_with_the_flag_to_change() throws Exception {
         Files.writeString(dir.resolve("data"), "a file, where a directory should be");
         try (Program dev = dev()) {
-            assertThat(dev.awaitEnd()).isEqualTo(1);
-            assertThat(dev.said()).hasLineCount(1).contains("--data-dir");
+            assertThat(dev.awaitExit()).isEqualTo(1);
+            assertThat(dev.output()).hasLineCount(1).contains("--data-dir");
         }
     }
 }

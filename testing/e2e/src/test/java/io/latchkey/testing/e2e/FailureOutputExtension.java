@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 /** When a test fails, prints the last output of its processes, because their log files are deleted afterwards. */
 public final class FailureOutputExtension
         implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler {
-    private static final int ENDED_MAX = 3;
+    private static final int EXITED_MAX = 3;
     private static final int LINES_MAX = 12;
 
     /** The running and the most recently exited processes of each test class. */
@@ -29,7 +29,7 @@ public final class FailureOutputExtension
         programs.remove(program); // a process that several classes share is registered again for each of their tests
         programs.addLast(program);
         long exited = programs.stream().filter(one -> !one.running()).count();
-        for (Iterator<Program> all = programs.iterator(); exited > ENDED_MAX && all.hasNext(); ) {
+        for (Iterator<Program> all = programs.iterator(); exited > EXITED_MAX && all.hasNext(); ) {
             if (!all.next().running()) {
                 all.remove();
                 exited--;
@@ -39,30 +39,30 @@ public final class FailureOutputExtension
 
     private static synchronized void print() {
         for (Program program : programs()) {
-            List<String> lines = program.lastSaid().lines().toList();
+            List<String> lines = program.lastOutput().lines().toList();
             System.out.println(
                     "---- " + program + (program.running() ? " runs" : " has ended") + ", and said at last:");
             lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()).forEach(System.out::println);
         }
     }
 
-    private static void tell(Throwable failure) throws Throwable {
+    private static void printAndRethrow(Throwable failure) throws Throwable {
         print();
         throw failure;
     }
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        tell(failure);
+        printAndRethrow(failure);
     }
 
     @Override
     public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        tell(failure);
+        printAndRethrow(failure);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        tell(failure);
+        printAndRethrow(failure);
     }
 }

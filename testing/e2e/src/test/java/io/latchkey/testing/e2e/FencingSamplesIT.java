@@ -44,21 +44,21 @@ class FencingSamplesIT {
     @Test
     void database_rejects_a_paused_holder_that_lost_its_lock() throws Exception {
         try (Program sample = sample("fence", "fence", "--session", "8")) {
-            sample.awaitSaid("worker-1 has checked that it holds the lock");
-            sample.awaitSaid("worker-2 has written");
-            sample.awaitSaid("worker-1 was rejected");
-            sample.awaitSaid("the balance is 70, last written by worker-2");
-            assertThat(sample.awaitEnd()).isZero();
+            sample.awaitOutput("worker-1 has checked that it holds the lock");
+            sample.awaitOutput("worker-2 has written");
+            sample.awaitOutput("worker-1 was rejected");
+            sample.awaitOutput("the balance is 70, last written by worker-2");
+            assertThat(sample.awaitExit()).isZero();
         }
     }
 
     @Test
     void server_rejects_a_guarded_write_after_the_maximum_hold_time() throws Exception {
         try (Program sample = sample("guard", "guard", "--seconds", "6")) {
-            sample.awaitSaid("written: step 1");
-            sample.awaitSaid("LOST: MAX_HOLD");
-            sample.awaitSaid("REJECTED by the server");
-            assertThat(sample.awaitEnd()).isZero();
+            sample.awaitOutput("written: step 1");
+            sample.awaitOutput("LOST: MAX_HOLD");
+            sample.awaitOutput("REJECTED by the server");
+            assertThat(sample.awaitExit()).isZero();
         }
     }
 
@@ -72,13 +72,13 @@ class FencingSamplesIT {
     @Test
     void curl_sample_acquires_and_releases_a_lock() throws Exception {
         try (Program first = shell("curl-1", "it/curl", "3", cluster.api(1))) {
-            first.awaitSaid("lock acquired. Fencing token: ");
+            first.awaitOutput("lock acquired. Fencing token: ");
             try (Program second = shell("curl-2", "it/curl", "0", "http://127.0.0.1:" + Ports.free(), cluster.api(1))) {
-                second.awaitSaid("acquiring lock");
-                second.awaitSaid("lock acquired");
-                assertThat(first.awaitEnd()).isZero();
-                assertThat(first.said()).contains("released: true");
-                assertThat(second.awaitEnd()).isZero();
+                second.awaitOutput("acquiring lock");
+                second.awaitOutput("lock acquired");
+                assertThat(first.awaitExit()).isZero();
+                assertThat(first.output()).contains("released: true");
+                assertThat(second.awaitExit()).isZero();
             }
         }
     }
@@ -86,14 +86,14 @@ class FencingSamplesIT {
     @Test
     void curl_sample_detects_that_its_lock_entry_was_removed() throws Exception {
         try (Program holder = shell("curl-3", "it/taken", LONG, cluster.api(1))) {
-            holder.awaitSaid("lock acquired. Fencing token: ");
+            holder.awaitOutput("lock acquired. Fencing token: ");
             String queue = "/locks/it/taken";
             StockClients.remove(
                     cluster.server(1),
                     queue + "/"
                             + StockClients.children(cluster.server(1), queue).get(0));
-            assertThat(holder.awaitEnd()).isEqualTo(1);
-            assertThat(holder.said()).contains("LOST: ");
+            assertThat(holder.awaitExit()).isEqualTo(1);
+            assertThat(holder.output()).contains("LOST: ");
         }
     }
 }

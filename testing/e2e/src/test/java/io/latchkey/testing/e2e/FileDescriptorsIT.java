@@ -61,15 +61,15 @@ class FileDescriptorsIT {
     void server_near_the_descriptor_limit_rejects_connections_and_keeps_writing() throws Exception {
         List<Socket> sockets = new ArrayList<>();
         try (Program server = start()) {
-            server.awaitSaid("is accepting clients");
+            server.awaitOutput("is accepting clients");
             try (ZooKeeper client = StockClients.connect("127.0.0.1:" + clientPort)) {
                 openConnections(sockets);
-                Waiting.until("whoever asks is told", server::said, () -> {
+                Waiting.until("whoever asks is told", server::output, () -> {
                     assertThat(server.running()).isTrue();
                     client.create("/one", new byte[100_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
                     return health().contains("of " + LIMIT + " file descriptors are in use");
                 });
-                assertThat(server.said()).contains("new connections are rejected");
+                assertThat(server.output()).contains("new connections are rejected");
             }
             for (Socket socket : sockets) {
                 socket.close();

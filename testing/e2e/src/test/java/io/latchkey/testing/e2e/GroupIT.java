@@ -79,12 +79,12 @@ class GroupIT {
                 "--session",
                 String.valueOf(session.toSeconds()));
         members.add(member);
-        member.awaitSaid("joined as ");
+        member.awaitOutput("joined as ");
         return member;
     }
 
     private static String id(Program member) {
-        return member.said()
+        return member.output()
                 .lines()
                 .filter(line -> line.startsWith("joined as "))
                 .map(line -> line.substring("joined as ".length()))

@@ -166,7 +166,7 @@ final class HeapLoad implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             Socket socket = new Socket(InetAddress.getLoopbackAddress(), cluster.clientPort(1));
             sessions.add(socket);
-            RawClient.askForSession(socket);
+            RawClient.requestSession(socket);
         }
     }
 

@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Tag;
 @Tag("long")
 class HeavyLoadIT {
     @Nested
-    class KilledServers extends ThreeNodesIT {
+    class KilledServers extends ServerCrashIT {
         @Override
-        int some() {
+        int writesPerStep() {
             return 500;
         }
     }
@@ -17,7 +17,7 @@ class HeavyLoadIT {
     @Nested
     class LeaderChanges extends LeaderChangeIT {
         @Override
-        int some() {
+        int writesPerStep() {
             return 1_000;
         }
     }
@@ -25,7 +25,7 @@ class HeavyLoadIT {
     @Nested
     class MembershipChanges extends MembershipIT {
         @Override
-        int some() {
+        int writesPerStep() {
             return 500;
         }
     }
@@ -33,15 +33,15 @@ class HeavyLoadIT {
     @Nested
     class MixedLocks extends MixedLocksIT {
         @Override
-        int some() {
+        int turnsPerStep() {
             return 200;
         }
     }
 
     @Nested
-    class MixedKinds extends MixedKindsIT {
+    class MixedKinds extends MixedLockTypesIT {
         @Override
-        int some() {
+        int holdsPerStep() {
             return 40;
         }
     }
@@ -63,7 +63,7 @@ class HeavyLoadIT {
     }
 
     @Nested
-    class FullEpochs extends FullEpochsIT {
+    class FullEpochs extends ZxidRolloverIT {
         @Override
         int epochs() {
             return 40;

@@ -53,16 +53,17 @@ class ImageIT {
         try (Program server = Program.start(dir.resolve("output"), command, environment)) {
             Waiting.until(
                     "it serves or ends",
-                    server::said,
-                    () -> server.said().contains("is accepting clients") || !server.running());
-            assumeTrue(server.running() || server.awaitEnd() != NO_COPY, "no copy of this machine can be made");
-            server.awaitSaid("data in /var/lib/latchkey/data");
+                    server::output,
+                    () -> server.output().contains("is accepting clients") || !server.running());
+            assumeTrue(server.running() || server.awaitExit() != NO_COPY, "no copy of this machine can be made");
+            server.awaitOutput("data in /var/lib/latchkey/data");
             try (ZooKeeper client = StockClients.connect("127.0.0.1:" + port)) {
                 client.create("/written", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
             server.terminate();
-            assertThat(server.awaitEnd()).as(server.said()).isEqualTo(TERMINATED);
-            assertThat(server.said().lines().filter(ImageIT::isWarningOrError)).isEmpty();
+            assertThat(server.awaitExit()).as(server.output()).isEqualTo(TERMINATED);
+            assertThat(server.output().lines().filter(ImageIT::isWarningOrError))
+                    .isEmpty();
         }
     }
 

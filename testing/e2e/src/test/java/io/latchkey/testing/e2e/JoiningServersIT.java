@@ -40,13 +40,13 @@ class JoiningServersIT {
         try (WriteLoad load = new WriteLoad(cluster, "load")) {
             int observer = members.add("--observer");
             load.awaitMore(WRITES);
-            Map<String, String> acknowledged = load.end();
-            WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(observer)));
+            Map<String, String> acknowledged = load.stop();
+            WriteLoad.assertAllPresent(acknowledged, StockClients.tree(cluster.server(observer)));
             assertThat(members.latchkey(cluster.leader(), "members"))
                     .containsPattern(observer + " +observer +0 +observer +up");
 
             int leader = cluster.leader();
-            cluster.kill(cluster.nodes().filter(server -> server != leader));
+            cluster.kill(cluster.serverIds().filter(server -> server != leader));
             Waiting.until(
                     "two that are left of four do not serve",
                     () -> cluster.mode(observer).isEmpty());

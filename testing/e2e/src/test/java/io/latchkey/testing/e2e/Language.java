@@ -30,36 +30,37 @@ enum Language {
             });
             """);
 
-    private final String folder;
+    private final String directory;
     private final String sampleFile;
     private final String suffix;
     private final String interpreter;
-    private final String looks;
+    private final String lockCheck;
 
     Language(String folder, String sampleFile, String suffix, String interpreter, String looks) {
-        this.folder = folder;
+        this.directory = folder;
         this.sampleFile = sampleFile;
         this.suffix = suffix;
         this.interpreter = interpreter;
-        this.looks = looks;
+        this.lockCheck = looks;
     }
 
     /** Returns the lock sample, changed to check whether it holds its lock after it reads a line. */
-    String looking() throws IOException {
+    String programWithLockCheck() throws IOException {
         String program = sample("lock");
-        String use = "\n" + looks.substring(0, looks.indexOf('('));
-        return program.substring(0, program.indexOf(use) + 1) + looks;
+        String use = "\n" + lockCheck.substring(0, lockCheck.indexOf('('));
+        return program.substring(0, program.indexOf(use) + 1) + lockCheck;
     }
 
     /** Returns the sample that uses no library for a task, {@code lock} or {@code watch}. */
     String sample(String task) throws IOException {
-        return Files.readString(ROOT.resolve("samples/src/main").resolve(folder).resolve(sampleFile.formatted(task)));
+        return Files.readString(
+                ROOT.resolve("samples/src/main").resolve(directory).resolve(sampleFile.formatted(task)));
     }
 
     /** Returns one of the guide's examples, which use the library. */
     String example(int index) throws IOException {
         return Pattern.compile("(?s)```" + suffix + "\n(.*?)```")
-                .matcher(Files.readString(ROOT.resolve("docs/use").resolve(folder + ".md")))
+                .matcher(Files.readString(ROOT.resolve("docs/use").resolve(directory + ".md")))
                 .results()
                 .map(found -> found.group(1))
                 .toList()
@@ -69,7 +70,7 @@ enum Language {
     /** Runs a program with the library on its path. */
     Program start(Path dir, String name, String program, String... arguments) throws IOException {
         Tools.require(interpreter);
-        Path library = ROOT.resolve("integrations").resolve(folder);
+        Path library = ROOT.resolve("integrations").resolve(directory);
         Path installed = dir.resolve("node_modules/latchkey");
         if (this == NODE && !Files.exists(installed)) {
             Files.createDirectories(installed);

@@ -24,7 +24,7 @@ class LeaderChangeIT {
     private final List<CountingClient> clients = new ArrayList<>();
 
     /** Writes between one change and the next. */
-    int some() {
+    int writesPerStep() {
         return 100;
     }
 
@@ -51,7 +51,7 @@ class LeaderChangeIT {
 
     private void awaitMore() {
         int[] targets = clients.stream()
-                .mapToInt(client -> client.acknowledged() + some())
+                .mapToInt(client -> client.acknowledged() + writesPerStep())
                 .toArray();
         Waiting.until(
                 "more writes of each client",
@@ -61,13 +61,13 @@ class LeaderChangeIT {
     }
 
     private String violations() {
-        return clients.stream().map(CountingClient::mistakes).toList().toString();
+        return clients.stream().map(CountingClient::violations).toList().toString();
     }
 
     private void assertUndisturbed() throws Exception {
         for (CountingClient client : clients) {
-            List<Integer> doneAndSent = client.end();
-            assertThat(client.mistakes()).isEmpty();
+            List<Integer> doneAndSent = client.stop();
+            assertThat(client.violations()).isEmpty();
             assertThat(client.states()).containsExactly(KeeperState.SyncConnected);
             assertThat(doneAndSent.get(0)).isEqualTo(doneAndSent.get(1));
         }
@@ -76,7 +76,7 @@ class LeaderChangeIT {
     @Test
     void leader_crash_keeps_follower_connections_and_applies_each_write_once() throws Exception {
         int leader = cluster.leader();
-        connectTo(cluster.nodes().filter(server -> server != leader));
+        connectTo(cluster.serverIds().filter(server -> server != leader));
         awaitMore();
         cluster.kill(IntStream.of(leader));
         awaitMore();
@@ -90,7 +90,7 @@ class LeaderChangeIT {
     @Test
     void leadership_transfer_under_load_fails_no_request() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "load")) {
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             int epoch = epoch(members.latchkey(1, "leader"));
             for (int round = 0; round < 3; round++) {
                 int before = cluster.leader();
@@ -100,14 +100,14 @@ class LeaderChangeIT {
                 assertThat(epoch(output)).isGreaterThan(epoch);
                 epoch = epoch(output);
                 assertThat(cluster.leader()).isEqualTo(next);
-                load.awaitMore(some());
+                load.awaitMore(writesPerStep());
             }
-            Map<String, String> acknowledged = load.end();
+            Map<String, String> acknowledged = load.stop();
             System.out.printf(
                     "leadership handed over 3 times under load: %d writes acknowledged, longest gap %d ms%n",
                     acknowledged.size(), load.longestGapMillis());
             assertThat(load.unanswered()).isZero();
-            WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(1)));
+            WriteLoad.assertAllPresent(acknowledged, StockClients.tree(cluster.server(1)));
         }
     }
 

@@ -59,7 +59,7 @@ class LibrariesIT {
     /** Sends a command to each driver with its language as the name, and waits for the expected reply. */
     private void runOnAll(String command, String reply) throws IOException {
         sendToAll(command);
-        drivers.forEach((language, driver) -> driver.awaitSaid(reply + " " + language));
+        drivers.forEach((language, driver) -> driver.awaitOutput(reply + " " + language));
     }
 
     @Test
@@ -71,7 +71,7 @@ class LibrariesIT {
                 Program worker = Language.values()[i % 2].driver(
                         Files.createDirectory(dir.resolve("worker" + i)), cluster.apis(), 10);
                 workers.add(worker);
-                worker.tell("contend " + log);
+                worker.sendLine("contend " + log);
             }
             awaitProgress(workers, log);
             cluster.program(1).freeze(); // the server that the workers use first
@@ -110,7 +110,7 @@ class LibrariesIT {
         for (Program worker : workers) {
             Waiting.until(
                     worker + " makes progress",
-                    worker::said,
+                    worker::output,
                     () -> Files.readAllLines(log).stream()
                                     .skip(start)
                                     .filter(event -> event.startsWith("valid") && event.endsWith(" " + worker.pid()))
@@ -121,7 +121,7 @@ class LibrariesIT {
 
     private void sendToAll(String command) throws IOException {
         for (Map.Entry<Language, Program> each : drivers.entrySet()) {
-            each.getValue().tell(command + " " + each.getKey());
+            each.getValue().sendLine(command + " " + each.getKey());
         }
     }
 
@@ -146,7 +146,7 @@ class LibrariesIT {
     @Test
     void queue_positions_and_views_survive_a_server_crash() throws Exception {
         sendToAll("view");
-        drivers.values().forEach(driver -> driver.awaitSaid("{}"));
+        drivers.values().forEach(driver -> driver.awaitOutput("{}"));
         try (LockClient java = TolerantClients.lockClient(cluster.server(leader));
                 ConfigClient config = ConfigClient.sharing(java)) {
             Map<Language, LockLease> held = new EnumMap<>(Language.class);
@@ -162,12 +162,12 @@ class LibrariesIT {
             for (Language language : Language.values()) {
                 var laterWaiter = java.lock(language.name()).acquireAsync(AcquireOptions.waitForever());
                 held.get(language).close();
-                drivers.get(language).awaitSaid("has " + language);
+                drivers.get(language).awaitOutput("has " + language);
                 assertThat(laterWaiter.toCompletableFuture()).isNotDone();
                 config.publish(language + "/pool.max", "30")
                         .toCompletableFuture()
                         .join();
-                drivers.get(language).awaitSaid("\"30\"");
+                drivers.get(language).awaitOutput("\"30\"");
             }
         }
     }

@@ -38,7 +38,7 @@ class LibraryPackagesIT {
     }
 
     private static void assertSucceeds(Program program) throws InterruptedException {
-        assertThat(program.awaitEnd()).as(program.said()).isZero();
+        assertThat(program.awaitExit()).as(program.output()).isZero();
     }
 
     @Test

@@ -46,13 +46,14 @@ class LockCommandsIT {
 
     @Test
     void lock_runs_a_command_with_a_fencing_token_and_excludes_other_clients() throws Exception {
-        try (Program holder = shell.begin(
-                "lock", "it/door", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN; " + Shell.UNTIL_ENDED)) {
-            holder.awaitSaid("token=");
-            assertThat(shell.here("lock", "it/door", "--try", "--", "true").exitCode())
+        try (Program holder = shell.start(
+                "lock", "it/door", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN; " + Shell.RUN_UNTIL_KILLED)) {
+            holder.awaitOutput("token=");
+            assertThat(shell.runInProcess("lock", "it/door", "--try", "--", "true")
+                            .exitCode())
                     .isEqualTo(6);
             holder.terminate();
-            holder.awaitEnd();
+            holder.awaitExit();
         }
         CommandResult next = shell.run("lock", "it/door", "--timeout", "5m", "--", "sh", "-c", "exit 42");
         assertThat(next.exitCode()).isEqualTo(42);
@@ -62,17 +63,17 @@ class LockCommandsIT {
     void a_clamped_session_timeout_is_reported() throws Exception {
         CommandResult run = shell.run("lock", "it/clamped", "--session", "59m", "--", "true");
         assertThat(run.exitCode()).isZero();
-        assertThat(run.said()).contains("--session 3540s is outside the range that the server allows");
+        assertThat(run.output()).contains("--session 3540s is outside the range that the server allows");
     }
 
     @Test
     void lock_terminates_the_command_when_the_lock_is_lost() throws Exception {
-        try (Program holder = shell.begin(
-                "lock", "it/lost", "--session", "3s", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
-            holder.awaitSaid("held");
+        try (Program holder = shell.start(
+                "lock", "it/lost", "--session", "3s", "--", "sh", "-c", "echo held; " + Shell.RUN_UNTIL_KILLED)) {
+            holder.awaitOutput("held");
             cluster.kill(IntStream.of(1));
-            assertThat(holder.awaitEnd()).isEqualTo(7);
-            assertThat(holder.said()).contains("LOST the lock it/lost");
+            assertThat(holder.awaitExit()).isEqualTo(7);
+            assertThat(holder.output()).contains("LOST the lock it/lost");
         }
     }
 
@@ -81,11 +82,16 @@ class LockCommandsIT {
     void lock_loss_or_sigterm_terminates_the_whole_process_tree() throws Exception {
         for (boolean lost : new boolean[] {true, false}) {
             String name = "it/tree-" + lost;
-            try (Program holder = shell.begin(
-                    "lock", name, "--", "sh", "-c", "sh -c 'echo work=$$; " + Shell.UNTIL_ENDED + "; true'; true")) {
-                holder.awaitSaid("work=");
+            try (Program holder = shell.start(
+                    "lock",
+                    name,
+                    "--",
+                    "sh",
+                    "-c",
+                    "sh -c 'echo work=$$; " + Shell.RUN_UNTIL_KILLED + "; true'; true")) {
+                holder.awaitOutput("work=");
                 ProcessHandle work = ProcessHandle.of(
-                                Long.parseLong(holder.said().strip().replaceAll("(?s).*work=", "")))
+                                Long.parseLong(holder.output().strip().replaceAll("(?s).*work=", "")))
                         .orElseThrow();
                 List<ProcessHandle> all =
                         Stream.concat(Stream.of(work), work.descendants()).toList();
@@ -94,7 +100,7 @@ class LockCommandsIT {
                 } else {
                     holder.terminate();
                 }
-                assertThat(holder.awaitEnd()).isEqualTo(lost ? 7 : 143);
+                assertThat(holder.awaitExit()).isEqualTo(lost ? 7 : 143);
                 assertThat(all).noneMatch(ProcessHandle::isAlive);
             }
         }
@@ -103,11 +109,11 @@ class LockCommandsIT {
     /** As with the OOM killer, the {@code lock} process has no chance to terminate the command itself. */
     @Test
     void command_is_terminated_even_if_lock_is_killed_with_sigkill() throws Exception {
-        String work = "sh -c 'trap \"\" TERM; echo deaf=$$; " + Shell.UNTIL_ENDED + "; true'; true";
-        try (Program holder = shell.begin("lock", "it/killed", "--kill-after", "1s", "--", "sh", "-c", work)) {
-            holder.awaitSaid("deaf=");
+        String work = "sh -c 'trap \"\" TERM; echo deaf=$$; " + Shell.RUN_UNTIL_KILLED + "; true'; true";
+        try (Program holder = shell.start("lock", "it/killed", "--kill-after", "1s", "--", "sh", "-c", work)) {
+            holder.awaitOutput("deaf=");
             ProcessHandle ignoresSigterm = ProcessHandle.of(
-                            Long.parseLong(holder.said().strip().replaceAll("(?s).*deaf=", "")))
+                            Long.parseLong(holder.output().strip().replaceAll("(?s).*deaf=", "")))
                     .orElseThrow();
             List<ProcessHandle> all = Stream.concat(Stream.of(ignoresSigterm), ignoresSigterm.descendants())
                     .toList();
@@ -119,28 +125,28 @@ class LockCommandsIT {
     @Test
     void lock_waits_for_a_server_within_its_timeout() throws Exception {
         cluster.kill(IntStream.of(1));
-        try (Program early = shell.begin(
+        try (Program early = shell.start(
                 "lock", "it/early", "--timeout", "5m", "--", "sh", "-c", "echo token=$LATCHKEY_FENCING_TOKEN")) {
-            early.awaitSaid("no response from");
+            early.awaitOutput("no response from");
             cluster.startMissing();
-            early.awaitSaid("token=");
-            assertThat(early.awaitEnd()).isZero();
+            early.awaitOutput("token=");
+            assertThat(early.awaitExit()).isZero();
         }
     }
 
     @Test
     void waiter_whose_queue_entry_is_removed_exits_with_an_error() throws Exception {
-        try (Program holder = shell.begin("lock", "it/out", "--", "sh", "-c", "echo held; " + Shell.UNTIL_ENDED)) {
-            holder.awaitSaid("held");
-            try (Program waiter = shell.begin("lock", "it/out", "--", "true")) {
+        try (Program holder = shell.start("lock", "it/out", "--", "sh", "-c", "echo held; " + Shell.RUN_UNTIL_KILLED)) {
+            holder.awaitOutput("held");
+            try (Program waiter = shell.start("lock", "it/out", "--", "true")) {
                 Waiting.until(
                         "it waits",
-                        waiter::said,
+                        waiter::output,
                         () -> children("/locks/it/out").size() == 2);
                 StockClients.remove(cluster.server(1), "/locks/it/out/" + last(children("/locks/it/out")));
                 holder.terminate(); // a server without notifications would reveal the removal only now
-                assertThat(waiter.awaitEnd()).isEqualTo(6);
-                assertThat(waiter.said())
+                assertThat(waiter.awaitExit()).isEqualTo(6);
+                assertThat(waiter.output())
                         .contains("the queue entry has been removed")
                         .doesNotContain("start a node");
             }
@@ -149,101 +155,102 @@ class LockCommandsIT {
 
     @Test
     void shared_locks_coexist_and_multiple_locks_are_acquired_together() throws Exception {
-        try (Program reader =
-                shell.begin("lock", "it/shared", "--shared", "--", "sh", "-c", "echo reads; " + Shell.UNTIL_ENDED)) {
-            reader.awaitSaid("reads");
+        try (Program reader = shell.start(
+                "lock", "it/shared", "--shared", "--", "sh", "-c", "echo reads; " + Shell.RUN_UNTIL_KILLED)) {
+            reader.awaitOutput("reads");
             assertThat(shell.run("lock", "it/shared", "--shared", "--try", "--", "true")
                             .exitCode())
                     .isZero();
-            assertThat(shell.here("lock", "it/other", "--and", "it/shared", "--try", "--", "true"))
+            assertThat(shell.runInProcess("lock", "it/other", "--and", "it/shared", "--try", "--", "true"))
                     .satisfies(result -> {
                         assertThat(result.exitCode()).isEqualTo(6);
-                        assertThat(result.said()).contains("another client holds one of the locks it/other, it/shared");
+                        assertThat(result.output())
+                                .contains("another client holds one of the locks it/other, it/shared");
                     });
         }
         String script = "echo $LATCHKEY_LOCK = $LATCHKEY_FENCING_TOKEN";
         assertThat(shell.run("lock", "it/one", "--and", "it/two", "--timeout", "5m", "--", "sh", "-c", script)
-                        .said())
+                        .output())
                 .matches("it/one it/two = [0-9]+\n");
     }
 
     @Test
     void elect_runs_a_command_with_an_epoch_and_hands_over_immediately_on_exit() throws Exception {
-        try (Program observer = shell.begin("elect", "it/boss", "--observe")) {
-            observer.awaitSaid("it/boss has no leader");
+        try (Program observer = shell.start("elect", "it/boss", "--observe")) {
+            observer.awaitOutput("it/boss has no leader");
             long firstEpoch;
-            try (Program first = shell.begin(
-                    "elect", "it/boss", "--", "sh", "-c", "echo epoch=$LATCHKEY_EPOCH; " + Shell.UNTIL_ENDED)) {
-                first.awaitSaid("epoch=");
+            try (Program first = shell.start(
+                    "elect", "it/boss", "--", "sh", "-c", "echo epoch=$LATCHKEY_EPOCH; " + Shell.RUN_UNTIL_KILLED)) {
+                first.awaitOutput("epoch=");
                 firstEpoch = epoch(first);
-                observer.awaitSaid(" leads it/boss, epoch " + firstEpoch);
-                try (Program second = shell.begin("elect", "it/boss", "--", "sh", "-c", "echo epoch=$LATCHKEY_EPOCH")) {
-                    Waiting.until("the second is a candidate", second::said, () -> candidates("boss") == 2);
+                observer.awaitOutput(" leads it/boss, epoch " + firstEpoch);
+                try (Program second = shell.start("elect", "it/boss", "--", "sh", "-c", "echo epoch=$LATCHKEY_EPOCH")) {
+                    Waiting.until("the second is a candidate", second::output, () -> candidates("boss") == 2);
                     first.terminate();
-                    assertThat(second.awaitEnd()).isZero();
+                    assertThat(second.awaitExit()).isZero();
                     assertThat(epoch(second)).isGreaterThan(firstEpoch);
                 }
-                first.awaitEnd();
+                first.awaitExit();
                 assertThat(candidates("boss"))
                         .as("nobody waits for a session to end")
                         .isZero();
             }
             observer.interrupt();
-            assertThat(observer.awaitEnd()).isEqualTo(130);
+            assertThat(observer.awaitExit()).isEqualTo(130);
         }
     }
 
     @Test
     void terminated_candidate_leaves_the_queue_immediately() throws Exception {
         try (Program leader =
-                shell.begin("elect", "it/queue", "--", "sh", "-c", "echo leading; " + Shell.UNTIL_ENDED)) {
-            leader.awaitSaid("leading");
-            try (Program waiter = shell.begin("elect", "it/queue", "--rejoin", "--", "true")) {
-                Waiting.until("it is a candidate", waiter::said, () -> candidates("queue") == 2);
+                shell.start("elect", "it/queue", "--", "sh", "-c", "echo leading; " + Shell.RUN_UNTIL_KILLED)) {
+            leader.awaitOutput("leading");
+            try (Program waiter = shell.start("elect", "it/queue", "--rejoin", "--", "true")) {
+                Waiting.until("it is a candidate", waiter::output, () -> candidates("queue") == 2);
                 waiter.terminate();
-                waiter.awaitEnd();
+                waiter.awaitExit();
                 assertThat(candidates("queue")).isEqualTo(1);
-                assertThat(waiter.said()).isEmpty();
+                assertThat(waiter.output()).isEmpty();
             }
         }
     }
 
     @Test
     void lost_leadership_terminates_the_command_and_rejoin_campaigns_again() throws Exception {
-        try (Program once = shell.begin("elect", "it/once", "--", "sh", "-c", Shell.UNTIL_ENDED);
-                Program again = shell.begin(
-                        "elect", "it/again", "--rejoin", "--", "sh", "-c", "echo term; " + Shell.UNTIL_ENDED)) {
-            again.awaitSaid("term");
-            Waiting.until("it leads", once::said, () -> candidates("once") == 1);
+        try (Program once = shell.start("elect", "it/once", "--", "sh", "-c", Shell.RUN_UNTIL_KILLED);
+                Program again = shell.start(
+                        "elect", "it/again", "--rejoin", "--", "sh", "-c", "echo term; " + Shell.RUN_UNTIL_KILLED)) {
+            again.awaitOutput("term");
+            Waiting.until("it leads", once::output, () -> candidates("once") == 1);
             StockClients.remove(cluster.server(1), candidate("once"));
             StockClients.remove(cluster.server(1), candidate("again"));
-            assertThat(once.awaitEnd()).isEqualTo(7);
-            assertThat(once.said()).contains("LOST the leadership of it/once (ENTRY_REMOVED)");
-            Waiting.until("it leads again", again::said, () -> again.said().split("term\n", -1).length == 3);
+            assertThat(once.awaitExit()).isEqualTo(7);
+            assertThat(once.output()).contains("LOST the leadership of it/once (ENTRY_REMOVED)");
+            Waiting.until("it leads again", again::output, () -> again.output().split("term\n", -1).length == 3);
         }
     }
 
     @Test
     void elect_observe_prints_every_leader_change() throws Exception {
-        try (Program observer = shell.begin("elect", "it/seen", "--observe");
+        try (Program observer = shell.start("elect", "it/seen", "--observe");
                 LockClient client = TolerantClients.lockClient(cluster.server(1))) {
-            observer.awaitSaid("it/seen has no leader");
+            observer.awaitOutput("it/seen has no leader");
             for (int term = 1; term <= 2; term++) {
                 try (LeaderElection election = client.election("it/seen")) {
                     Leadership leads = Waiting.get(election.campaign());
-                    observer.awaitSaid("epoch " + leads.epoch().zxid());
+                    observer.awaitOutput("epoch " + leads.epoch().zxid());
                 }
                 int terms = term;
                 Waiting.until(
                         "its end is told",
-                        observer::said,
-                        () -> observer.said().split("has no leader", -1).length == terms + 2);
+                        observer::output,
+                        () -> observer.output().split("has no leader", -1).length == terms + 2);
             }
         }
     }
 
     private static long epoch(Program program) {
-        return Long.parseLong(program.said().strip().replaceAll("(?s).*epoch=", ""));
+        return Long.parseLong(program.output().strip().replaceAll("(?s).*epoch=", ""));
     }
 
     private static int candidates(String election) throws Exception {

@@ -131,33 +131,33 @@ class LostUpdatesIT {
         createTexts("staged");
         Program anna = adder("staged", "anna", SHORT, Pace.ON_SIGNAL);
         for (Place place : Place.values()) {
-            anna.awaitSaid("checked " + place);
+            anna.awaitOutput("checked " + place);
         }
         anna.freeze();
         Program ben = adder("staged", "ben", TolerantClients.SESSION, Pace.ON_SIGNAL);
         for (Place place : Place.values()) {
-            ben.awaitSaid("checked " + place);
+            ben.awaitOutput("checked " + place);
         }
         for (Place place : Place.values()) {
             if (place != Place.LOOSE) {
-                ben.tell(place.name());
-                ben.awaitSaid("added " + place + " ben");
+                ben.sendLine(place.name());
+                ben.awaitOutput("added " + place + " ben");
             }
         }
         anna.thaw();
         for (Place place : Place.values()) {
-            anna.tell(place.name());
+            anna.sendLine(place.name());
             awaitOutcome(anna, place, "anna");
         }
-        ben.tell(Place.LOOSE.name());
-        ben.awaitSaid("added " + Place.LOOSE + " ben");
+        ben.sendLine(Place.LOOSE.name());
+        ben.awaitOutput("added " + Place.LOOSE + " ben");
         for (Place place : SAFE) {
-            assertThat(IncrementingClient.words(anna.said(), "added", place))
+            assertThat(IncrementingClient.words(anna.output(), "added", place))
                     .as("%s", place)
                     .isEmpty();
             assertThat(text("staged", place)).as("%s", place).containsExactly("ben");
         }
-        assertThat(anna.said()).contains("added " + Place.BARE + " anna", "added " + Place.LOOSE + " anna");
+        assertThat(anna.output()).contains("added " + Place.BARE + " anna", "added " + Place.LOOSE + " anna");
         assertThat(text("staged", Place.BARE))
                 .as("Ben's was acknowledged and is lost, by a write behind his")
                 .containsExactly("anna");
@@ -169,9 +169,9 @@ class LostUpdatesIT {
     private static void awaitOutcome(Program adder, Place place, String word) {
         Waiting.until(
                 "an outcome in " + place,
-                adder::said,
+                adder::output,
                 () -> Stream.of("added", "refused", "unsure")
-                        .anyMatch(outcome -> IncrementingClient.words(adder.said(), outcome, place)
+                        .anyMatch(outcome -> IncrementingClient.words(adder.output(), outcome, place)
                                 .contains(word)));
     }
 
@@ -233,9 +233,9 @@ class LostUpdatesIT {
      * Waits until the client has added more words in every place except the row, which a paused client may have locked.
      */
     private static void awaitMore(Program adder, int more) {
-        String before = adder.said();
-        Waiting.until("it adds more", adder::said, () -> {
-            String output = adder.said();
+        String before = adder.output();
+        Waiting.until("it adds more", adder::output, () -> {
+            String output = adder.output();
             return Arrays.stream(Place.values())
                     .filter(place -> place != Place.ROW)
                     .allMatch(place -> added(output, place) >= added(before, place) + more);
@@ -247,7 +247,7 @@ class LostUpdatesIT {
     }
 
     private void check(String test, Place place) throws Exception {
-        String output = String.join("\n", adders.stream().map(Program::said).toList());
+        String output = String.join("\n", adders.stream().map(Program::output).toList());
         List<String> text = text(test, place);
         List<String> started = IncrementingClient.words(output, "adding", place);
         List<String> added = IncrementingClient.words(output, "added", place);

@@ -18,11 +18,11 @@ record Members(Cluster cluster) {
     String latchkey(int server, String... words) {
         List<String> arguments = new ArrayList<>(List.of(words));
         arguments.addAll(List.of("--api", cluster.api(server)));
-        CommandResult result = CommandResult.here(arguments);
+        CommandResult result = CommandResult.inProcess(arguments);
         assertThat(result.exitCode())
-                .as(String.join(" ", words) + "\n" + result.said())
+                .as(String.join(" ", words) + "\n" + result.output())
                 .isZero();
-        return result.said();
+        return result.output();
     }
 
     /** Returns whether the leader reports the server as up. */

@@ -19,7 +19,7 @@ class MembershipIT {
     Path dir;
 
     /** Writes between one change and the next. */
-    int some() {
+    int writesPerStep() {
         return 50;
     }
 
@@ -27,20 +27,20 @@ class MembershipIT {
     void cluster_grows_to_five_and_shrinks_to_three_under_load_without_data_loss() throws Exception {
         try (Cluster cluster = Cluster.started(dir, 3);
                 WriteLoad load = new WriteLoad(cluster, "load")) {
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             Members members = new Members(cluster);
             int four = members.add();
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             int five = members.add();
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
 
             int leader = cluster.leader();
             int other = 1 + leader % 3;
             members.latchkey(five, "members", "remove", Integer.toString(leader));
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             members.latchkey(five, "members", "remove", Integer.toString(other));
-            load.awaitMore(some());
-            Map<String, String> acknowledged = load.end();
+            load.awaitMore(writesPerStep());
+            Map<String, String> acknowledged = load.stop();
             System.out.printf(
                     "grew from 3 to 5 and shrank to 3 under load, leader removed: %d writes acknowledged, %d not answered,"
                             + " longest gap %d ms%n",
@@ -49,7 +49,7 @@ class MembershipIT {
             cluster.kill(IntStream.of(leader, other));
             int third = 6 - leader - other;
             SortedMap<String, String> first = StockClients.tree(cluster.server(third));
-            WriteLoad.assertAllThere(acknowledged, first);
+            WriteLoad.assertAllPresent(acknowledged, first);
             assertThat(StockClients.tree(cluster.server(four))).isEqualTo(first);
             assertThat(StockClients.tree(cluster.server(five))).isEqualTo(first);
             // two of the three remaining members form a quorum, without any original server

@@ -171,12 +171,12 @@ final class MemoryHarness implements AutoCloseable {
     /** Checks that all servers are alive, within their memory limit, and answer probes and lease renewals. */
     void assertHealthy() throws IOException {
         measureResidentMemory();
-        cluster.nodes()
+        cluster.serverIds()
                 .forEach(serverId -> assertThat(cluster.program(serverId).running())
                         .as(this::toString)
                         .isTrue());
-        cluster.nodes()
-                .forEach(serverId -> assertThat(cluster.program(serverId).said())
+        cluster.serverIds()
+                .forEach(serverId -> assertThat(cluster.program(serverId).output())
                         .as("%s", history)
                         .doesNotContain("OutOfMemoryError", "OutOfDirectMemoryError", "LEAK:"));
         assertThat(residentMibPeak).as("resident MiB after %s", history).isLessThan(residentMibMax);
@@ -250,7 +250,7 @@ final class MemoryHarness implements AutoCloseable {
     /** Kills all servers and starts them with the same heap. */
     void restart() throws InterruptedException {
         note("restart");
-        cluster.kill(cluster.nodes());
+        cluster.kill(cluster.serverIds());
         cluster.startAllWithHeap(heapMib);
     }
 
@@ -272,7 +272,7 @@ final class MemoryHarness implements AutoCloseable {
             return;
         }
         sampledNanos = System.nanoTime();
-        cluster.nodes().forEach(serverId -> {
+        cluster.serverIds().forEach(serverId -> {
             try {
                 String status = Files.readString(
                         Path.of("/proc", Long.toString(cluster.program(serverId).pid()), "status"));
@@ -338,8 +338,8 @@ final class MemoryHarness implements AutoCloseable {
     @Override
     public String toString() {
         return heapMib + " MiB after " + history + ": "
-                + cluster.nodes()
-                        .mapToObj(serverId -> cluster.program(serverId).lastSaid())
+                + cluster.serverIds()
+                        .mapToObj(serverId -> cluster.program(serverId).lastOutput())
                         .toList();
     }
 

@@ -39,7 +39,7 @@ class MixedLocksIT {
     private final AtomicInteger tokenRegressions = new AtomicInteger();
 
     /** The number of turns per client between two faults. */
-    int some() {
+    int turnsPerStep() {
         return 25;
     }
 
@@ -150,7 +150,8 @@ class MixedLocksIT {
     }
 
     private void awaitMore() {
-        int[] targets = runners.stream().mapToInt(r -> r.turns.get() + some()).toArray();
+        int[] targets =
+                runners.stream().mapToInt(r -> r.turns.get() + turnsPerStep()).toArray();
         Waiting.until(
                 "more turns of each client",
                 this::summary,
@@ -220,7 +221,7 @@ class MixedLocksIT {
         for (int i = 0; i < 5; i++) {
             runners.add(new LatchkeyRunner(all(), false));
         }
-        for (int server : cluster.nodes().toArray()) {
+        for (int server : cluster.serverIds().toArray()) {
             int expected = server == leader ? runners.size() : 0;
             // the previous test's sessions may take a moment to close
             Waiting.until(expected + " sessions on node " + server, () -> sessions(server) == expected);
@@ -233,14 +234,14 @@ class MixedLocksIT {
     }
 
     private long sessions(int server) throws IOException {
-        return cluster.word(server, "cons")
+        return cluster.fourLetterWord(server, "cons")
                 .lines()
                 .filter(line -> line.contains("sid=0x"))
                 .count();
     }
 
     private String all() {
-        return cluster.nodes().mapToObj(cluster::server).collect(Collectors.joining(","));
+        return cluster.serverIds().mapToObj(cluster::server).collect(Collectors.joining(","));
     }
 
     private static void enter(int turn, Runner runner, List<String> order) {

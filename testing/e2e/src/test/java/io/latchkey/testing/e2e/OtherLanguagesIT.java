@@ -61,11 +61,11 @@ class OtherLanguagesIT {
                 Program first = language.start(dir, "worker", worker, cluster.api(1));
                 Program second = language.start(dir, "example", example)) {
             Waiting.until("they wait", () -> client.lock(lock).inspect().size() == 3);
-            assertThat(first.said() + second.said()).doesNotContain("page");
+            assertThat(first.output() + second.output()).doesNotContain("page");
             java.close();
             for (Program each : List.of(first, second)) {
-                each.awaitSaid("page 2 with token ");
-                assertThat(each.awaitEnd()).as(each.said()).isZero();
+                each.awaitOutput("page 2 with token ");
+                assertThat(each.awaitExit()).as(each.output()).isZero();
             }
             assertThat(client.lock(lock).tryAcquire()).isPresent();
         }
@@ -74,19 +74,19 @@ class OtherLanguagesIT {
     @ParameterizedTest
     @EnumSource
     void holder_detects_a_lost_lock_at_the_next_heartbeat(Language language) throws Exception {
-        try (Program worker = language.start(dir, "taken", language.looking(), cluster.api(1));
+        try (Program worker = language.start(dir, "taken", language.programWithLockCheck(), cluster.api(1));
                 Program library = language.driver(dir, cluster.api(1), SESSION_SECONDS)) {
-            library.tell("lock taken/2");
-            library.awaitSaid("has taken/2");
-            worker.awaitSaid("has it");
+            library.sendLine("lock taken/2");
+            library.awaitOutput("has taken/2");
+            worker.awaitOutput("has it");
             for (String queue : List.of("/locks/taken/1", "/locks/taken/2")) {
                 String entry = StockClients.children(cluster.server(1), queue).get(0);
                 StockClients.remove(cluster.server(1), queue + "/" + entry);
             }
-            worker.tell("");
-            worker.awaitSaid("lost it");
-            assertThat(worker.awaitEnd()).as(worker.said()).isZero();
-            library.awaitSaid("lost taken/2 since it was force-released");
+            worker.sendLine("");
+            worker.awaitOutput("lost it");
+            assertThat(worker.awaitExit()).as(worker.output()).isZero();
+            library.awaitOutput("lost taken/2 since it was force-released");
         }
     }
 
@@ -97,7 +97,7 @@ class OtherLanguagesIT {
         try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
                 Program page = language.start(dir, "follower", language.sample("watch"), cluster.api(1), namespace);
                 Program library = language.driver(dir, cluster.api(1), SESSION_SECONDS)) {
-            library.tell("view " + namespace);
+            library.sendLine("view " + namespace);
             List<Program> both = List.of(page, library);
             awaitValues(both, Map.of());
             for (int i = 0; i < 20; i++) {
@@ -122,7 +122,7 @@ class OtherLanguagesIT {
             client.publish(namespace + "/after", "40").toCompletableFuture().join();
             awaitValues(both, Map.of("größe/ä b", "host-19", "after", "40"));
             assertThat(both)
-                    .allSatisfy(subscriber -> assertThat(subscriber.said()).containsPattern("skipping .*picture"));
+                    .allSatisfy(subscriber -> assertThat(subscriber.output()).containsPattern("skipping .*picture"));
         }
     }
 
@@ -133,10 +133,10 @@ class OtherLanguagesIT {
         String example = localize(language.example(1)).replace("\"orders\"", "\"" + namespace + "\"");
         try (ConfigClient client = TolerantClients.configClient(cluster.server(1));
                 Program subscriber = language.start(dir, "view", example)) {
-            subscriber.awaitSaid("at most 20");
+            subscriber.awaitOutput("at most 20");
             client.publish(namespace + "/pool.max", "30").toCompletableFuture().join();
-            subscriber.awaitSaid("now {");
-            assertThat(subscriber.said()).containsPattern("now .*pool.max.*30");
+            subscriber.awaitOutput("now {");
+            assertThat(subscriber.output()).containsPattern("now .*pool.max.*30");
         }
     }
 
@@ -167,10 +167,10 @@ class OtherLanguagesIT {
                     Program subscriber =
                             language.start(dir, "stays", language.sample("watch"), address + path, "orders")) {
                 for (Program each : List.of(page, library)) {
-                    assertThat(each.awaitEnd()).isNotZero();
-                    assertThat(each.said()).contains(expected);
+                    assertThat(each.awaitExit()).isNotZero();
+                    assertThat(each.output()).contains(expected);
                 }
-                subscriber.awaitSaid(expected);
+                subscriber.awaitOutput(expected);
             }
         }
         other.stop(0);
@@ -181,22 +181,22 @@ class OtherLanguagesIT {
     @EnumSource
     void lock_is_lost_when_no_server_responds_in_time(Language language) throws Exception {
         try (Program library = language.driver(dir, cluster.api(1), 2)) {
-            library.tell("lock frozen");
-            library.awaitSaid("has frozen");
+            library.sendLine("lock frozen");
+            library.awaitOutput("has frozen");
             cluster.program(1).freeze();
             try {
-                library.awaitSaid("lost frozen since no server responded in time");
+                library.awaitOutput("lost frozen since no server responded in time");
             } finally {
                 cluster.program(1).thaw();
             }
-            library.tell("lock again");
-            library.awaitSaid("has again");
+            library.sendLine("lock again");
+            library.awaitOutput("has again");
         }
     }
 
     private static void awaitValues(List<Program> subscribers, Map<String, String> expected) {
         for (Program subscriber : subscribers) {
-            Waiting.until("it has " + expected, subscriber::said, () -> {
+            Waiting.until("it has " + expected, subscriber::output, () -> {
                 List<Map<String, String>> all = values(subscriber);
                 return all.get(all.size() - 1).equals(expected);
             });
@@ -206,7 +206,7 @@ class OtherLanguagesIT {
     /** Returns every snapshot that the subscriber has printed, in order. */
     private static List<Map<String, String>> values(Program subscriber) {
         return subscriber
-                .said()
+                .output()
                 .lines()
                 .filter(line -> line.matches("\\{.*}"))
                 .map(line -> new JsonObject(line)

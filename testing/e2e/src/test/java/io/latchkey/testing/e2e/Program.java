@@ -43,13 +43,13 @@ final class Program implements AutoCloseable {
             String.valueOf(Integer.MAX_VALUE));
 
     private final Process process;
-    private final Path output;
+    private final Path outputFile;
     /** The output at the time of {@link #close}. */
-    private volatile @Nullable String lastSaid;
+    private volatile @Nullable String lastOutput;
 
     private Program(Process process, Path output) {
         this.process = process;
-        this.output = output;
+        this.outputFile = output;
     }
 
     /** Starts the shipped jar. */
@@ -104,7 +104,7 @@ final class Program implements AutoCloseable {
     }
 
     static Program start(Path output, List<String> command, Map<String, String> environment) {
-        List<String> all = new ArrayList<>(Signals.heard());
+        List<String> all = new ArrayList<>(Signals.restoringPrefix());
         all.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(all)
                 .redirectErrorStream(true)
@@ -134,9 +134,9 @@ final class Program implements AutoCloseable {
     }
 
     /** Returns all output so far. */
-    String said() {
+    String output() {
         try {
-            return Files.readString(output, StandardCharsets.UTF_8);
+            return Files.readString(outputFile, StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -146,34 +146,34 @@ final class Program implements AutoCloseable {
      * Returns the output even if its file has been deleted; empty if the process was never closed, as for a server that
      * was killed and restarted.
      */
-    String lastSaid() {
-        String last = lastSaid;
-        return last != null ? last : Files.exists(output) ? said() : "";
+    String lastOutput() {
+        String last = lastOutput;
+        return last != null ? last : Files.exists(outputFile) ? output() : "";
     }
 
     @Override
     public String toString() {
-        return output.getFileName() + ", process " + process.pid();
+        return outputFile.getFileName() + ", process " + process.pid();
     }
 
     /** Waits until the output contains the text. */
-    void awaitSaid(String text) {
-        Waiting.until("it says '" + text + "'", this::said, () -> said().contains(text) || !running());
-        if (!said().contains(text)) {
+    void awaitOutput(String text) {
+        Waiting.until("it says '" + text + "'", this::output, () -> output().contains(text) || !running());
+        if (!output().contains(text)) {
             throw new AssertionError(
-                    "ended with " + process.exitValue() + " before it said '" + text + "':\n" + said());
+                    "ended with " + process.exitValue() + " before it said '" + text + "':\n" + output());
         }
     }
 
     /** Waits for the process to exit, and returns its exit code. */
-    int awaitEnd() throws InterruptedException {
-        return awaitEnd(Waiting.DEADLINE);
+    int awaitExit() throws InterruptedException {
+        return awaitExit(Waiting.DEADLINE);
     }
 
     /** Waits with a longer timeout, for example for a build. */
-    int awaitEnd(Duration timeout) throws InterruptedException {
+    int awaitExit(Duration timeout) throws InterruptedException {
         if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
-            throw new AssertionError("still running; it said:\n" + said());
+            throw new AssertionError("still running; it said:\n" + output());
         }
         return process.exitValue();
     }
@@ -205,7 +205,7 @@ final class Program implements AutoCloseable {
     }
 
     /** Writes a line to standard input. */
-    void tell(String line) throws IOException {
+    void sendLine(String line) throws IOException {
         process.outputWriter().write(line + "\n");
         process.outputWriter().flush();
     }
@@ -221,8 +221,8 @@ final class Program implements AutoCloseable {
         process.destroyForcibly();
         try {
             process.waitFor();
-            if (Files.exists(output)) {
-                lastSaid = said();
+            if (Files.exists(outputFile)) {
+                lastOutput = output();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

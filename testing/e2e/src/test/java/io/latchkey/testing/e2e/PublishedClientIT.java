@@ -113,9 +113,9 @@ class PublishedClientIT {
         List<String> line = new ArrayList<>(List.of("env", "-C", where.toString()));
         line.addAll(List.of(command));
         try (Program program = Program.start(dir.resolve("run-" + System.nanoTime()), line, Map.of())) {
-            int exitCode = program.awaitEnd(BUILD);
-            assertThat(exitCode).as(program.said()).isZero();
-            return program.said();
+            int exitCode = program.awaitExit(BUILD);
+            assertThat(exitCode).as(program.output()).isZero();
+            return program.output();
         }
     }
 

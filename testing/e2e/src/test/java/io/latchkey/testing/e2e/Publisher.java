@@ -117,7 +117,7 @@ final class Publisher implements AutoCloseable {
     }
 
     /** Stops publishing, and returns the last number. */
-    int end() throws InterruptedException {
+    int stop() throws InterruptedException {
         stopping = true;
         thread.join();
         check();

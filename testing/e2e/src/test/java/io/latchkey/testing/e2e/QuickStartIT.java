@@ -37,23 +37,23 @@ class QuickStartIT {
             assertThat(programs).hasSize(4);
             int workers = 2;
             for (String program : programs) {
-                shell.here("put", "orders/workers", String.valueOf(workers));
+                shell.runInProcess("put", "orders/workers", String.valueOf(workers));
                 String command = "cd " + dir + "\n"
                         + program.replace("/tmp/", dir + "/").replace("localhost:2181", cluster.server(1));
                 Map<String, String> server = Map.of("LATCHKEY_SERVER", cluster.server(1));
                 Path output = dir.resolve("program-" + workers);
                 try (Program running = Program.start(output, List.of("bash", "-c", command), server)) {
-                    running.awaitSaid("workers: " + workers++);
-                    assertThat(shell.here("locks", "report").said()).contains("holds");
-                    shell.here("put", "orders/workers", String.valueOf(workers));
-                    running.awaitSaid("workers: " + workers++);
-                    assertThat(running.awaitEnd()).isZero();
+                    running.awaitOutput("workers: " + workers++);
+                    assertThat(shell.runInProcess("locks", "report").output()).contains("holds");
+                    shell.runInProcess("put", "orders/workers", String.valueOf(workers));
+                    running.awaitOutput("workers: " + workers++);
+                    assertThat(running.awaitExit()).isZero();
                 }
             }
             List<String> lock = List.of(Program.java(), "-jar", Program.JAR.toString(), "lock", "one", "--", "true");
             Map<String, String> api = Map.of("LATCHKEY_API", cluster.api(1));
             try (Program running = Program.start(dir.resolve("lock"), lock, api)) {
-                assertThat(running.awaitEnd()).as(running.said()).isZero();
+                assertThat(running.awaitExit()).as(running.output()).isZero();
             }
         }
     }

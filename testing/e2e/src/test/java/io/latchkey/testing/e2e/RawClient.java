@@ -21,7 +21,7 @@ final class RawClient {
             socket.setSoTimeout((int) Waiting.DEADLINE.toMillis());
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            askForSession(socket);
+            requestSession(socket);
             in.readFully(new byte[in.readInt()]);
             send(out, archive -> {
                 new RequestHeader(1, ZooDefs.OpCode.create).serialize(archive, "header");
@@ -35,7 +35,7 @@ final class RawClient {
     }
 
     /** Requests a session without waiting for the response. */
-    static void askForSession(Socket socket) throws IOException {
+    static void requestSession(Socket socket) throws IOException {
         send(
                 new DataOutputStream(socket.getOutputStream()),
                 archive -> new ConnectRequest(0, 0, 60_000, 0, new byte[16], false).serialize(archive, "connect"));

@@ -25,17 +25,17 @@ class ReadmeIT {
         Files.createSymbolicLink(dir.resolve("distribution"), Repository.DISTRIBUTION);
         try (Cluster cluster = Cluster.started(dir, 1)) {
             try (Program commands = paste("latchkey rollback", cluster)) {
-                assertThat(commands.awaitEnd()).as(commands.said()).isZero();
-                assertThat(commands.said()).contains("lock acquired");
+                assertThat(commands.awaitExit()).as(commands.output()).isZero();
+                assertThat(commands.output()).contains("lock acquired");
             }
             Matcher source = Pattern.compile("(?ms)^```java\n(.*?)^```").matcher(Files.readString(README));
             assertThat(source.find()).isTrue();
             Files.writeString(dir.resolve("Report.java"), source.group(1).replace("localhost:2181", cluster.server(1)));
             try (Program report = paste("Report.java", cluster)) {
-                report.awaitSaid("page 1, workers: 2");
-                new Shell(dir, cluster).here("put", "orders/workers", "7");
-                report.awaitSaid("workers: 7");
-                assertThat(report.awaitEnd()).as(report.said()).isZero();
+                report.awaitOutput("page 1, workers: 2");
+                new Shell(dir, cluster).runInProcess("put", "orders/workers", "7");
+                report.awaitOutput("workers: 7");
+                assertThat(report.awaitExit()).as(report.output()).isZero();
             }
         }
     }

@@ -16,7 +16,7 @@ final class RepeatingTask implements AutoCloseable {
     private final Thread thread;
     private final AtomicInteger turns = new AtomicInteger();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    private volatile boolean ending;
+    private volatile boolean stopping;
 
     RepeatingTask(String name, Turn turn) {
         this.turn = turn;
@@ -26,7 +26,7 @@ final class RepeatingTask implements AutoCloseable {
 
     private void run() {
         try {
-            while (!ending) {
+            while (!stopping) {
                 turn.take(turns.get());
                 turns.incrementAndGet();
             }
@@ -40,13 +40,13 @@ final class RepeatingTask implements AutoCloseable {
     }
 
     /** Describes the failure that stopped the task, if any. */
-    String trouble() {
+    String describeFailure() {
         return thread.getName() + ": " + failure.get();
     }
 
     /** Waits for the current iteration to finish, and returns the number of iterations. */
-    int end() throws InterruptedException {
-        ending = true;
+    int stop() throws InterruptedException {
+        stopping = true;
         thread.join();
         Throwable thrown = failure.get();
         if (thrown != null) {
@@ -57,7 +57,7 @@ final class RepeatingTask implements AutoCloseable {
 
     @Override
     public void close() {
-        ending = true;
+        stopping = true;
         thread.interrupt();
     }
 }

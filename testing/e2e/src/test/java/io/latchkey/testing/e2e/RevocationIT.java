@@ -109,7 +109,7 @@ class RevocationIT {
         List<String> command = new ArrayList<>(List.of(openssl.split(" ")));
         command.addAll(List.of("-keyout", key.toString(), "-out", certificate.toString()));
         try (Program program = Program.start(dir.resolve("openssl.log"), command, Map.of())) {
-            assertThat(program.awaitEnd()).as(program.said()).isZero();
+            assertThat(program.awaitExit()).as(program.output()).isZero();
         }
         http = HttpClient.newBuilder().sslContext(trusting(certificate)).build();
 

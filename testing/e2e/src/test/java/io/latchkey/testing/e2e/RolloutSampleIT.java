@@ -12,8 +12,8 @@ class RolloutSampleIT {
         try (Cluster cluster = Cluster.started(dir, 1, "rolloutGraceMs: 3000");
                 Program sample = Program.sample(
                         dir.resolve("sample.log"), cluster.server(1), "rollout", "--api", cluster.api(1))) {
-            assertThat(sample.awaitEnd()).as(sample::said).isZero();
-            assertThat(sample.said())
+            assertThat(sample.awaitExit()).as(sample::output).isZero();
+            assertThat(sample.output())
                     .containsSubsequence(
                             "step: 1 of 8 selected",
                             "step: 4 of 8 selected",

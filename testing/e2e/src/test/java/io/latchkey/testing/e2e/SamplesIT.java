@@ -57,14 +57,14 @@ class SamplesIT {
         DLock door = client.lock("samples/door");
         LockLease first = door.acquire();
         try (Program sample = sample("lock", "lock", "--seconds", "1")) {
-            sample.awaitSaid("acquiring lock");
+            sample.awaitOutput("acquiring lock");
             Waiting.until("it waits", () -> door.inspect().size() == 2);
-            assertThat(sample.said()).doesNotContain("lock acquired");
+            assertThat(sample.output()).doesNotContain("lock acquired");
             first.close();
-            sample.awaitSaid("lock acquired. Fencing token: 0x");
+            sample.awaitOutput("lock acquired. Fencing token: 0x");
             door.acquire().close();
-            sample.awaitSaid("released.");
-            assertThat(sample.awaitEnd()).isZero();
+            sample.awaitOutput("released.");
+            assertThat(sample.awaitExit()).isZero();
         }
     }
 
@@ -72,20 +72,20 @@ class SamplesIT {
     void rwlock_sample_shares_reads_and_downgrades_ahead_of_the_next_writer() throws Exception {
         LockLease first = client.readWriteLock("samples/catalog").readLock().acquire();
         try (Program second = sample("read", "rwlock", "read", "--seconds", LONG)) {
-            second.awaitSaid("READING");
+            second.awaitOutput("READING");
             try (Program downgrading = sample("downgrade", "rwlock", "downgrade", "--seconds", "1")) {
                 awaitQueued("samples/catalog", 3);
                 try (Program writer = sample("write", "rwlock", "write", "--seconds", LONG)) {
                     awaitQueued("samples/catalog", 4);
-                    assertThat(downgrading.said()).doesNotContain("WRITING");
+                    assertThat(downgrading.output()).doesNotContain("WRITING");
                     first.close();
                     second.interrupt();
-                    downgrading.awaitSaid("WRITING with an exclusive lock. Fencing token: 0x");
-                    downgrading.awaitSaid(
+                    downgrading.awaitOutput("WRITING with an exclusive lock. Fencing token: 0x");
+                    downgrading.awaitOutput(
                             "READING after the downgrade"); // not queued after the writer, which would hold the lock
                     // for a long time
-                    assertThat(downgrading.awaitEnd()).isZero();
-                    writer.awaitSaid("WRITING");
+                    assertThat(downgrading.awaitExit()).isZero();
+                    writer.awaitOutput("WRITING");
                 }
             }
         }
@@ -104,17 +104,17 @@ class SamplesIT {
         try (Program sample = sample("multi", "multilock", "it/9", "it/7", "--seconds", LONG)) {
             awaitQueued("it/7", 2);
             awaitQueued("it/9", 2);
-            assertThat(sample.said()).doesNotContain("all locks acquired");
+            assertThat(sample.output()).doesNotContain("all locks acquired");
             first.close();
-            sample.awaitSaid("all locks acquired");
+            sample.awaitOutput("all locks acquired");
             assertThat(both.tryAcquire()).isEmpty();
             sample.interrupt();
-            sample.awaitSaid("the session is closed");
+            sample.awaitOutput("the session is closed");
             both.acquire().close();
         }
         try (Program sample = sample("multi-2", "multilock", "it/9", "it/7", "--seconds", "0")) {
-            sample.awaitSaid("released.");
-            assertThat(sample.awaitEnd()).isZero();
+            sample.awaitOutput("released.");
+            assertThat(sample.awaitExit()).isZero();
         }
     }
 
@@ -124,12 +124,12 @@ class SamplesIT {
         try (LockLease first = pool.acquire();
                 LockLease second = pool.acquire();
                 Program third = sample("permit", "semaphore", "--seconds", "1")) {
-            third.awaitSaid("of 2 permits");
-            assertThat(third.said()).doesNotContain("permit acquired");
+            third.awaitOutput("of 2 permits");
+            assertThat(third.output()).doesNotContain("permit acquired");
             first.close();
-            third.awaitSaid("permit acquired");
-            third.awaitSaid("permit released.");
-            assertThat(third.awaitEnd()).isZero();
+            third.awaitOutput("permit acquired");
+            third.awaitOutput("permit released.");
+            assertThat(third.awaitExit()).isZero();
             second.ensureValid();
         }
     }
@@ -139,12 +139,12 @@ class SamplesIT {
         DCounter tickets = client.counter("samples/ticket");
         List<String> numbers = new ArrayList<>();
         try (Program sample = sample("counter", "counter", "--seconds", "2")) {
-            sample.awaitSaid("my number: ");
+            sample.awaitOutput("my number: ");
             for (int i = 0; i < 4; i++) {
                 numbers.add(String.valueOf(tickets.increment()));
             }
-            assertThat(sample.awaitEnd()).isZero();
-            numbers.addAll(numbers(sample.said()));
+            assertThat(sample.awaitExit()).isZero();
+            numbers.addAll(numbers(sample.output()));
             assertThat(numbers).containsExactlyInAnyOrder("1", "2", "3", "4", "5", "6", "7", "8");
         }
     }
@@ -159,48 +159,48 @@ class SamplesIT {
     @Test
     void latch_sample_opens_when_the_count_reaches_zero() throws Exception {
         try (Program waiter = sample("latch", "latch", "wait", "--count", "2", "--seconds", LONG)) {
-            waiter.awaitSaid("waiting for 2 (count set by this process)");
+            waiter.awaitOutput("waiting for 2 (count set by this process)");
             try (Program done = sample("done", "latch", "done")) {
-                assertThat(done.awaitEnd()).isZero();
-                assertThat(done.said()).contains("counted down; 1 remaining");
+                assertThat(done.awaitExit()).isZero();
+                assertThat(done.output()).contains("counted down; 1 remaining");
             }
-            assertThat(waiter.said()).doesNotContain("OPEN");
+            assertThat(waiter.output()).doesNotContain("OPEN");
             assertThat(client.latch("samples/ready").countDown()).isZero();
-            waiter.awaitSaid("OPEN: the count has reached zero.");
-            assertThat(waiter.awaitEnd()).isZero();
+            waiter.awaitOutput("OPEN: the count has reached zero.");
+            assertThat(waiter.awaitExit()).isZero();
         }
     }
 
     @Test
     void barrier_sample_pauses_work_while_the_barrier_is_closed() throws Exception {
         try (Program closing = sample("close", "barrier", "close")) {
-            closing.awaitSaid("CLOSED.");
-            assertThat(closing.awaitEnd()).isZero(); // the barrier stays closed after the process exits
+            closing.awaitOutput("CLOSED.");
+            assertThat(closing.awaitExit()).isZero(); // the barrier stays closed after the process exits
         }
         try (Program worker = sample("work", "barrier", "work", "--seconds", "1")) {
-            worker.awaitSaid("closed; waiting");
-            assertThat(worker.said()).doesNotContain("step");
+            worker.awaitOutput("closed; waiting");
+            assertThat(worker.output()).doesNotContain("step");
             try (Program opening = sample("open", "barrier", "open")) {
-                opening.awaitSaid("OPEN.");
+                opening.awaitOutput("OPEN.");
             }
-            worker.awaitSaid("step 1");
-            assertThat(worker.awaitEnd()).isZero();
+            worker.awaitOutput("step 1");
+            assertThat(worker.awaitExit()).isZero();
         }
     }
 
     @Test
     void double_barrier_sample_enters_and_leaves_with_the_other_member() throws Exception {
         try (Program first = sample("shift", "double-barrier", "--seconds", "0", "--wait", LONG)) {
-            first.awaitSaid("waiting for 2 members");
-            assertThat(first.said()).doesNotContain("ENTERED:");
+            first.awaitOutput("waiting for 2 members");
+            assertThat(first.output()).doesNotContain("ENTERED:");
             Attendance second = client.doubleBarrier("samples/shift", 2)
                     .enter(Waiting.DEADLINE)
                     .orElseThrow();
-            first.awaitSaid("done; waiting");
-            assertThat(first.said()).contains("ENTERED:").doesNotContain("LEFT:");
+            first.awaitOutput("done; waiting");
+            assertThat(first.output()).contains("ENTERED:").doesNotContain("LEFT:");
             assertThat(second.leave(Waiting.DEADLINE)).isTrue();
-            first.awaitSaid("LEFT: all members have finished.");
-            assertThat(first.awaitEnd()).isZero();
+            first.awaitOutput("LEFT: all members have finished.");
+            assertThat(first.awaitExit()).isZero();
         }
     }
 
@@ -208,11 +208,11 @@ class SamplesIT {
     void group_sample_reports_members_that_join_and_leave() throws Exception {
         Membership ben = client.group("samples/workers").join("Ben".getBytes(StandardCharsets.UTF_8));
         try (Program anna = sample("anna", "group", "--as", "Anna")) {
-            anna.awaitSaid("joined as ");
-            anna.awaitSaid("  Anna");
-            anna.awaitSaid("  Ben");
+            anna.awaitOutput("joined as ");
+            anna.awaitOutput("  Anna");
+            anna.awaitOutput("  Ben");
             ben.close();
-            anna.awaitSaid("- " + ben.id());
+            anna.awaitOutput("- " + ben.id());
         }
     }
 
@@ -220,10 +220,10 @@ class SamplesIT {
     void config_sample_prints_a_published_change() throws Exception {
         try (Program sample = sample("config", "config");
                 ConfigClient config = ConfigClient.sharing(client)) {
-            sample.awaitSaid("watching samples");
+            sample.awaitOutput("watching samples");
             Waiting.get(config.publish("samples/greetings.per.minute", "12"));
-            sample.awaitSaid("* greetings.per.minute = 12");
-            sample.awaitSaid("as a number: 6 -> 12");
+            sample.awaitOutput("* greetings.per.minute = 12");
+            sample.awaitOutput("as a number: 6 -> 12");
         }
     }
 
@@ -232,9 +232,9 @@ class SamplesIT {
         try (LeaderElection first = client.election("samples/scheduler")) {
             Waiting.get(first.campaign());
             try (Program second = sample("leader-latch", "leader-latch")) {
-                second.awaitSaid("standing by");
+                second.awaitOutput("standing by");
                 Waiting.get(first.closeAsync());
-                second.awaitSaid("running the job");
+                second.awaitOutput("running the job");
             }
         }
     }
@@ -245,9 +245,9 @@ class SamplesIT {
             Waiting.get(first.campaign());
             try (Program second = sample("leader", "leader");
                     LeaderElection third = client.election("samples/captain")) {
-                second.awaitSaid("waiting to be elected");
+                second.awaitOutput("waiting to be elected");
                 first.close();
-                second.awaitSaid("ELECTED, epoch");
+                second.awaitOutput("ELECTED, epoch");
                 var next = third.campaign();
                 second.terminate();
                 Waiting.get(next);

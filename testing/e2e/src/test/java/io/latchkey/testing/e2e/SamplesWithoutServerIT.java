@@ -46,34 +46,34 @@ class SamplesWithoutServerIT {
         Program member = startSample("  Anna", "group", "--as", "Anna");
 
         cluster.program(1).kill();
-        writer.awaitSaid("LOST: SESSION_EXPIRED");
-        multi.awaitSaid("LOST: SESSION_EXPIRED");
-        shift.awaitSaid("LOST: SESSION_EXPIRED");
-        worker.awaitSaid("no server is reachable");
-        member.awaitSaid("state: REJOINING");
-        assertThat(writer.awaitEnd()).isEqualTo(1);
-        assertThat(multi.awaitEnd()).isEqualTo(1);
-        assertThat(shift.awaitEnd()).isEqualTo(1);
+        writer.awaitOutput("LOST: SESSION_EXPIRED");
+        multi.awaitOutput("LOST: SESSION_EXPIRED");
+        shift.awaitOutput("LOST: SESSION_EXPIRED");
+        worker.awaitOutput("no server is reachable");
+        member.awaitOutput("state: REJOINING");
+        assertThat(writer.awaitExit()).isEqualTo(1);
+        assertThat(multi.awaitExit()).isEqualTo(1);
+        assertThat(shift.awaitExit()).isEqualTo(1);
         int drawn = linesStartingWith(counter, "my number: ").size();
         int worked = linesStartingWith(worker, "step ").size();
 
         cluster.start(1);
-        member.awaitSaid("state: JOINED");
+        member.awaitOutput("state: JOINED");
         Waiting.until(
                 "it draws again",
-                counter::said,
+                counter::output,
                 () -> linesStartingWith(counter, "my number: ").size() > drawn);
         Waiting.until(
                 "it works again",
-                worker::said,
+                worker::output,
                 () -> linesStartingWith(worker, "step ").size() > worked);
         assertThat(linesStartingWith(counter, "my number: ")).doesNotHaveDuplicates();
         startSample("the latch is OPEN", "latch", "done");
-        latch.awaitSaid("OPEN: the count has reached zero.");
+        latch.awaitOutput("OPEN: the count has reached zero.");
     }
 
     private static List<String> linesStartingWith(Program program, String text) {
-        return program.said().lines().filter(line -> line.startsWith(text)).toList();
+        return program.output().lines().filter(line -> line.startsWith(text)).toList();
     }
 
     /** Starts a sample with a session short enough to wait for its expiry, and waits for the given output. */
@@ -83,15 +83,15 @@ class SamplesWithoutServerIT {
         Program sample =
                 Program.sample(dir.resolve("sample-" + samples.size()), cluster.server(1), all.toArray(String[]::new));
         samples.add(sample);
-        sample.awaitSaid(text);
+        sample.awaitOutput(text);
         return sample;
     }
 
     @Test
     void sample_without_a_server_suggests_starting_one() throws Exception {
         try (Program sample = Program.sample(dir.resolve("alone"), cluster.server(1), "lock", "--session", "5")) {
-            assertThat(sample.awaitEnd()).isEqualTo(1);
-            assertThat(sample.said()).contains("bin/latchkey dev");
+            assertThat(sample.awaitExit()).isEqualTo(1);
+            assertThat(sample.output()).contains("bin/latchkey dev");
         }
     }
 }

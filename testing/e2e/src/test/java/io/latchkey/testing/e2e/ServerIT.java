@@ -27,7 +27,7 @@ class ServerIT {
             create(cluster.server(1), "/kept", "value");
             SortedMap<String, String> before = StockClients.tree(cluster.server(1));
             cluster.program(1).terminate();
-            assertThat(cluster.program(1).awaitEnd()).isIn(0, 143);
+            assertThat(cluster.program(1).awaitExit()).isIn(0, 143);
             cluster.startAll();
             assertThat(StockClients.tree(cluster.server(1))).isEqualTo(before);
         }
@@ -49,10 +49,10 @@ class ServerIT {
                 "--end-with",
                 String.valueOf(Integer.MAX_VALUE));
         try (Program server = Program.latchkey(dir.resolve("rehearsal.log"), arguments)) {
-            assertThat(server.awaitEnd()).isZero();
-            assertThat(server.said()).contains("server 1 of [1] is accepting");
+            assertThat(server.awaitExit()).isZero();
+            assertThat(server.output()).contains("server 1 of [1] is accepting");
             for (int serverId = 1; serverId <= 3; serverId++) {
-                assertThat(server.said())
+                assertThat(server.output())
                         .containsPattern("server " + serverId + " [^,]+ in epoch [3-9] and is serving clients");
                 assertThat(data.resolve("rehearsal/node-" + serverId + "/snapshots"))
                         .isNotEmptyDirectory();
@@ -66,8 +66,8 @@ class ServerIT {
         Cluster.write(config, "client:\n  prot: 2181\n");
         try (Program server =
                 Program.latchkey(dir.resolve("wrong.log"), List.of("server", "--config", config.toString()))) {
-            assertThat(server.awaitEnd()).isNotZero();
-            assertThat(server.said())
+            assertThat(server.awaitExit()).isNotZero();
+            assertThat(server.output())
                     .contains("client.prot")
                     .contains("client.port")
                     .contains("line 2");
@@ -92,7 +92,7 @@ class ServerIT {
             assertThat(tree).containsKey("/everywhere");
             assertThat(StockClients.tree(cluster.server(2))).isEqualTo(tree);
             assertThat(StockClients.tree(cluster.server(3))).isEqualTo(tree);
-            assertThat(cluster.program(1).said()).contains("autopurge.purgeInterval");
+            assertThat(cluster.program(1).output()).contains("autopurge.purgeInterval");
             try (ZooKeeper client = StockClients.connect(cluster.server(2))) {
                 assertThat(new String(client.getConfig(false, null), StandardCharsets.UTF_8).lines())
                         .as("Curator takes its servers from there")

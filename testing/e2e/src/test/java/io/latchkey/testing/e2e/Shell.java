@@ -8,15 +8,15 @@ import java.util.Map;
 /** Runs Latchkey commands against the first server of a cluster. */
 record Shell(Path dir, Cluster cluster) {
     /** A shell command that runs until the test terminates it. */
-    static final String UNTIL_ENDED = "sleep 3600";
+    static final String RUN_UNTIL_KILLED = "sleep 3600";
 
     /** Starts a command as a process. */
-    Program begin(String... command) {
+    Program start(String... command) {
         return Program.latchkey(dir.resolve(command[0] + "-" + System.nanoTime()), arguments(command));
     }
 
     /** Starts a command inside a script, which runs it as {@code "$@"}. */
-    Program within(String script, String... command) {
+    Program startInScript(String script, String... command) {
         List<String> all = new ArrayList<>(List.of("sh", "-c", script, "sh"));
         all.addAll(List.of(Program.java(), "-jar", Program.JAR.toString()));
         all.addAll(arguments(command));
@@ -25,12 +25,12 @@ record Shell(Path dir, Cluster cluster) {
 
     /** Runs a command in a separate process. */
     CommandResult run(String... command) throws InterruptedException {
-        return CommandResult.alone(dir, arguments(command));
+        return CommandResult.ofProcess(dir, arguments(command));
     }
 
     /** Runs a command in this process. */
-    CommandResult here(String... command) {
-        return CommandResult.here(arguments(command));
+    CommandResult runInProcess(String... command) {
+        return CommandResult.inProcess(arguments(command));
     }
 
     /**

@@ -14,12 +14,12 @@ final class Signals {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String IGNORED = "SigIgn:";
     /** The bits of SIGHUP, SIGINT and SIGQUIT. A JVM cannot restore a signal that was ignored at startup. */
-    private static final long OF_TERMINALS = 0b111;
+    private static final long TERMINAL_SIGNALS = 0b111;
 
     private Signals() {}
 
     /** Returns a command prefix that restores these signals; empty if they are not ignored. */
-    static List<String> heard() {
+    static List<String> restoringPrefix() {
         return ignored()
                 ? List.of(
                         "perl",
@@ -38,7 +38,7 @@ final class Signals {
                     .filter(line -> line.startsWith(IGNORED))
                     .anyMatch(line -> (Long.parseUnsignedLong(
                                             line.substring(IGNORED.length()).strip(), 16)
-                                    & OF_TERMINALS)
+                                    & TERMINAL_SIGNALS)
                             != 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

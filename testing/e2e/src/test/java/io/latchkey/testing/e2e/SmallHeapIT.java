@@ -56,7 +56,7 @@ class SmallHeapIT {
         }
         Map<String, String> before = load.acknowledged();
         load.close();
-        cluster.kill(cluster.nodes());
+        cluster.kill(cluster.serverIds());
         cluster.startAllWithHeap(heap);
         assertRunning(description + ", after a start", cluster);
         for (int server = 1; server <= cluster.size(); server++) {
@@ -68,9 +68,9 @@ class SmallHeapIT {
     }
 
     private static void assertRunning(String when, Cluster cluster) {
-        cluster.nodes()
+        cluster.serverIds()
                 .forEach(server -> assertThat(cluster.program(server).running())
-                        .as(when + ": " + cluster.program(server).said())
+                        .as(when + ": " + cluster.program(server).output())
                         .isTrue());
     }
 }

@@ -174,8 +174,8 @@ class StockClientsIT {
     @Test
     void zkcli_runs_commands_from_arguments_and_interactively() throws Exception {
         try (Program cli = zkCli("create", "/from-zkcli", "hello")) {
-            cli.awaitEnd();
-            assertThat(cli.said()).contains("Created /from-zkcli");
+            cli.awaitExit();
+            assertThat(cli.output()).contains("Created /from-zkcli");
         }
         try (Program cli = zkCli()) {
             assertThat(execute(cli, "get -s /from-zkcli")).contains("hello", "dataVersion = 0");
@@ -183,8 +183,8 @@ class StockClientsIT {
             assertThat(execute(cli, "setAcl /from-zkcli world:anyone:cdrwa")).doesNotContain("Exception");
             assertThat(execute(cli, "deleteall /from-zkcli")).doesNotContain("Exception");
             assertThat(execute(cli, "stat /from-zkcli")).contains("Node does not exist");
-            cli.tell("quit");
-            cli.awaitEnd();
+            cli.sendLine("quit");
+            cli.awaitExit();
         }
     }
 
@@ -196,11 +196,11 @@ class StockClientsIT {
 
     /** Returns zkCli's output for a line, using an unknown command as the end marker. */
     private static String execute(Program cli, String line) throws IOException {
-        int before = cli.said().length();
+        int before = cli.output().length();
         String end = "end-of-" + before;
-        cli.tell(line);
-        cli.tell(end);
-        cli.awaitSaid("Command not found: Command not found " + end);
-        return cli.said().substring(before);
+        cli.sendLine(line);
+        cli.sendLine(end);
+        cli.awaitOutput("Command not found: Command not found " + end);
+        return cli.output().substring(before);
     }
 }

@@ -37,7 +37,7 @@ class SubscribersIT {
 
     private final List<Program> programs = new ArrayList<>();
     private Cluster cluster;
-    private final List<ConfigSubscriberProcess> subscribers = new ArrayList<>();
+    private final List<RecordingSubscriber> subscribers = new ArrayList<>();
 
     @BeforeEach
     void useSharedCluster(Cluster shared) {
@@ -46,12 +46,12 @@ class SubscribersIT {
 
     @AfterEach
     void disconnect() {
-        subscribers.forEach(ConfigSubscriberProcess::close);
+        subscribers.forEach(RecordingSubscriber::close);
         programs.forEach(Program::close);
     }
 
     /** The number of values published between two restarts. */
-    int some() {
+    int publishesPerStep() {
         return 30;
     }
 
@@ -66,7 +66,7 @@ class SubscribersIT {
         Waiting.until(
                 "each server knows that " + applied + " have the last change, and " + refused + " refuse it",
                 last::toString,
-                () -> cluster.nodes().allMatch(node -> {
+                () -> cluster.serverIds().allMatch(node -> {
                     JsonObject report = report(node);
                     last.put(node, report);
                     return report.getInteger("applied") == applied
@@ -91,14 +91,14 @@ class SubscribersIT {
     }
 
     private void restart(int node, boolean kill, Publisher publisher) throws Exception {
-        publisher.awaitMore(some());
+        publisher.awaitMore(publishesPerStep());
         if (kill) {
             cluster.program(node).kill();
         } else {
             cluster.program(node).terminate();
-            cluster.program(node).awaitEnd();
+            cluster.program(node).awaitExit();
         }
-        publisher.awaitMore(some());
+        publisher.awaitMore(publishesPerStep());
         cluster.startMissing();
     }
 
@@ -106,15 +106,15 @@ class SubscribersIT {
     void subscribers_receive_atomic_releases_in_order_during_a_rolling_restart() throws Exception {
         try (Publisher publisher = new Publisher(cluster.servers(), NAMESPACE)) {
             for (int i = 0; i < SUBSCRIBERS; i++) {
-                subscribers.add(new ConfigSubscriberProcess(cluster.servers(), NAMESPACE, i));
+                subscribers.add(new RecordingSubscriber(cluster.servers(), NAMESPACE, i));
             }
             startHttpInstances();
             int leader = cluster.leader();
             for (int node = 1; node <= cluster.size(); node++) {
                 restart(node, node == leader, publisher);
             }
-            publisher.awaitMore(some());
-            int last = publisher.end();
+            publisher.awaitMore(publishesPerStep());
+            int last = publisher.stop();
             long stoppedNanos = System.nanoTime();
             Map<String, String> values = Publisher.after(last);
             Waiting.until(
@@ -140,7 +140,7 @@ class SubscribersIT {
         for (Language language : Language.values()) {
             Program driver = language.driver(dir, cluster.apis(), 30);
             programs.add(driver);
-            driver.tell("view " + NAMESPACE);
+            driver.sendLine("view " + NAMESPACE);
         }
         programs.add(Program.latchkey(
                 dir.resolve("sync.out"),
@@ -160,7 +160,7 @@ class SubscribersIT {
     private void assertHttpInstancesHave(Map<String, String> values) {
         for (Program driver : programs.subList(0, 2)) {
             String last =
-                    driver.said().lines().filter(line -> line.startsWith("{")).reduce("", (earlier, later) -> later);
+                    driver.output().lines().filter(line -> line.startsWith("{")).reduce("", (earlier, later) -> later);
             assertThat(new JsonObject(last).getMap()).isEqualTo(values);
         }
         values.forEach(
@@ -175,10 +175,10 @@ class SubscribersIT {
                     List.of("--instance", instance(1, program).orElseThrow().getString("instance")));
         }
         try (Program gray = Program.latchkey(dir.resolve("gray.out"), start)) {
-            assertThat(gray.awaitEnd()).as(gray.said()).isZero();
+            assertThat(gray.awaitExit()).as(gray.output()).isZero();
         }
-        programs.subList(0, 2).forEach(driver -> driver.awaitSaid("tweet"));
-        programs.get(2).awaitSaid("canary");
+        programs.subList(0, 2).forEach(driver -> driver.awaitOutput("tweet"));
+        programs.get(2).awaitOutput("canary");
         awaitDelivery(SUBSCRIBERS + HTTP_INSTANCES - 1, 1);
         assertThat(subscribers)
                 .allSatisfy(subscriber ->
@@ -189,13 +189,13 @@ class SubscribersIT {
         Program python = programs.get(0);
         Program node = programs.get(1);
         Program sync = programs.get(2);
-        python.tell("exit");
+        python.sendLine("exit");
         sync.terminate();
         node.kill();
         Waiting.until(
                 "each server lists only the crashed instance",
                 () -> report(1).encode(),
-                () -> cluster.nodes()
+                () -> cluster.serverIds()
                         .allMatch(server -> instance(server, python).isEmpty()
                                 && instance(server, sync).isEmpty()
                                 && instance(server, node)

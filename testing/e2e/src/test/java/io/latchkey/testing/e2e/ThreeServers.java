@@ -19,14 +19,14 @@ final class ThreeServers implements ParameterResolver {
      * Without a leader, a server keeps its clients for only part of this timeout, and an election takes seconds on a
      * busy machine.
      */
-    private static final String ELECTION_MAY_LAST = "minSessionTimeoutMs: 8000";
+    private static final String MIN_SESSION_SETTING = "minSessionTimeoutMs: 8000";
 
     /** Closed after the last test class. */
     private record Shared(Path dir, Cluster cluster) implements AutoCloseable {
         static Shared start() {
             try {
                 Path dir = Files.createTempDirectory("three-servers");
-                return new Shared(dir, Cluster.started(dir, 3, ELECTION_MAY_LAST));
+                return new Shared(dir, Cluster.started(dir, 3, MIN_SESSION_SETTING));
             } catch (IOException e) {
                 throw new IllegalStateException(e);
             }
@@ -55,7 +55,7 @@ final class ThreeServers implements ParameterResolver {
                 .computeIfAbsent(Shared.class, key -> Shared.start(), Shared.class)
                 .cluster();
         cluster.startMissing();
-        cluster.nodes().mapToObj(cluster::program).forEach(FailureOutputExtension::remember);
+        cluster.serverIds().mapToObj(cluster::program).forEach(FailureOutputExtension::remember);
         return cluster;
     }
 }

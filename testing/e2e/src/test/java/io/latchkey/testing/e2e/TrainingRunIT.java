@@ -38,7 +38,7 @@ class TrainingRunIT {
 
         List<String> command = List.of(launcher.toString(), "server", "--help");
         try (Program program = Program.start(dir.resolve("output"), command, environment)) {
-            assertThat(program.awaitEnd()).as(program.said()).isZero();
+            assertThat(program.awaitExit()).as(program.output()).isZero();
         }
 
         try (Stream<Path> written = Files.list(real);
@@ -65,8 +65,8 @@ class TrainingRunIT {
                 dir.resolve("data").toString());
         Map<String, String> environment = Map.of("LATCHKEY_DATA_LOG_DIR", journal.toString(), "LATCHKEY_ID", "7");
         try (Program server = Program.start(dir.resolve("output"), command, environment)) {
-            assertThat(server.awaitEnd()).as(server.said()).isZero();
-            assertThat(server.said()).contains("server 1 of [1] is accepting");
+            assertThat(server.awaitExit()).as(server.output()).isZero();
+            assertThat(server.output()).contains("server 1 of [1] is accepting");
         }
         assertThat(journal).doesNotExist();
     }

@@ -32,7 +32,7 @@ final class WriteLoad implements AutoCloseable {
 
     private final AtomicInteger unanswered = new AtomicInteger();
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
-    private volatile boolean ending;
+    private volatile boolean stopping;
 
     WriteLoad(Cluster cluster, String name) throws Exception {
         try (ZooKeeper client = StockClients.connect(cluster.servers())) {
@@ -50,7 +50,7 @@ final class WriteLoad implements AutoCloseable {
 
     private void write(String server, String prefix) {
         try {
-            for (int count = 0; !ending; ) {
+            for (int count = 0; !stopping; ) {
                 try (ZooKeeper client = StockClients.connect(server)) {
                     count = writeUntilExpired(client, prefix, count);
                 }
@@ -65,7 +65,7 @@ final class WriteLoad implements AutoCloseable {
     /** A write without a response has an unknown outcome, so its path is never reused. */
     private int writeUntilExpired(ZooKeeper client, String prefix, int from) throws InterruptedException {
         int count = from;
-        while (!ending) {
+        while (!stopping) {
             String path = prefix + count++;
             String text = path + " sent by session 0x" + Long.toHexString(client.getSessionId());
             long sent = System.nanoTime();
@@ -124,8 +124,8 @@ final class WriteLoad implements AutoCloseable {
     }
 
     /** Stops the load, and returns the acknowledged values by path. */
-    Map<String, String> end() throws Exception {
-        ending = true;
+    Map<String, String> stop() throws Exception {
+        stopping = true;
         for (Thread writer : writers) {
             writer.join();
         }
@@ -136,7 +136,7 @@ final class WriteLoad implements AutoCloseable {
     }
 
     /** Asserts that every acknowledged write is in a tree from {@link StockClients#tree}. */
-    static void assertAllThere(Map<String, String> acknowledged, SortedMap<String, String> tree) {
+    static void assertAllPresent(Map<String, String> acknowledged, SortedMap<String, String> tree) {
         acknowledged.forEach((path, text) -> assertThat(tree.get(path))
                 .as(path)
                 .startsWith(Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)) + " "));
@@ -144,7 +144,7 @@ final class WriteLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        ending = true;
+        stopping = true;
         writers.forEach(Thread::interrupt);
     }
 }

@@ -26,7 +26,7 @@ final class Attempt {
     private final Set<Rejection> optional = EnumSet.noneOf(Rejection.class);
     private boolean override;
     private String check;
-    private boolean needsRoom = true;
+    private boolean needsCapacity = true;
     private boolean withdraws;
     private Response response;
 
@@ -113,13 +113,13 @@ final class Attempt {
 
     /** Marks a request that only reads, and therefore needs no memory. */
     Attempt readsOnly() {
-        needsRoom = false;
+        needsCapacity = false;
         return this;
     }
 
     /** Marks an abort or a pause, which must succeed at either memory limit. */
     Attempt withdraws() {
-        needsRoom = false;
+        needsCapacity = false;
         withdraws = true;
         return this;
     }
@@ -172,7 +172,7 @@ final class Attempt {
                     reason -> reason.invariant.check(false, () -> "the server accepted a request that is " + reason));
             return true;
         }
-        mayRejectIf(needsRoom && run.isTight(namespace), Rejection.FULL);
+        mayRejectIf(needsCapacity && run.isTight(namespace), Rejection.FULL);
         (withdraws && run.isTight(namespace) ? Invariant.WITHDRAWABLE : Invariant.OUTCOMES)
                 .check(
                         required.stream().anyMatch(explains)

@@ -34,7 +34,7 @@ final class ClientPortSession implements AutoCloseable {
     ClientPortSession(int port) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(ModelServer.PATIENCE_SECONDS));
+        socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(ModelServer.TIMEOUT_SECONDS));
         in = new DataInputStream(socket.getInputStream());
         exchange(new ConnectRequest(0, 0, SESSION_MS, 0, new byte[16], false));
     }
@@ -76,7 +76,7 @@ final class ClientPortSession implements AutoCloseable {
     }
 
     /** Closes the session, unless the server has already closed the connection. */
-    void end() throws IOException {
+    void closeSession() throws IOException {
         exchange(new RequestHeader(++xid, OpCode.CLOSE_SESSION.type()));
     }
 

@@ -10,7 +10,7 @@ final class Disclosures {
     /** The reads that must be in the audit log after the next flush. */
     private final Set<Read> unflushed = new LinkedHashSet<>();
 
-    private record Read(String who, String qualifiedKey) {}
+    private record Read(String user, String qualifiedKey) {}
 
     Disclosures(Run run) {
         this.run = run;
@@ -75,7 +75,7 @@ final class Disclosures {
 
     private boolean isRecorded(Read read, String target) {
         return run
-                .inspect("/api/v1/access/audit?action=read&who=" + Run.encode(read.who()) + "&target=config:" + target)
+                .inspect("/api/v1/access/audit?action=read&who=" + Run.encode(read.user()) + "&target=config:" + target)
                 .list("records")
                 .stream()
                 .anyMatch(record -> record.getString("result").equals("done"));

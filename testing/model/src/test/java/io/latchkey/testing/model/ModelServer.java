@@ -54,7 +54,7 @@ import java.util.stream.Stream;
 /** A complete embedded server with all adapters, a virtual clock, a small data limit and an in-memory journal. */
 final class ModelServer implements AutoCloseable {
     static final String ADMIN_KEY = "the admin key of the model test";
-    static final long PATIENCE_SECONDS = 120;
+    static final long TIMEOUT_SECONDS = 120;
 
     private static final MemoryBudget MEMORY = new MemoryBudget(8 << 20);
     private static final long RESTORE_MS = 120_000;
@@ -80,7 +80,7 @@ final class ModelServer implements AutoCloseable {
 
     static <T> T await(CompletionStage<T> stage) {
         return stage.toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -169,7 +169,7 @@ final class ModelServer implements AutoCloseable {
     }
 
     void awaitTree(String what, Predicate<DataTree> condition) {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         synchronized (changed) {
             while (tree == null || !condition.test(tree)) {
                 long leftNanos = endNanos - System.nanoTime();

@@ -56,7 +56,7 @@ final class Namespace {
     final List<Warning> warnings = new ArrayList<>();
 
     /**
-     * @param reviewEndAskedBy the first person who asked to disable review, or null
+     * @param reviewDisableRequestedBy the first person who asked to disable review, or null
      * @param maximum what the schema allows for the number in a JSON value
      * @param declaredJson keys that are JSON although their names do not show it
      * @param limited whether the namespace is above its memory limit
@@ -64,7 +64,7 @@ final class Namespace {
      */
     record Policy(
             boolean review,
-            Actor reviewEndAskedBy,
+            Actor reviewDisableRequestedBy,
             boolean auditReads,
             boolean limited,
             String check,
@@ -76,7 +76,8 @@ final class Namespace {
                 new Policy(false, null, false, false, "warn", Integer.MAX_VALUE, Set.of(), null, false);
 
         Policy withFormats(String level, int limit, Set<String> json) {
-            return new Policy(review, reviewEndAskedBy, auditReads, limited, level, limit, json, plan, rolloutRequired);
+            return new Policy(
+                    review, reviewDisableRequestedBy, auditReads, limited, level, limit, json, plan, rolloutRequired);
         }
 
         /** Returns whether a rollout or a scheduled release with this plan needs no override. */

@@ -38,7 +38,8 @@ final class NamespaceOperations {
         boolean limited = random.nextInt(12) == 0;
         // Disabling review requires an override, or requests from two people.
         boolean asksToEnd = old.review() && !review && !attempt.requestsOverride();
-        boolean waits = asksToEnd && (old.reviewEndAskedBy() == null || old.reviewEndAskedBy() == attempt.actor);
+        boolean waits = asksToEnd
+                && (old.reviewDisableRequestedBy() == null || old.reviewDisableRequestedBy() == attempt.actor);
         attempt.rejectIf(!namespace.exists, Rejection.NOT_FOUND)
                 .rejectIf(asksToEnd && attempt.actor == Actor.BOT, Rejection.UNREVIEWED);
         JsonObject body = new JsonObject()

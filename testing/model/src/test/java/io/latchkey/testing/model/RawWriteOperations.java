@@ -85,7 +85,7 @@ final class RawWriteOperations {
                 return ErrorCode.AUTH_FAILED;
             }
             ErrorCode error = task.run(session);
-            session.end();
+            session.closeSession();
             return error;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Exhausts the zxid counter repeatedly, at values that overflow an int. The epoch changes must be invisible to clients.
  */
 @Tag("e2e")
-class FullEpochsIT {
+class ZxidRolloverIT {
     /** The value before the first counter of a short epoch. */
     private static final long COUNTER_START = 0xffff_ff00L;
 
@@ -106,14 +106,15 @@ class FullEpochsIT {
     }
 
     private void countOnAll(String name) throws Exception {
-        for (int server : cluster.nodes().toArray()) {
+        for (int server : cluster.serverIds().toArray()) {
             counting.add(opened(new CountingClient(cluster.server(server), "/" + name + "-" + server)));
         }
     }
 
     /** Returns the fewest epoch changes that any client's writes have spanned, and fails on any violation. */
     private long epochsSeen() {
-        assertThat(counting).allSatisfy(client -> assertThat(client.mistakes()).isEmpty());
+        assertThat(counting)
+                .allSatisfy(client -> assertThat(client.violations()).isEmpty());
         return counting.stream()
                 .map(CountingClient::zxids)
                 .mapToLong(zxids -> zxids.isEmpty() ? 0 : epoch(zxids.get(zxids.size() - 1)) - epoch(zxids.get(0)))
@@ -123,8 +124,8 @@ class FullEpochsIT {
 
     private void assertEveryWriteDoneOnce() throws Exception {
         for (CountingClient client : counting) {
-            List<Integer> doneAndSent = client.end();
-            assertThat(client.mistakes()).isEmpty();
+            List<Integer> doneAndSent = client.stop();
+            assertThat(client.violations()).isEmpty();
             assertThat(client.states()).containsExactly(KeeperState.SyncConnected);
             assertThat(doneAndSent.get(0)).isEqualTo(doneAndSent.get(1));
             assertThat(client.zxids())
@@ -212,7 +213,7 @@ class FullEpochsIT {
     void zxid_rollover_is_invisible_to_every_kind_of_client() throws Exception {
         int leader = cluster.leader();
         List<ObservingClient> observers = new ArrayList<>();
-        for (int server : cluster.nodes().toArray()) {
+        for (int server : cluster.serverIds().toArray()) {
             observers.add(opened(new ObservingClient(cluster.server(server), "/held-" + server)));
         }
         AtomicInteger inside = new AtomicInteger();
@@ -236,7 +237,7 @@ class FullEpochsIT {
 
         assertEveryWriteDoneOnce();
         for (RepeatingTask one : repeating) {
-            one.end();
+            one.stop();
         }
         assertThat(lost).hasValue(0);
         assertThat(curatorStates).containsExactly(ConnectionState.CONNECTED, ConnectionState.CONNECTED);
@@ -258,7 +259,10 @@ class FullEpochsIT {
     private void awaitEpochs(int epochs, List<RepeatingTask> repeating, int turns) {
         Waiting.until(
                 epochs + " epochs and " + turns + " turns of each",
-                () -> repeating.stream().map(RepeatingTask::trouble).toList().toString(),
+                () -> repeating.stream()
+                        .map(RepeatingTask::describeFailure)
+                        .toList()
+                        .toString(),
                 () -> epochsSeen() >= epochs && repeating.stream().allMatch(one -> one.turns() >= turns));
     }
 
@@ -316,7 +320,7 @@ class FullEpochsIT {
     }
 
     private void assertSameTreeOverHttp() throws Exception {
-        for (int server : cluster.nodes().toArray()) {
+        for (int server : cluster.serverIds().toArray()) {
             try (ZooKeeper client = StockClients.connect(cluster.server(server))) {
                 for (CountingClient counted : counting) {
                     Stat stat = client.exists(counted.path(), false);
@@ -343,15 +347,16 @@ class FullEpochsIT {
         assertThat(latchkey("status", "--api", cluster.apis()))
                 // the last session may have exhausted its epoch, in which case the next epoch has no transaction yet
                 .containsPattern("leader +yes +((\\d+) +\\2:4294967[012]\\d\\d|\\d+ +\\d+:4294967295) ");
-        for (int server : cluster.nodes().toArray()) {
-            assertThat(cluster.word(server, "srvr")).containsPattern("Zxid: 0x[0-9a-f]{1,2}ffffff[0-9a-f]{2}\n");
+        for (int server : cluster.serverIds().toArray()) {
+            assertThat(cluster.fourLetterWord(server, "srvr"))
+                    .containsPattern("Zxid: 0x[0-9a-f]{1,2}ffffff[0-9a-f]{2}\n");
         }
-        for (int server : cluster.nodes().toArray()) {
+        for (int server : cluster.serverIds().toArray()) {
             cluster.program(server).terminate();
-            cluster.program(server).awaitEnd();
+            cluster.program(server).awaitExit();
             String data = cluster.dataDir(server).toString();
-            assertThat(CommandResult.alone(dir, List.of("inspect", "verify", data))
-                            .said())
+            assertThat(CommandResult.ofProcess(dir, List.of("inspect", "verify", data))
+                            .output())
                     .startsWith("OK: ");
             assertThat(latchkey("inspect", "list", data))
                     .containsPattern("snapshot-000000[0-9a-f]{2}ffffff[0-9a-f]{2} +\\d+:4294967[012]\\d\\d ");
@@ -362,16 +367,16 @@ class FullEpochsIT {
             assertThat(latchkey("inspect", "show", hex + "ffffff01", data)).contains(full + ":4294967041");
         }
         cluster.startAll();
-        for (int server : cluster.nodes().toArray()) {
+        for (int server : cluster.serverIds().toArray()) {
             assertThat(StockClients.tree(cluster.server(server))).isEqualTo(before);
         }
         try (CountingClient afterRestart = new CountingClient(cluster.server(1), "/again")) {
             Waiting.until(
                     "more epochs are full",
-                    () -> afterRestart.mistakes().toString(),
+                    () -> afterRestart.violations().toString(),
                     () -> afterRestart.acknowledged() > 1_000);
-            afterRestart.end();
-            assertThat(afterRestart.mistakes()).isEmpty();
+            afterRestart.stop();
+            assertThat(afterRestart.violations()).isEmpty();
             assertThat(afterRestart.zxids()).isSorted().allMatch(zxid -> counter(zxid) > COUNTER_START);
             long last = counting.get(0).zxids().get(counting.get(0).acknowledged() - 1);
             assertThat(afterRestart.zxids().get(0)).isGreaterThan(last);
@@ -379,8 +384,8 @@ class FullEpochsIT {
     }
 
     private static String latchkey(String... words) {
-        CommandResult result = CommandResult.here(List.of(words));
-        assertThat(result.exitCode()).as(result.said()).isZero();
-        return result.said();
+        CommandResult result = CommandResult.inProcess(List.of(words));
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output();
     }
 }

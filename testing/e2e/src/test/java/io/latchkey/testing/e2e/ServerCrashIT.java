@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 /** Kills servers while ZooKeeper clients write through all of them. No acknowledged write may be lost. */
 @ThreeServerTestBase
-class ThreeNodesIT {
+class ServerCrashIT {
     private Cluster cluster;
 
     /** The number of writes between two faults. */
-    int some() {
+    int writesPerStep() {
         return 50;
     }
 
@@ -30,38 +30,38 @@ class ThreeNodesIT {
     @Test
     void leader_crash_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "leader-killed")) {
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             int leader = cluster.leader();
             long killed = System.nanoTime();
             cluster.kill(IntStream.of(leader));
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             cluster.start(leader);
             cluster.awaitServing(leader);
-            load.awaitMore(some());
-            Map<String, String> acknowledged = load.end();
+            load.awaitMore(writesPerStep());
+            Map<String, String> acknowledged = load.stop();
             System.out.printf(
                     "leader %d of 3 killed under load: a write sent afterwards was answered after %d ms;"
                             + " longest gap %d ms; %d writes acknowledged%n",
                     leader, load.millisUntilServedAgain(killed), load.longestGapMillis(), acknowledged.size());
-            assertAllThere(acknowledged);
+            assertAllPresent(acknowledged);
         }
     }
 
     @Test
     void crash_of_all_servers_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "all-killed")) {
-            load.awaitMore(some());
-            cluster.kill(cluster.nodes());
+            load.awaitMore(writesPerStep());
+            cluster.kill(cluster.serverIds());
             int before = load.count();
             long restarted = System.nanoTime();
             cluster.startAll();
-            load.awaitMore(some());
-            Map<String, String> acknowledged = load.end();
+            load.awaitMore(writesPerStep());
+            Map<String, String> acknowledged = load.stop();
             System.out.printf(
                     "all 3 killed under load: %d writes acknowledged before, served again %d ms after the restart began,"
                             + " %d acknowledged in all%n",
                     before, load.millisUntilServedAgain(restarted), acknowledged.size());
-            assertAllThere(acknowledged);
+            assertAllPresent(acknowledged);
         }
     }
 
@@ -72,43 +72,43 @@ class ThreeNodesIT {
     void rolling_restart_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "rolled-out")) {
             for (int serverId = cluster.size(); serverId >= 1; serverId--) {
-                load.awaitMore(some());
+                load.awaitMore(writesPerStep());
                 cluster.program(serverId).terminate();
-                cluster.program(serverId).awaitEnd();
+                cluster.program(serverId).awaitExit();
                 cluster.start(serverId);
                 cluster.awaitServing(serverId);
             }
-            load.awaitMore(some());
-            assertAllThere(load.end());
+            load.awaitMore(writesPerStep());
+            assertAllPresent(load.stop());
         }
     }
 
     @Test
     void restarted_follower_catches_up_with_the_leader() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "follower-away")) {
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             int follower = 1 + cluster.leader() % 3;
             cluster.kill(IntStream.of(follower));
-            load.awaitMore(2 * some());
+            load.awaitMore(2 * writesPerStep());
             cluster.start(follower);
             cluster.awaitServing(follower);
-            load.awaitMore(some());
-            assertAllThere(load.end());
+            load.awaitMore(writesPerStep());
+            assertAllPresent(load.stop());
         }
     }
 
     @Test
     void server_with_a_wiped_disk_resynchronizes_and_is_readmitted_to_the_quorum() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "disk-wiped")) {
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             int wiped = 1 + cluster.leader() % 3;
             cluster.kill(IntStream.of(wiped));
-            load.awaitMore(some());
+            load.awaitMore(writesPerStep());
             delete(cluster.dataDir(wiped));
             cluster.start(wiped);
             cluster.awaitServing(wiped);
-            load.awaitMore(some());
-            assertAllThere(load.end());
+            load.awaitMore(writesPerStep());
+            assertAllPresent(load.stop());
             // readmitted: with another server down, its vote is required
             int third = 6 - wiped - cluster.leader();
             cluster.kill(IntStream.of(third));
@@ -126,8 +126,8 @@ class ThreeNodesIT {
         }
     }
 
-    private void assertAllThere(Map<String, String> acknowledged) throws Exception {
-        WriteLoad.assertAllThere(acknowledged, StockClients.tree(cluster.server(1)));
+    private void assertAllPresent(Map<String, String> acknowledged) throws Exception {
+        WriteLoad.assertAllPresent(acknowledged, StockClients.tree(cluster.server(1)));
         for (int serverId = 2; serverId <= cluster.size(); serverId++) {
             String server = cluster.server(serverId);
             // znodes left by other tests may be deleted between the two reads

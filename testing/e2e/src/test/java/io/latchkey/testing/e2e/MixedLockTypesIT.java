@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 @ThreeServerTestBase
 @Tag("e2e")
-class MixedKindsIT {
+class MixedLockTypesIT {
     private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
     /**
      * After this wait a multi-lock attempt gives up, so that a client that holds one lock and waits for the other can
@@ -55,7 +55,7 @@ class MixedKindsIT {
     private final HoldHistory permits = new HoldHistory(PERMITS);
 
     /** The number of successful holds per runner between two faults. */
-    int some() {
+    int holdsPerStep() {
         return 3;
     }
 
@@ -302,7 +302,8 @@ class MixedKindsIT {
     }
 
     private void awaitMore() {
-        int[] target = runners.stream().mapToInt(r -> r.held.get() + some()).toArray();
+        int[] target =
+                runners.stream().mapToInt(r -> r.held.get() + holdsPerStep()).toArray();
         Waiting.until(
                 "each has held more",
                 this::summary,
@@ -331,7 +332,7 @@ class MixedKindsIT {
         cluster.kill(IntStream.of(follower));
         awaitMore();
         for (Runner runner : runners) {
-            runner.repeating.end();
+            runner.repeating.stop();
         }
         System.out.println("a leader and a follower killed:\n" + summary());
         assertThat(pages.overlapping())

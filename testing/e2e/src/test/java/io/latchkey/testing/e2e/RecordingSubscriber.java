@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** An instance that subscribes to the changes of a {@link Publisher}, and records every consistency violation. */
-final class ConfigSubscriberProcess implements AutoCloseable {
+final class RecordingSubscriber implements AutoCloseable {
     private final ConfigClient client;
     private final ConfigView view;
     private final List<String> violations = Collections.synchronizedList(new ArrayList<>());
@@ -19,7 +19,7 @@ final class ConfigSubscriberProcess implements AutoCloseable {
 
     private int newest;
 
-    ConfigSubscriberProcess(String servers, String namespace, int number) throws InterruptedException {
+    RecordingSubscriber(String servers, String namespace, int number) throws InterruptedException {
         client = ConfigClient.connect(TolerantClients.options(servers)
                 .application("follower")
                 .owner("follower-" + number)

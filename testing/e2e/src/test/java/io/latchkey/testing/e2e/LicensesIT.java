@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The executable jar lists the license of every bundled artifact, and contains the license texts. */
 @Tag("e2e")
-class LicencesIT {
+class LicensesIT {
     private static final String LIST = "META-INF/licenses/README.txt";
     private static final Pattern ENTRY = Pattern.compile("(?m)^([a-z][\\w.-]+):([\\w*-]+) +([^(\\n]+)");
 
