@@ -1,14 +1,14 @@
 package io.latchkey.client;
 
 import io.latchkey.client.testing.ClientTestBed;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
 /** Runs the lock client's barrier tests against a Latchkey server. */
 class BarriersOnLatchkeyTest {
     private static ClientTestBed extended() {
-        return new ClientTestBed(new BenchNode(), false);
+        return new ClientTestBed(new LockTestServer(), false);
     }
 
     @Nested

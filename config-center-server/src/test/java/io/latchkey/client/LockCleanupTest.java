@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.LiveObjects;
 import io.latchkey.server.lock.LockMonitor;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.ZabConfig;
 import io.latchkey.zab.runtime.EngineConfig;
@@ -50,7 +50,7 @@ class LockCleanupTest {
     @TempDir
     Path dir;
 
-    private BenchNode node;
+    private LockTestServer node;
     private ClientTestBed bench;
     private LockMonitor monitor;
     private LockClient extended;
@@ -72,9 +72,9 @@ class LockCleanupTest {
                 defaults.epochTxnsMax(),
                 defaults.epochStart());
         EngineConfig engine = new EngineConfig(shortHistory, 20, 10, 65, 20_000, 64 << 20, 500, 64 << 20, 1, 50);
-        node = new BenchNode(engine, System::currentTimeMillis);
+        node = new LockTestServer(engine, System::currentTimeMillis);
         bench = new ClientTestBed(node, false);
-        monitor = node.watchLocks();
+        monitor = node.startLockMonitor();
         extended = bench.direct();
         stock = bench.open(bench.options(node.address(), ClientTestBed.STEADY).stockProtocol(true));
     }
@@ -100,7 +100,7 @@ class LockCleanupTest {
                 tree.nodeCount(),
                 tree.ephemeralCount(),
                 tree.queuePaths().size(),
-                node.figure("zk_watch_count"),
+                node.metric("zk_watch_count"),
                 monitor.stats().inUse(),
                 extended.core.session().watchCount() + stock.core.session().watchCount(),
                 extended.core.session().subscribedEntryCount()
@@ -140,7 +140,7 @@ class LockCleanupTest {
                 .as("objects of our own")
                 .isEmpty();
         assertThat(objectsAfter.bytes() - objectsBefore.bytes())
-                .as("bytes in use; most of it: %s", objectsAfter.most(objectsBefore))
+                .as("bytes in use; most of it: %s", objectsAfter.largestGrowth(objectsBefore))
                 .isLessThan(BYTES_TOLERANCE + BYTES_EACH_MAX * locks);
     }
 

@@ -9,7 +9,7 @@ import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.ShiftedClock;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class LockDelayTest {
 
     @BeforeEach
     void start() {
-        bench = new ClientTestBed(new BenchNode(), false);
+        bench = new ClientTestBed(new LockTestServer(), false);
         curator = bench.curator();
     }
 

@@ -2,7 +2,7 @@ package io.latchkey.client;
 
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Nested;
 /** Runs the lock client's read-write lock and multi-lock tests against a Latchkey server, with both protocols. */
 class LockKindsOnLatchkeyTest {
     private static ClientTestBed extended() {
-        return new ClientTestBed(new BenchNode(), false);
+        return new ClientTestBed(new LockTestServer(), false);
     }
 
     private static ClientTestBed stock() {
-        return new ClientTestBed(new BenchNode(), true);
+        return new ClientTestBed(new LockTestServer(), true);
     }
 
     @Nested

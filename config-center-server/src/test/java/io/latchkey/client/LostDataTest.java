@@ -4,7 +4,7 @@ import static io.latchkey.client.testing.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.ClientTestBed;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class LostDataTest {
     @Test
     void client_reports_its_lease_lost_and_reacquires_after_server_data_loss() throws Exception {
-        try (BenchNode after = new BenchNode();
-                ClientTestBed bench = new ClientTestBed(new BenchNode(), false)) {
+        try (LockTestServer after = new LockTestServer();
+                ClientTestBed bench = new ClientTestBed(new LockTestServer(), false)) {
             for (int i = 0; i < 10; i++) {
                 bench.direct().lock("more/" + i).acquire();
             }

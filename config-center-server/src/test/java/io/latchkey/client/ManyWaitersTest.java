@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.CurrentTestClass;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ class ManyWaitersTest {
     private static final int WAITERS_A_ROUND = 1_000;
     private static final String DOOR = "/locks/door";
 
-    private final BenchNode node = new BenchNode();
+    private final LockTestServer node = new LockTestServer();
     private final ClientTestBed bench = new ClientTestBed(node, false);
 
     @AfterEach

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 /** The cost of locks with the native lock protocol, and the fallback on servers that do not support it. */
 class NativeLockProtocolTest {
 
-    private BenchNode node;
+    private LockTestServer node;
     private ClientTestBed bench;
 
     @BeforeEach
     void start() {
-        node = new BenchNode();
+        node = new LockTestServer();
         bench = new ClientTestBed(node, false);
     }
 

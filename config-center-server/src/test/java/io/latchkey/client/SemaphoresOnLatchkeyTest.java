@@ -1,18 +1,18 @@
 package io.latchkey.client;
 
 import io.latchkey.client.testing.ClientTestBed;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
 /** Runs the lock client's semaphore tests against a Latchkey server, with both protocols. */
 class SemaphoresOnLatchkeyTest {
     private static ClientTestBed extended() {
-        return new ClientTestBed(new BenchNode(), false);
+        return new ClientTestBed(new LockTestServer(), false);
     }
 
     private static ClientTestBed stock() {
-        return new ClientTestBed(new BenchNode(), true);
+        return new ClientTestBed(new LockTestServer(), true);
     }
 
     @Nested

@@ -1,14 +1,14 @@
 package io.latchkey.client;
 
 import io.latchkey.client.testing.ClientTestBed;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
 
 /** Runs the lock client's mutex tests against a Latchkey server, with only the stock ZooKeeper protocol. */
 class StockLocksOnLatchkeyTest {
     private static ClientTestBed stock() {
-        return new ClientTestBed(new BenchNode(), true);
+        return new ClientTestBed(new LockTestServer(), true);
     }
 
     @Nested

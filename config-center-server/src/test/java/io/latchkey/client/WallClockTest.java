@@ -10,7 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.latchkey.client.testing.ClientTestBed;
-import io.latchkey.server.zk.BenchNode;
+import io.latchkey.server.zk.LockTestServer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +47,7 @@ class WallClockTest {
 
     @BeforeEach
     void start() {
-        bench = new ClientTestBed(new BenchNode(() -> System.currentTimeMillis() + clockOffsetMs.get()), false);
+        bench = new ClientTestBed(new LockTestServer(() -> System.currentTimeMillis() + clockOffsetMs.get()), false);
     }
 
     @AfterEach

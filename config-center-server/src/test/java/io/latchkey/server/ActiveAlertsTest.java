@@ -28,7 +28,7 @@ class ActiveAlertsTest {
     @Test
     void unwritable_audit_file_raises_an_alert_until_it_is_writable() throws Exception {
         Path file = dir.resolve("logs/audit.json");
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, dir.resolve("data"), Map.of(Settings.HTTP_AUDIT_FILE, file.toString()));
             EmbeddedNodes.until(
                     "it is named", () -> alerts(nodes, 1).toString().contains("cannot write the audit log to " + file));

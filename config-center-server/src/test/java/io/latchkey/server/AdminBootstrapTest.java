@@ -41,7 +41,7 @@ class AdminBootstrapTest {
 
     @Test
     void the_first_start_creates_the_administrator_and_revokes_anonymous_access() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, data(1), bootstrap(PASSWORD + "\n"));
             assertThat(nodes.http(1, "GET", "/api/v1/namespaces").statusCode()).isEqualTo(401);
             assertThat(send(nodes, 1, ADMIN, "GET", "access/users", "").statusCode())
@@ -59,7 +59,7 @@ class AdminBootstrapTest {
     @Test
     void a_restart_neither_resets_the_password_nor_recreates_a_deleted_user() throws Exception {
         String ann = "ann:another password";
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, data(1), bootstrap(PASSWORD));
             nodes.stop(1);
             nodes.start(1, data(1), bootstrap("a changed file"));

@@ -25,7 +25,7 @@ class AuditFileTest extends AuditTestBase {
     void begin() throws Exception {
         file = Files.createDirectory(dir.resolve("log")).resolve("audit.json");
         start();
-        makeUser("ann");
+        createUser("ann");
         change(3);
         awaitAll();
     }
@@ -43,7 +43,7 @@ class AuditFileTest extends AuditTestBase {
     }
 
     private void awaitAll(Path... rotated) throws Exception {
-        List<JsonObject> trail = trail();
+        List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
                 "the file has the last record",
                 () -> Files.exists(file)
@@ -102,7 +102,7 @@ class AuditFileTest extends AuditTestBase {
         }
         start();
         change(1);
-        List<JsonObject> trail = trail();
+        List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
                 "the file is complete", () -> Files.readAllLines(file).size() >= trail.size());
         assertThat(lines(file).subList(3, trail.size())).isEqualTo(trail.subList(3, trail.size()));
@@ -114,8 +114,8 @@ class AuditFileTest extends AuditTestBase {
         Files.move(dir.resolve("data"), dir.resolve("old-data"));
         int before = lines(file).size();
         start();
-        makeUser("ben");
-        List<JsonObject> trail = trail();
+        createUser("ben");
+        List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
                 "the first record is there", () -> Files.readAllLines(file).size() > before);
         assertThat(lines(file).subList(before, before + 1)).isEqualTo(trail);

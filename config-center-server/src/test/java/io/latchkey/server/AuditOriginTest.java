@@ -10,14 +10,14 @@ class AuditOriginTest extends AuditTestBase {
     @Test
     void tree_writes_over_http_are_attributed_like_other_http_writes() throws Exception {
         start(Map.of());
-        makeUser("ann");
+        createUser("ann");
         change(1);
-        JsonObject expected = last(trail());
+        JsonObject expected = last(auditRecords());
         String author = author("a");
 
         send("POST", "/api/v1/tree/copy", "{\"from\": \"/config/orders/a\", \"to\": \"/config/orders/b\"}");
 
-        JsonObject copy = last(trail());
+        JsonObject copy = last(auditRecords());
         assertThat(copy.getString("target")).endsWith("orders/b");
         assertThat(copy.getString("door")).isEqualTo("http");
         assertThat(copy.getString("who")).isEqualTo(expected.getString("who"));

@@ -52,9 +52,9 @@ class AuditSyslogTest extends AuditTestBase {
 
     @BeforeEach
     void begin() throws Exception {
-        certificate = TestCertificate.make(dir, "siem", "ip:127.0.0.1");
+        certificate = TestCertificate.create(dir, "siem", "ip:127.0.0.1");
         start();
-        makeUser("ann");
+        createUser("ann");
         change(5);
     }
 
@@ -109,7 +109,7 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     private void awaitAll() throws Exception {
-        List<JsonObject> trail = trail();
+        List<JsonObject> trail = auditRecords();
         String last = last(trail).encode();
         EmbeddedNodes.until(
                 "the last record is there", () -> received.stream().anyMatch(message -> message.endsWith(last)));
@@ -201,7 +201,7 @@ class AuditSyslogTest extends AuditTestBase {
         collect();
         awaitAll();
         Path position = dir.resolve("data/audit-syslog.position");
-        List<JsonObject> trail = trail();
+        List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
                 "it is noted",
                 () -> Files.exists(position)
@@ -210,7 +210,7 @@ class AuditSyslogTest extends AuditTestBase {
         received.clear();
         start();
         change(1);
-        List<JsonObject> now = trail();
+        List<JsonObject> now = auditRecords();
         EmbeddedNodes.until("the next one comes", () -> !received.isEmpty());
         assertThat(received).extracting(AuditSyslogTest::record).containsExactly(last(now));
     }

@@ -23,7 +23,7 @@ abstract class AuditTestBase {
     @TempDir
     Path dir;
 
-    final EmbeddedNodes nodes = EmbeddedNodes.alone();
+    final EmbeddedNodes nodes = EmbeddedNodes.standalone();
 
     @AfterEach
     void stop() throws Exception {
@@ -47,7 +47,7 @@ abstract class AuditTestBase {
         return response.body();
     }
 
-    void makeUser(String name) {
+    void createUser(String name) {
         send("PUT", "/api/v1/access/users/" + name, "{\"password\": \"correct horse\", \"roles\": [\"admin\"]}");
     }
 
@@ -58,7 +58,7 @@ abstract class AuditTestBase {
     }
 
     /** Returns the server's audit records, oldest first. */
-    List<JsonObject> trail() {
+    List<JsonObject> auditRecords() {
         List<JsonObject> records = new ArrayList<>();
         new JsonObject(send("GET", "/api/v1/access/audit?limit=10000", ""))
                 .getJsonArray("records")

@@ -35,7 +35,7 @@ class AuthSchemesTest {
     @ParameterizedTest
     @ValueSource(strings = {"SHA-256", "SHA3-256", "SHA-384", "SHA-512"})
     void digest_acls_and_the_super_user_use_the_configured_algorithm(String algorithm) throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(
                     1,
                     Map.of(
@@ -62,7 +62,7 @@ class AuthSchemesTest {
 
     @Test
     void a_disabled_digest_scheme_rejects_acls_and_authentication() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, Map.of(Settings.CLIENT_DIGEST_ENABLED, "false"));
             try (ZooKeeper client = nodes.connect(1)) {
                 List<ACL> acl = acl(digest("SHA-1", "ann", "secret"));
@@ -80,7 +80,7 @@ class AuthSchemesTest {
 
     @Test
     void the_ensemble_scheme_disconnects_a_client_that_expects_another_cluster() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, Map.of(Settings.CLIENT_ENSEMBLE_NAMES, "east, west"));
             try (ZooKeeper client = nodes.connect(1)) {
                 client.addAuthInfo("ensemble", "west".getBytes(UTF_8));

@@ -109,7 +109,7 @@ class ClientCachesAfterRestoreTest {
             ports.put(id, freePorts());
         }
         Path backup = dir.resolve("a.backup");
-        try (EmbeddedNodes nodes = servers == 1 ? EmbeddedNodes.alone() : EmbeddedNodes.three();
+        try (EmbeddedNodes nodes = servers == 1 ? EmbeddedNodes.standalone() : EmbeddedNodes.three();
                 LogCapture log = new LogCapture(
                         Class.forName("io.latchkey.client.internal.config.KeyCache$PushBasedKeyCache"))) {
             start(nodes, "old");

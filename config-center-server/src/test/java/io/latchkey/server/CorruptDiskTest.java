@@ -39,7 +39,7 @@ class CorruptDiskTest {
     @TempDir
     Path dir;
 
-    private EmbeddedNodes nodes = EmbeddedNodes.alone();
+    private EmbeddedNodes nodes = EmbeddedNodes.standalone();
 
     @AfterEach
     void stopAll() throws Exception {

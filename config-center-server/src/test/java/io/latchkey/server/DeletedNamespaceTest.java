@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class DeletedNamespaceTest {
     private static final String SHOP = "namespaces/shop";
 
-    private final EmbeddedNodes nodes = EmbeddedNodes.alone();
+    private final EmbeddedNodes nodes = EmbeddedNodes.standalone();
     private final ApiUser admin = new ApiUser(nodes, "admin");
 
     @BeforeEach

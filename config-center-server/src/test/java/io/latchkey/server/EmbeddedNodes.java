@@ -50,7 +50,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         this.servers = servers;
     }
 
-    public static EmbeddedNodes alone() {
+    public static EmbeddedNodes standalone() {
         return new EmbeddedNodes("");
     }
 

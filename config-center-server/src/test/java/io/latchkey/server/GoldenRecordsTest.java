@@ -46,7 +46,7 @@ class GoldenRecordsTest {
     @TempDir
     Path dir;
 
-    private final EmbeddedNodes nodes = EmbeddedNodes.alone();
+    private final EmbeddedNodes nodes = EmbeddedNodes.standalone();
     private final ApiUser ann = new ApiUser(nodes, "ann");
     private final AtomicReference<DataTree> tree = new AtomicReference<>(DataTree.empty());
     private final Map<String, String> asCreated = new ConcurrentHashMap<>();

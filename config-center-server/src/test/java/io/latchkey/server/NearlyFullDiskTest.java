@@ -31,7 +31,7 @@ class NearlyFullDiskTest {
     Path dir;
 
     private final List<Path> mounted = new ArrayList<>();
-    private EmbeddedNodes nodes = EmbeddedNodes.alone();
+    private EmbeddedNodes nodes = EmbeddedNodes.standalone();
 
     @AfterEach
     void stopAll() throws Exception {

@@ -17,7 +17,7 @@ class NearlyFullDiskWithdrawalTest {
 
     @Test
     void abort_pause_and_rollback_work_while_other_writes_are_rejected() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             ApiUser admin = new ApiUser(nodes, "admin");
             nodes.start(1, dir, Map.of(Settings.HTTP_ADMIN_KEY, ApiUser.ADMIN_KEY));
             nodes.awaitAll();

@@ -178,8 +178,8 @@ class NodeVerticleTest {
 
     @Test
     void mismatched_tls_key_is_not_reported_as_a_port_error() throws Exception {
-        TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
-        TestCertificate other = TestCertificate.make(dir, "other", "ip:127.0.0.1");
+        TestCertificate one = TestCertificate.create(dir, "one", "ip:127.0.0.1");
+        TestCertificate other = TestCertificate.create(dir, "other", "ip:127.0.0.1");
         Map<Setting<?>, String> tls = Map.of(
                 Settings.CLIENT_TLS_PORT,
                 "0",

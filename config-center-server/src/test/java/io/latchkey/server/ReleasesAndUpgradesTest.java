@@ -80,7 +80,7 @@ class ReleasesAndUpgradesTest {
                 Path.of(Objects.requireNonNull(getClass().getResource("/users-without-rules-for-elections.backup"))
                         .toURI());
         new BackupRestore(line -> {}).run(backup, data(1), data(1), new BackupRestore.Options(null, false, false));
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, data(1), Map.of());
             JsonObject before = send(nodes, "GET", "/keys/a", "");
             assertThat(send(nodes, "GET", "/releases", "").getJsonArray("releases"))

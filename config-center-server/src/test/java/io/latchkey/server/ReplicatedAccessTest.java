@@ -32,7 +32,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     @Test
     @Tag("access-10")
     void unknown_user_disabled_user_and_wrong_password_get_the_same_response() {
-        assertThat(put(1, ACCESS + "users/off", user("viewer").put("disabled", true), BY_KEY)
+        assertThat(put(1, ACCESS + "users/off", user("viewer").put("disabled", true), ADMIN_KEY_HEADER)
                         .statusCode())
                 .isEqualTo(200);
         for (int id : ALL) {
@@ -53,7 +53,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     @Test
     @Tag("access-12")
     void password_change_ends_cookies_and_sessions_on_other_servers() throws Exception {
-        put(1, ACCESS + "users/hal", user("viewer"), BY_KEY);
+        put(1, ACCESS + "users/hal", user("viewer"), ADMIN_KEY_HEADER);
         sync(2);
         JsonObject credentials = new JsonObject().put("user", "hal").put("password", PASSWORD);
         String set = send(2, "POST", ACCESS + "sign-in", credentials.encode())
@@ -65,7 +65,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                 .isEqualTo(200);
         try (ZooKeeper client = signedIn(3, "hal")) {
             assertThat(client.getChildren("/config/orders", false)).contains("first");
-            put(1, ACCESS + "users/hal", user("viewer").put("password", "another horse"), BY_KEY);
+            put(1, ACCESS + "users/hal", user("viewer").put("password", "another horse"), ADMIN_KEY_HEADER);
             sync(3);
             assertThat(send(3, "GET", "/api/v1/namespaces", "", "Cookie", cookie)
                             .statusCode())
@@ -88,17 +88,19 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     @Tag("access-13")
     void concurrent_removal_of_the_last_two_administrators_leaves_one() {
         for (int round = 0; round < 5; round++) {
-            assertThat(put(1, ACCESS + "users/bob", user("admin"), BY_KEY).statusCode())
+            assertThat(put(1, ACCESS + "users/bob", user("admin"), ADMIN_KEY_HEADER)
+                            .statusCode())
                     .isEqualTo(200);
             CompletableFuture<Integer> ann =
-                    CompletableFuture.supplyAsync(() -> status(2, "DELETE", ACCESS + "users/ann", BY_KEY));
+                    CompletableFuture.supplyAsync(() -> status(2, "DELETE", ACCESS + "users/ann", ADMIN_KEY_HEADER));
             CompletableFuture<Integer> bob =
-                    CompletableFuture.supplyAsync(() -> status(3, "DELETE", ACCESS + "users/bob", BY_KEY));
+                    CompletableFuture.supplyAsync(() -> status(3, "DELETE", ACCESS + "users/bob", ADMIN_KEY_HEADER));
             assertThat(List.of(ann.join(), bob.join())).containsExactlyInAnyOrder(204, 409);
-            assertThat(put(1, ACCESS + "users/ann", user("admin"), BY_KEY).statusCode())
+            assertThat(put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER)
+                            .statusCode())
                     .isEqualTo(200);
         }
-        status(1, "DELETE", ACCESS + "users/bob", BY_KEY);
+        status(1, "DELETE", ACCESS + "users/bob", ADMIN_KEY_HEADER);
     }
 
     @Test
@@ -107,13 +109,13 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         JsonObject requestBody = new JsonObject().put("name", "brief").put("roles", new JsonArray(List.of("admin")));
         JsonObject rules = new JsonObject().put("rules", new JsonArray(List.of("read orders/")));
         for (int round = 0; round < 10; round++) {
-            JsonObject applied =
-                    new JsonObject(send(1, "POST", ACCESS + "tokens", requestBody.encode(), "Authorization", BY_KEY)
+            JsonObject applied = new JsonObject(
+                    send(1, "POST", ACCESS + "tokens", requestBody.encode(), "Authorization", ADMIN_KEY_HEADER)
                             .body());
             String token = "Bearer " + applied.getString("token");
             assertThat(put(3, ACCESS + "roles/before", rules, token).statusCode())
                     .isEqualTo(200);
-            assertThat(status(1, "DELETE", ACCESS + "tokens/" + applied.getString("id"), BY_KEY))
+            assertThat(status(1, "DELETE", ACCESS + "tokens/" + applied.getString("id"), ADMIN_KEY_HEADER))
                     .isEqualTo(204);
             assertThat(put(3, ACCESS + "roles/after", rules, token).statusCode())
                     .as("at once")
@@ -121,7 +123,8 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
             sync(3);
             assertThat(status(3, "GET", "/api/v1/namespaces", token)).isEqualTo(401);
         }
-        assertThat(send(3, "GET", ACCESS + "roles", "", "Authorization", BY_KEY).body())
+        assertThat(send(3, "GET", ACCESS + "roles", "", "Authorization", ADMIN_KEY_HEADER)
+                        .body())
                 .contains("before")
                 .doesNotContain("after");
     }
@@ -139,12 +142,12 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         String fay = basic("fay", PASSWORD);
         JsonObject narrow = new JsonObject().put("roles", new JsonArray(List.of("narrow")));
         for (int id : ALL) {
-            put(1, ACCESS + "users/fay", user("wide"), BY_KEY);
+            put(1, ACCESS + "users/fay", user("wide"), ADMIN_KEY_HEADER);
             sync(id);
             assertThat(send(id, "POST", ACCESS + "tokens", requestBody, "Authorization", fay)
                             .statusCode())
                     .isEqualTo(201);
-            put(1, ACCESS + "users/fay", narrow, BY_KEY);
+            put(1, ACCESS + "users/fay", narrow, ADMIN_KEY_HEADER);
             assertThat(send(id, "POST", ACCESS + "tokens", requestBody, "Authorization", fay)
                             .statusCode())
                     .isEqualTo(403);
@@ -164,7 +167,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     void every_server_filters_listings_by_read_permission(String list) throws Exception {
         String dan = "Bearer " + token("dan", "read orders/db/").getString("token");
         for (String key : List.of("db/url", "hidden")) {
-            assertThat(status(2, "PUT", KEYS + key, BY_KEY)).isIn(200, 201);
+            assertThat(status(2, "PUT", KEYS + key, ADMIN_KEY_HEADER)).isIn(200, 201);
         }
         for (int id : ALL) {
             sync(id);
@@ -224,7 +227,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
 
     private List<JsonObject> records(int id, String target) {
         JsonArray records = new JsonObject(
-                        send(id, "GET", ACCESS + "audit?target=" + target, "", "Authorization", BY_KEY)
+                        send(id, "GET", ACCESS + "audit?target=" + target, "", "Authorization", ADMIN_KEY_HEADER)
                                 .body())
                 .getJsonArray("records");
         return records.stream().map(JsonObject.class::cast).toList();
@@ -324,7 +327,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
     @ValueSource(strings = {"super", "x509", "sasl", "world"})
     @Tag("access-42")
     void self_asserted_identity_fails_authentication(String scheme) throws Exception {
-        expectRefusal(2, scheme, "ann");
+        expectAuthFailed(2, scheme, "ann");
     }
 
     @Test

@@ -46,7 +46,7 @@ class RestoredClusterTest {
         ZooKeeper client;
         long seen;
         JsonObject token;
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, dir.resolve("old"), settings);
             client = EmbeddedNodes.connected(clients);
             client.register(event -> {
@@ -66,7 +66,7 @@ class RestoredClusterTest {
         }
         new BackupRestore(line -> {})
                 .run(file, dir.resolve("new"), dir.resolve("new"), new BackupRestore.Options(null, false, true));
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, dir.resolve("new"), settings);
             Waiting.get(expired);
             client.close();

@@ -71,13 +71,13 @@ class StockClientRolesTest {
             client.stop()
             """;
 
-    private final EmbeddedNodes nodes = EmbeddedNodes.alone();
+    private final EmbeddedNodes nodes = EmbeddedNodes.standalone();
     private final int securePort = Ports.free();
 
     @BeforeEach
     void start() throws Exception {
-        TestCertificate server = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost");
-        TestCertificate robot = TestCertificate.make(dir, "robot", "dns:robot");
+        TestCertificate server = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
+        TestCertificate robot = TestCertificate.create(dir, "robot", "dns:robot");
         Path zooCfg = Files.writeString(dir.resolve("zoo.cfg"), """
                 dataDir=%s
                 clientPort=%d

@@ -43,7 +43,7 @@ public abstract class ThreeServerTestBase {
     protected static final String PASSWORD = "correct horse";
     protected static final String ACCESS = "/api/v1/access/";
     protected static final String KEYS = "/api/v1/namespaces/orders/keys/";
-    protected static final String BY_KEY = "Bearer the administrator's own key";
+    protected static final String ADMIN_KEY_HEADER = "Bearer the administrator's own key";
 
     private final Map<Integer, Map<Setting<?>, String>> settings = new TreeMap<>();
     private Path dir;
@@ -61,7 +61,7 @@ public abstract class ThreeServerTestBase {
         for (int id : ALL) {
             Map<Setting<?>, String> all = new HashMap<>(settings(id, directory));
             all.put(Settings.CLIENT_PORT, Integer.toString(Ports.free()));
-            all.put(Settings.HTTP_ADMIN_KEY, BY_KEY.substring("Bearer ".length()));
+            all.put(Settings.HTTP_ADMIN_KEY, ADMIN_KEY_HEADER.substring("Bearer ".length()));
             settings.put(id, all);
             start(id);
         }
@@ -69,7 +69,9 @@ public abstract class ThreeServerTestBase {
         assertThat(nodes.http(1, "PUT", KEYS + "first").statusCode()).isEqualTo(201);
         until(
                 "all servers have said that they know users",
-                () -> put(1, ACCESS + "users/ann", user("admin"), BY_KEY).statusCode() == 200);
+                () -> put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER)
+                                .statusCode()
+                        == 200);
         role("anonymous");
         for (int id : ALL) {
             sync(id);
@@ -95,7 +97,7 @@ public abstract class ThreeServerTestBase {
     }
 
     protected final int leader() {
-        return json(send(1, "GET", "/api/v1/cluster", "", "Authorization", BY_KEY))
+        return json(send(1, "GET", "/api/v1/cluster", "", "Authorization", ADMIN_KEY_HEADER))
                 .getInteger("leader");
     }
 
@@ -157,8 +159,11 @@ public abstract class ThreeServerTestBase {
 
     /** Sets a role's rules on server 1. */
     protected final void role(String name, String... rules) {
-        HttpResponse<String> response =
-                put(1, ACCESS + "roles/" + name, new JsonObject().put("rules", new JsonArray(List.of(rules))), BY_KEY);
+        HttpResponse<String> response = put(
+                1,
+                ACCESS + "roles/" + name,
+                new JsonObject().put("rules", new JsonArray(List.of(rules))),
+                ADMIN_KEY_HEADER);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     }
 
@@ -166,7 +171,7 @@ public abstract class ThreeServerTestBase {
     protected final JsonObject token(String name, String... rules) {
         role("of-" + name, rules);
         JsonObject requestBody = new JsonObject().put("name", name).put("roles", new JsonArray(List.of("of-" + name)));
-        return json(send(1, "POST", ACCESS + "tokens", requestBody.encode(), "Authorization", BY_KEY));
+        return json(send(1, "POST", ACCESS + "tokens", requestBody.encode(), "Authorization", ADMIN_KEY_HEADER));
     }
 
     /** Waits until the server has applied all acknowledged writes. */
@@ -194,7 +199,7 @@ public abstract class ThreeServerTestBase {
     }
 
     /** Asserts that a client with these credentials gets AuthFailed, and so does not retry. */
-    protected final void expectRefusal(int id, String scheme, String credentials) throws Exception {
+    protected final void expectAuthFailed(int id, String scheme, String credentials) throws Exception {
         CompletableFuture<Void> authFailed = new CompletableFuture<>();
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + clientPort(id), 40_000, event -> {
             if (event.getState() == KeeperState.AuthFailed) {

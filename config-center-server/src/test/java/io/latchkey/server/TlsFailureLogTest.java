@@ -27,7 +27,7 @@ class TlsFailureLogTest {
 
     @Test
     void every_port_logs_failed_handshakes_with_the_address_and_a_rate_limit(@TempDir Path dir) throws Exception {
-        TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1");
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
         int peers = Ports.free();
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
         settings.put(Settings.CLIENT_TLS_PORT, "0");
@@ -40,7 +40,7 @@ class TlsFailureLogTest {
         try (LogCapture handshakes = new LogCapture(HandshakeFailureLog.class);
                 LogCapture clientPort = new LogCapture(Class.forName("io.latchkey.server.zk.ZkLoop"));
                 LogCapture vertx = new LogCapture(ConnectionBase.class)) {
-            try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+            try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
                 nodes.start(1, settings);
                 failHandshakes(nodes.node(1).httpPort(), handshakes, "the HTTP client");
                 failHandshakes(peers, handshakes, "the peer");

@@ -28,7 +28,7 @@ class TlsOnlyTest {
     Path dir;
 
     private Map<Setting<?>, String> settings(Map<Setting<?>, String> more) throws Exception {
-        TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost");
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
         Map<Setting<?>, String> settings = new HashMap<>(Map.of(
                 Settings.CLIENT_PORT,
                 "none",
@@ -46,7 +46,7 @@ class TlsOnlyTest {
 
     @Test
     void clients_and_four_letter_words_are_served_over_tls() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             Map<Setting<?>, String> settings = settings(Map.of());
             int port = Integer.parseInt(settings.get(Settings.CLIENT_TLS_PORT));
             nodes.start(1, dir.resolve("data"), settings);
@@ -73,7 +73,7 @@ class TlsOnlyTest {
 
     @Test
     void tls_port_in_use_is_reported_with_its_flag() throws Exception {
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone();
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone();
                 java.net.ServerSocket taken = new java.net.ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
             assertThatThrownBy(
@@ -84,7 +84,7 @@ class TlsOnlyTest {
     }
 
     private void assertRejected(Map<Setting<?>, String> more, String... parts) {
-        assertThatThrownBy(() -> EmbeddedNodes.alone().config(1, dir.resolve("data"), settings(more)))
+        assertThatThrownBy(() -> EmbeddedNodes.standalone().config(1, dir.resolve("data"), settings(more)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(parts);
     }
@@ -110,7 +110,7 @@ class TlsOnlyTest {
                 "2281",
                 Settings.CLIENT_TLS_ADDRESS,
                 "10.0.0.7"));
-        assertThat(EmbeddedNodes.alone()
+        assertThat(EmbeddedNodes.standalone()
                         .config(1, dir.resolve("data"), settings)
                         .clients()
                         .port())
@@ -120,7 +120,7 @@ class TlsOnlyTest {
     @Test
     void config_without_any_client_port_is_rejected() {
         assertThatThrownBy(() ->
-                        EmbeddedNodes.alone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
+                        EmbeddedNodes.standalone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
                 .hasMessageContaining("client.tlsPort must be set");
     }
 }

@@ -70,7 +70,7 @@ public final class LiveObjects {
     }
 
     /** Describes the classes that have grown most. */
-    public String most(LiveObjects baseline) {
+    public String largestGrowth(LiveObjects baseline) {
         List<String> names = new ArrayList<>(objects.keySet());
         names.sort((a, b) -> Long.compare(growth(baseline, b), growth(baseline, a)));
         StringBuilder text = new StringBuilder();

@@ -19,7 +19,7 @@ class SequentialInstanceTest {
     @Test
     void a_sequential_curator_instance_is_listed_under_its_id() throws Exception {
         byte[] data = "{\"id\":\"a1\",\"serviceType\":\"DYNAMIC_SEQUENTIAL\"}".getBytes(UTF_8);
-        try (EmbeddedNodes nodes = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, Map.of());
             try (ZooKeeper client = EmbeddedNodes.connected(nodes.node(1).clientPort())) {
                 client.create("/orders", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

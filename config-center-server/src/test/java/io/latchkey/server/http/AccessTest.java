@@ -35,7 +35,7 @@ class AccessTest extends AuthenticatedServerTestBase {
     @Tag("access-28")
     @Tag("access-48")
     void user_without_permissions_gets_no_data_from_any_endpoint() {
-        String unprivileged = somebody("zoe");
+        String unprivileged = createUserWithRules("zoe");
         for (Endpoint endpoint : ApiOperations.ALL) {
             HttpResponse<String> response = call(endpoint, unprivileged);
             assertThat(response.body())
@@ -105,7 +105,7 @@ class AccessTest extends AuthenticatedServerTestBase {
     @Tag("access-24")
     @Tag("access-48")
     void listings_contain_only_readable_entries() {
-        String dan = somebody("dan", "read orders/db/");
+        String dan = createUserWithRules("dan", "read orders/db/");
         assertThat(json(get("/api/v1/namespaces", dan)).encode())
                 .contains("orders")
                 .doesNotContain("billing");
@@ -132,7 +132,7 @@ class AccessTest extends AuthenticatedServerTestBase {
 
     @Test
     void author_is_the_authenticated_user_not_the_author_header() {
-        String eva = somebody("eva", "read orders/", "write orders/");
+        String eva = createUserWithRules("eva", "read orders/", "write orders/");
         HttpResponse<String> done = call(
                 HttpMethod.PUT,
                 "/api/v1/namespaces/orders/keys/eva",
@@ -156,7 +156,7 @@ class AccessTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-21")
     void user_cannot_create_a_token_with_permissions_they_lack() {
-        String fay = somebody("fay", "read orders/");
+        String fay = createUserWithRules("fay", "read orders/");
         JsonObject requestBody = new JsonObject().put("name", "mine").put("roles", new JsonArray(List.of("editor")));
         assertThat(post("/api/v1/access/tokens", requestBody, fay).statusCode()).isEqualTo(403);
         JsonObject own = new JsonObject().put("name", "mine").put("roles", new JsonArray(List.of("of-fay")));
@@ -251,7 +251,7 @@ class AccessTest extends AuthenticatedServerTestBase {
 
     @Test
     void explain_returns_the_decision_and_the_matching_rule() {
-        String ivy = somebody("ivy", "write orders/");
+        String ivy = createUserWithRules("ivy", "write orders/");
         JsonObject explanation = json(get("/api/v1/access/explain?who=ivy&verb=write&target=orders/pool.max", admin));
         assertThat(explanation.getBoolean("allowed")).isTrue();
         assertThat(explanation.getString("because")).isEqualTo("role of-ivy allows: write config:orders");

@@ -21,25 +21,31 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The operations of the HTTP API. */
 public final class ApiOperations {
     /** All operations of a server. These are for inspection; tests invoke them over HTTP. */
-    static final List<Endpoint> ALL = servedWith(StandaloneHttpServer.USUAL);
+    static final List<Endpoint> ALL = servedWith(StandaloneHttpServer.DEFAULT_CONFIG);
 
     private ApiOperations() {}
 
     /** Returns the operations of the API, and those of the adapters that the configuration enables. */
     public static List<Endpoint> servedWith(HttpConfig config) {
         try (StandaloneHttpServer standalone =
-                new StandaloneHttpServer(StandaloneHttpServer.USUAL, new ScriptedEngine())) {
+                new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, new ScriptedEngine())) {
             LocalTreeView view = LocalTreeView.attach(standalone.vertx().getOrCreateContext(), standalone.engine());
             HttpReadTracker reads = new HttpReadTracker(view, new AtomicLong());
             SubscriptionDispatcher hub =
                     new SubscriptionDispatcher(standalone.vertx(), new KeyChangeIndex(), view, reads);
             HttpLoopContext loop = new HttpLoopContext(
-                    config, standalone.parts, view, reads, new KeyIndex(), new AccessStore(), new AccessWriter(view));
+                    config,
+                    standalone.dependencies,
+                    view,
+                    reads,
+                    new KeyIndex(),
+                    new AccessStore(),
+                    new AccessWriter(view));
             List<Endpoint> all = new ArrayList<>(ApiRouter.endpoints(
                     loop, new EventRoutes(hub, new DeliveryTable(() -> 0).anonymous()), null, Buffer.buffer()));
             all.addAll(config.compat()
                     .adapters()
-                    .apply(standalone.parts)
+                    .apply(standalone.dependencies)
                     .create(standalone.vertx(), loop, new SharedPort(standalone.vertx(), 0))
                     .endpoints());
             return all;

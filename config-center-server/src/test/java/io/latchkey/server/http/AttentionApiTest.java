@@ -26,7 +26,7 @@ class AttentionApiTest extends RolloutApiTestBase {
         assertThat(attention("failed", "rollouts", admin))
                 .map(each -> each.getString("state"))
                 .containsExactly("rolled-back", "scheduled");
-        assertThat(attention("failed", "rollouts", somebody("limited", "read failed/min")))
+        assertThat(attention("failed", "rollouts", createUserWithRules("limited", "read failed/min")))
                 .hasSize(1);
 
         Waiting.until("the clock has advanced", () -> System.currentTimeMillis() > endedMs + 1);
@@ -45,7 +45,7 @@ class AttentionApiTest extends RolloutApiTestBase {
         Waiting.until(
                 "both instances reject the value",
                 () -> attention("picky", "rejected", admin).equals(List.of(rejected)));
-        assertThat(attention("picky", "rejected", somebody("outsider", "read picky/min")))
+        assertThat(attention("picky", "rejected", createUserWithRules("outsider", "read picky/min")))
                 .isEmpty();
 
         publish("picky", "max", "3");
@@ -62,7 +62,7 @@ class AttentionApiTest extends RolloutApiTestBase {
         assertThat(objects(ok(get("/api/v1/instances", admin)), "instances"))
                 .map(each -> each.getString("instance") + each.getJsonArray("reads"))
                 .containsExactly("web-1[\"polled\"]");
-        assertThat(ok(get("/api/v1/instances", somebody("other", "read billing/")))
+        assertThat(ok(get("/api/v1/instances", createUserWithRules("other", "read billing/")))
                         .getInteger("total"))
                 .isZero();
     }
@@ -75,7 +75,10 @@ class AttentionApiTest extends RolloutApiTestBase {
                 .map(each -> each.getString("value"))
                 .containsExactly("secret-url", "17");
         assertThat(objects(
-                        ok(post(API + "orders/values", body(keys), somebody("pool", "read orders/pool.max"))),
+                        ok(post(
+                                API + "orders/values",
+                                body(keys),
+                                createUserWithRules("pool", "read orders/pool.max"))),
                         "entries"))
                 .map(each -> each.getString("key"))
                 .containsExactly("pool.max");

@@ -78,8 +78,8 @@ class AuthenticatedClientsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost");
-        robots = TestCertificate.make(dir, "robot", "dns:robot");
+        certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
+        robots = TestCertificate.create(dir, "robot", "dns:robot");
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forClients());
         settings.put(Settings.CLIENT_TLS_AUTHORITY.file(), robots.certificate().toString());
         settings.put(Settings.CLIENT_TLS_CLIENT_AUTH, "want");
@@ -240,7 +240,7 @@ class AuthenticatedClientsTest {
                 .getString("token");
         AtomicLong wallMs = new AtomicLong(System.currentTimeMillis());
         AtomicLong nanos = new AtomicLong();
-        Runnable reaper = AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get);
+        Runnable reaper = AuthenticatedServerTestBase.credentialReaper(server, 0, wallMs::get, nanos::get);
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
                 .header("Authorization", "Bearer " + token)
                 .build();
@@ -342,7 +342,7 @@ class AuthenticatedClientsTest {
                 silent.add(new Socket(InetAddress.getLoopbackAddress(), server.tlsPort()));
             }
             Socket last = silent.get(silent.size() - 1);
-            last.setSoTimeout((int) HttpTestServer.PATIENCE.toMillis());
+            last.setSoTimeout((int) HttpTestServer.REQUEST_TIMEOUT.toMillis());
             assertThat(last.getInputStream().read()).as("closed at once").isEqualTo(-1);
         } finally {
             for (Socket socket : silent) {
@@ -353,7 +353,7 @@ class AuthenticatedClientsTest {
 
     @Test
     void client_that_trusts_another_ca_reports_a_tls_handshake_failure() throws Exception {
-        TestCertificate other = TestCertificate.make(dir, "other", "ip:127.0.0.1");
+        TestCertificate other = TestCertificate.create(dir, "other", "ip:127.0.0.1");
         assertThatThrownBy(() -> LockClient.connect(options(server.tlsPort())
                         .tls(other.certificate())
                         .connectTimeout(Duration.ofSeconds(1))

@@ -65,7 +65,7 @@ abstract class AuthenticatedServerTestBase {
     }
 
     /** Returns a task that expires tokens and browser sign-ins according to the test's clocks. */
-    static Runnable overdue(HttpTestClient server, long idleMs, LongSupplier wallMs, LongSupplier nanos) {
+    static Runnable credentialReaper(HttpTestClient server, long idleMs, LongSupplier wallMs, LongSupplier nanos) {
         CredentialReaper.Limits limits = new CredentialReaper.Limits(idleMs, TokenLifetimePolicy.USUAL.unseenDays());
         return server.onLoop((view, loop) -> new CredentialReaper(view, limits, wallMs, nanos)::sweep);
     }
@@ -79,15 +79,16 @@ abstract class AuthenticatedServerTestBase {
     }
 
     /** Returns the client that the request methods below use. */
-    HttpTestClient door() {
+    HttpTestClient httpClient() {
         return server;
     }
 
     HttpResponse<String> call(HttpMethod method, String path, String body, String... headers) {
-        HttpRequest.Builder request = door().request(path)
+        HttpRequest.Builder request = httpClient()
+                .request(path)
                 .header("Content-Type", "application/json")
                 .method(method.name(), BodyPublishers.ofString(body));
-        return door().send(headers.length == 0 ? request : request.headers(headers));
+        return httpClient().send(headers.length == 0 ? request : request.headers(headers));
     }
 
     HttpResponse<String> put(String path, JsonObject body, String authorization) {
@@ -103,7 +104,7 @@ abstract class AuthenticatedServerTestBase {
     }
 
     /** Creates a user whose role has these rules, and returns the user's {@code Authorization} header. */
-    String somebody(String name, String... rules) {
+    String createUserWithRules(String name, String... rules) {
         JsonObject role = new JsonObject().put("rules", new JsonArray(List.of(rules)));
         assertThat(put("/api/v1/access/roles/of-" + name, role, admin).statusCode())
                 .isEqualTo(200);

@@ -47,7 +47,7 @@ class ChangePipelineEdgesTest {
                     new PendingStores(new GrayRecords(), new RolloutRecords())),
             new UncheckedValueRule());
     private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine, members, capacity);
+            new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine, members, capacity);
 
     @BeforeEach
     void start() {
@@ -62,7 +62,7 @@ class ChangePipelineEdgesTest {
     }
 
     private void otherMemberHasLevel(int level) {
-        server.hears(2, JsonObject.of("role", "FOLLOWING", "dataBytesMax", 4_000_000, "featureLevel", level));
+        server.receiveStatus(2, JsonObject.of("role", "FOLLOWING", "dataBytesMax", 4_000_000, "featureLevel", level));
     }
 
     private static HttpResponse<String> ok(HttpResponse<String> response) {

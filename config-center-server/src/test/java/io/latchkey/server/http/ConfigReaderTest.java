@@ -17,7 +17,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
 
     @BeforeAll
     void open() {
-        http = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine());
+        http = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, server.engine());
     }
 
     @AfterAll
@@ -26,7 +26,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     }
 
     @Override
-    HttpTestClient door() {
+    HttpTestClient httpClient() {
         return http == null ? server : http;
     }
 
@@ -49,7 +49,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     }
 
     private String flushedReads(String caller) {
-        http.writeNotes();
+        http.flushRecords();
         return recordedReads(caller);
     }
 
@@ -59,8 +59,8 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
         write("errors/keys/hidden", "2");
         write("errors/drafts/hidden", "3");
         write("errors/keys/hidden", "4");
-        String partial = somebody("partial", "read errors/public/", "write errors/public/");
-        String writer = somebody("writer", "write errors/");
+        String partial = createUserWithRules("partial", "read errors/public/", "write errors/public/");
+        String writer = createUserWithRules("writer", "write errors/");
 
         for (String caller : List.of(partial, writer)) {
             for (HttpResponse<String> response : List.of(
@@ -78,7 +78,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     void findings_quote_only_supplied_or_readable_values() {
         write("findings/keys/other", "1");
         write("findings/drafts/hidden.json", "{confidential");
-        String writer = somebody("blind", "write findings/");
+        String writer = createUserWithRules("blind", "write findings/");
 
         assertThat(post("findings/releases", "{\"drafts\": true}", writer).body())
                 .doesNotContain("hidden", "confidential");
@@ -90,7 +90,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     @Test
     void a_copy_audits_every_source_key() {
         auditedNamespace("copied");
-        String copier = somebody("copier", "read copied/", "write path:/copy");
+        String copier = createUserWithRules("copier", "read copied/", "write path:/copy");
 
         assertThat(post(
                                 "/api/v1/tree/copy",
@@ -106,7 +106,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     void a_gray_znode_is_audited_as_a_read_of_its_namespace() {
         auditedNamespace("canary");
         post("canary/gray", "{\"percent\": 5, \"changes\": [{\"key\": \"password\", \"value\": \"next\"}]}", admin);
-        String browser = somebody("browser", "read canary/");
+        String browser = createUserWithRules("browser", "read canary/");
 
         assertThat(get("/api/v1/tree?path=/latchkey/gray/canary/1/0", browser).body())
                 .contains("next");
@@ -117,7 +117,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     @Test
     void a_graceful_stop_writes_pending_reads() {
         auditedNamespace("stopping");
-        String reader = somebody("last", "read stopping/");
+        String reader = createUserWithRules("last", "read stopping/");
         assertThat(get(API + "stopping/keys/password", reader).statusCode()).isEqualTo(200);
 
         close();

@@ -81,7 +81,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void revoking_the_parent_of_the_holders_token_releases_the_lock() throws Exception {
-        somebody("locker", "lock orders/");
+        createUserWithRules("locker", "lock orders/");
         JsonObject first = createToken(admin, roles("of-locker"));
         JsonObject second = createToken(bearer(first), roles("of-locker"));
         JsonObject other = createToken(admin, roles("of-locker"));
@@ -104,7 +104,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void password_change_revokes_personal_tokens_but_not_application_tokens() {
-        String ned = somebody("ned", "read orders/");
+        String ned = createUserWithRules("ned", "read orders/");
         JsonObject login = createToken(ned, personal());
         JsonObject derivedLogin = createToken(bearer(login), personal());
         JsonObject application = createToken(bearer(login), roles("of-ned"));
@@ -122,7 +122,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void logout_revokes_derived_personal_tokens_but_not_application_tokens() {
-        String lou = somebody("lou", "read orders/");
+        String lou = createUserWithRules("lou", "read orders/");
         JsonObject login = createToken(lou, personal());
         JsonObject second = createToken(bearer(login), personal());
         JsonObject application = createToken(bearer(login), roles("of-lou"));
@@ -133,14 +133,14 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     @Test
     void reenabling_or_recreating_a_user_does_not_revive_personal_tokens() {
         for (String removal : List.of("disabled", "removed")) {
-            JsonObject login = createToken(somebody("pia", "read orders/"), personal());
+            JsonObject login = createToken(createUserWithRules("pia", "read orders/"), personal());
             if (removal.equals("disabled")) {
                 put(USERS + "pia", new JsonObject().put("disabled", true), admin);
                 put(USERS + "pia", new JsonObject().put("disabled", false), admin);
             } else {
                 call(HttpMethod.DELETE, USERS + "pia", "", "Authorization", admin);
             }
-            String again = somebody("pia", "read orders/");
+            String again = createUserWithRules("pia", "read orders/");
             assertThat(status(login)).as(removal).isEqualTo(401);
             assertThat(get("/api/v1/namespaces", again).statusCode()).isEqualTo(200);
         }
@@ -148,7 +148,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void disabled_users_application_tokens_are_listed_and_optionally_revoked() {
-        String rob = somebody("rob", "read orders/");
+        String rob = createUserWithRules("rob", "read orders/");
         JsonObject kept = createToken(rob, roles("of-rob"));
         JsonObject derived = createToken(bearer(kept), roles("of-rob"));
         JsonObject disabled = json(put(USERS + "rob", new JsonObject().put("disabled", true), admin));
@@ -159,7 +159,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         assertThat(disabled.getJsonArray("tokens")).isEmpty();
         assertThat(List.of(status(kept), status(derived))).containsExactly(401, 401);
 
-        JsonObject more = createToken(somebody("sam", "read orders/"), roles("of-sam"));
+        JsonObject more = createToken(createUserWithRules("sam", "read orders/"), roles("of-sam"));
         assertThat(call(HttpMethod.DELETE, USERS + "sam?withTokens=yes", "", "Authorization", admin)
                         .statusCode())
                 .isEqualTo(400);
@@ -252,8 +252,8 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-64")
     void sign_out_revokes_a_users_sessions_cookies_and_personal_tokens() throws Exception {
-        String max = somebody("max", "read orders/", "lock orders/");
-        String other = somebody("mia", "lock orders/");
+        String max = createUserWithRules("max", "read orders/", "lock orders/");
+        String other = createUserWithRules("mia", "lock orders/");
         JsonObject login = createToken(max, personal());
         JsonObject application = createToken(max, roles("of-max"));
         JsonObject credentials = new JsonObject().put("user", "max").put("password", PASSWORD);
@@ -301,15 +301,16 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-58")
     void token_list_reports_orphaned_tokens_and_last_use() {
-        String zed = somebody("zed", "read orders/");
+        String zed = createUserWithRules("zed", "read orders/");
         JsonObject left = createToken(zed, roles("of-zed"));
         JsonObject used = createToken(admin, roles("viewer"));
-        try (StandaloneHttpServer standalone = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
+        try (StandaloneHttpServer standalone =
+                new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, server.engine())) {
             assertThat(standalone
                             .send(standalone.request("/api/v1/namespaces").header("Authorization", bearer(used)))
                             .statusCode())
                     .isEqualTo(200);
-            standalone.writeNotes();
+            standalone.flushRecords();
         }
         put(USERS + "zed", new JsonObject().put("disabled", true), admin);
         JsonObject gone = json(get(TOKENS + "?makerGone=true", admin));

@@ -17,8 +17,8 @@ class EditorsApiTest extends AuthenticatedServerTestBase {
 
     @BeforeAll
     void createUsers() {
-        ben = somebody("ben", "write orders/db/");
-        reader = somebody("reader", "read orders/");
+        ben = createUserWithRules("ben", "write orders/db/");
+        reader = createUserWithRules("reader", "read orders/");
     }
 
     private HttpResponse<String> open(String window, String authorization) {

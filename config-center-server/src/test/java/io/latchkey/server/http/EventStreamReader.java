@@ -92,12 +92,12 @@ final class EventStreamReader implements AutoCloseable {
     }
 
     /** Returns the ID of the next heartbeat. */
-    String nextBeat() {
+    String nextHeartbeatId() {
         return read(true).id();
     }
 
     private Event read(boolean heartbeats) {
-        long deadline = System.nanoTime() + HttpTestClient.PATIENCE.toNanos(); // heartbeats do not extend it
+        long deadline = System.nanoTime() + HttpTestClient.REQUEST_TIMEOUT.toNanos(); // heartbeats do not extend it
         String type = "";
         String id = "";
         String data = "";

@@ -34,7 +34,7 @@ class EventStreamTest {
     @BeforeEach
     void start() {
         server = new HttpTestServer();
-        server.byHttp1();
+        server.useHttp1();
         server.namespace("app");
     }
 
@@ -182,8 +182,8 @@ class EventStreamTest {
         server.close();
         ScriptedEngine shortHistory = new ScriptedEngine(new HistoryLimits(10, 100_000, 2));
         shortHistory.serve();
-        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, shortHistory);
-        server.byHttp1();
+        server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, shortHistory);
+        server.useHttp1();
         server.namespace("app");
         String first;
         try (EventStreamReader events = open("")) {
@@ -293,16 +293,16 @@ class EventStreamTest {
         server.close();
         HttpLimits fastHeartbeat = new HttpLimits(100, 2, 20, 600_000, 300_000, 1_000_000, 64 << 20);
         server = new StandaloneHttpServer(
-                StandaloneHttpServer.USUAL.withLimits(fastHeartbeat), ScriptedEngine.serving());
-        server.byHttp1();
+                StandaloneHttpServer.DEFAULT_CONFIG.withLimits(fastHeartbeat), ScriptedEngine.serving());
+        server.useHttp1();
         try (EventStreamReader events = EventStreamReader.open(server, "later", "")) {
-            String heartbeatId = events.nextBeat();
+            String heartbeatId = events.nextHeartbeatId();
             assertThat(heartbeatId).matches("\\d+");
             server.namespace("later");
             server.publish("later", "key", "v");
             assertThat(events.next().data().getString("key")).isEqualTo("key");
             try (EventStreamReader second = EventStreamReader.open(server, "later", "")) {
-                assertThat(second.nextBeat()).isNotEmpty();
+                assertThat(second.nextHeartbeatId()).isNotEmpty();
                 assertThat(server.get("/api/v1/namespaces/later/events").statusCode())
                         .isEqualTo(503);
             }

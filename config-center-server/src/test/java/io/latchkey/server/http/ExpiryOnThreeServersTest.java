@@ -73,7 +73,7 @@ class ExpiryOnThreeServersTest {
         for (HttpTestServer server : servers) {
             AtomicLong wallMs = new AtomicLong(System.currentTimeMillis());
             clocks.add(wallMs);
-            reapers.add(AuthenticatedServerTestBase.overdue(server, 0, wallMs::get, nanos::get));
+            reapers.add(AuthenticatedServerTestBase.credentialReaper(server, 0, wallMs::get, nanos::get));
         }
         HttpRequest open = servers.get(1)
                 .request("/api/v1/namespaces/orders/events")

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The alerts in {@code /readyz?verbose}. */
 class HealthTest {
     private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving());
+            new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, ScriptedEngine.serving());
 
     @AfterEach
     void stop() {
@@ -25,7 +25,7 @@ class HealthTest {
     }
 
     private void receiveClockSkew(long aheadMs) {
-        server.hears(2, new JsonObject().put("role", "LEADING").put("clockMs", WallClock.nowMs() + aheadMs));
+        server.receiveStatus(2, new JsonObject().put("role", "LEADING").put("clockMs", WallClock.nowMs() + aheadMs));
     }
 
     @Test
@@ -36,13 +36,13 @@ class HealthTest {
         assertThat(server.get("/metrics").body()).containsPattern("latchkey_clock_difference_seconds 1764\\d\\d");
         receiveClockSkew(0);
         assertThat(alerts()).isEqualTo("[]");
-        server.hears(2, new JsonObject().put("role", "LEADING")); // the status of an earlier release
+        server.receiveStatus(2, new JsonObject().put("role", "LEADING")); // the status of an earlier release
         assertThat(alerts()).isEqualTo("[]");
     }
 
     @Test
     void raised_alerts_appear_in_readyz() {
-        server.parts.alerts().raise("audit", "cannot write the audit log");
+        server.dependencies.alerts().raise("audit", "cannot write the audit log");
         assertThat(alerts()).isEqualTo("[\"cannot write the audit log\"]");
     }
 }

@@ -41,7 +41,8 @@ class Http2Test {
 
     private static StandaloneHttpServer serve(int connectionsMax) {
         HttpLimits limits = new HttpLimits(connectionsMax, STREAMS_MAX, 5_000, 600_000, 300_000, 1_000_000, 64 << 20);
-        return new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(limits), ScriptedEngine.serving());
+        return new StandaloneHttpServer(
+                StandaloneHttpServer.DEFAULT_CONFIG.withLimits(limits), ScriptedEngine.serving());
     }
 
     @AfterEach
@@ -155,7 +156,7 @@ class Http2Test {
                 }
             });
             stream.resume();
-            end.get(HttpTestServer.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            end.get(HttpTestServer.REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(total.get()).isLessThan(9_000_000);
         } finally {
             client.close().toCompletionStage().toCompletableFuture().join();

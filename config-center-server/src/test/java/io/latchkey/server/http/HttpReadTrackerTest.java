@@ -80,7 +80,7 @@ class HttpReadTrackerTest {
     void waiting_read_fails_when_the_leader_is_lost() {
         exposedZxid.set(engine.status().committedZxid() + 1);
         Future<DataTree> tree = onLoop(reads::tree);
-        engine.lose();
+        engine.loseLeader();
         CompletableFuture<DataTree> result = tree.toCompletionStage().toCompletableFuture();
         assertThatThrownBy(result::join)
                 .isInstanceOf(CompletionException.class)

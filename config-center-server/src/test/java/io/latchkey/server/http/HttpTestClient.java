@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 /** An HTTP client for an in-process server, with direct access to the server's tree. */
 abstract class HttpTestClient implements AutoCloseable {
     static final HttpResponse.BodyHandler<String> TEXT = BodyHandlers.ofString();
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(5);
 
     private HttpClient client = CheckedHttpClient.create();
 
@@ -48,7 +48,7 @@ abstract class HttpTestClient implements AutoCloseable {
     public abstract void close();
 
     /** Switches to HTTP/1.1. By default, the JDK's client upgrades to HTTP/2. */
-    void byHttp1() {
+    void useHttp1() {
         client = CheckedHttpClient.create(options -> options.version(HttpClient.Version.HTTP_1_1));
     }
 
@@ -61,7 +61,7 @@ abstract class HttpTestClient implements AutoCloseable {
     }
 
     HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(uri(path)).timeout(PATIENCE);
+        return HttpRequest.newBuilder(uri(path)).timeout(REQUEST_TIMEOUT);
     }
 
     HttpResponse<String> send(HttpRequest.Builder request) {
@@ -129,7 +129,7 @@ abstract class HttpTestClient implements AutoCloseable {
         engine().subscribe(listener);
         assertThat(engine().submit(submission, new ReplyTo(listener, "test"))).isTrue();
         Result result = committed
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join()
                 .result();
         engine().unsubscribe(listener);
@@ -144,7 +144,8 @@ abstract class HttpTestClient implements AutoCloseable {
         CompletableFuture<DataTree> tree = new CompletableFuture<>();
         Subscriber listener = batch -> tree.complete(batch.tree());
         engine().subscribe(listener);
-        DataTree now = tree.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        DataTree now =
+                tree.orTimeout(REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         engine().unsubscribe(listener);
         return now;
     }

@@ -20,7 +20,7 @@ final class HttpTestServer extends HttpTestClient {
 
     /** @param more settings in addition to the ports */
     HttpTestServer(Map<Setting<?>, String> more) {
-        this(EmbeddedNodes.alone(), 1);
+        this(EmbeddedNodes.standalone(), 1);
         Map<Setting<?>, String> settings = new HashMap<>(Map.of(Settings.ENGINE_EVENT_LOOPS, "2"));
         settings.putAll(more);
         try {

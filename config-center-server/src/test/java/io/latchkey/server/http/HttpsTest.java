@@ -45,8 +45,8 @@ class HttpsTest {
     @Test
     @Tag("access-38")
     void https_supports_http2_expiry_alerts_client_certificates_and_secure_cookies() throws Exception {
-        TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost", DAYS);
-        TestCertificate robots = TestCertificate.make(dir, "robot", "dns:robot"); // a self-signed client
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost", DAYS);
+        TestCertificate robots = TestCertificate.create(dir, "robot", "dns:robot"); // a self-signed client
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
         settings.put(Settings.HTTP_TLS_AUTHORITY.file(), robots.certificate().toString());
         settings.put(Settings.HTTP_STRICT_SECONDS, "0");

@@ -42,11 +42,11 @@ class IdleConnectionsTest {
     private static StandaloneHttpServer serve(int idleTimeoutMs, @Nullable ServerTls tls) {
         HttpLimits limits = new HttpLimits(CONNECTIONS_MAX, 2, 1, idleTimeoutMs, 20_000, 1_000_000, 64 << 20);
         return new StandaloneHttpServer(
-                StandaloneHttpServer.USUAL.withTls(tls).withLimits(limits), ScriptedEngine.serving());
+                StandaloneHttpServer.DEFAULT_CONFIG.withTls(tls).withLimits(limits), ScriptedEngine.serving());
     }
 
     private ServerTls tls() throws Exception {
-        TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1");
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
         return ServerTls.load(new ServerTls.Config(certificate.inPem(), null, ClientAuth.NONE));
     }
 
@@ -95,7 +95,7 @@ class IdleConnectionsTest {
             for (int i = 0; i < CONNECTIONS_MAX + ConnectionGate.RESERVE; i++) {
                 connect(server);
             }
-            server.byHttp1();
+            server.useHttp1();
 
             assertThat(server.get("/api/v1/namespaces").statusCode()).isEqualTo(503);
             for (String path : List.of("/livez", "/readyz", "/metrics", "/api/v1/cluster")) {

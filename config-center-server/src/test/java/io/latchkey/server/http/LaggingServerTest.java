@@ -22,7 +22,7 @@ class LaggingServerTest {
     void token_revoked_on_another_server_cannot_administer_on_a_lagging_one() {
         ScriptedEngine engine = new ScriptedEngine();
         engine.serve();
-        try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine)) {
+        try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine)) {
             String root = AuthenticatedServerTestBase.basic("root", AuthenticatedServerTestBase.PASSWORD);
             assertThat(createRoot(server).statusCode()).isEqualTo(200);
             JsonObject requestBody =
@@ -47,16 +47,16 @@ class LaggingServerTest {
     void user_creation_is_rejected_until_every_server_supports_users() {
         ClusterMembers both = new ClusterMembers(QuorumConfig.majorityOf(1, 2));
         ClusterCapacity capacity = new ClusterCapacity(MemoryBudget.ofProcess());
-        try (StandaloneHttpServer server =
-                new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving(), both, capacity)) {
+        try (StandaloneHttpServer server = new StandaloneHttpServer(
+                StandaloneHttpServer.DEFAULT_CONFIG, ScriptedEngine.serving(), both, capacity)) {
             JsonObject older = new JsonObject().put("role", "FOLLOWING").put("serving", true);
             for (int i = 0; i < 2; i++) {
                 HttpResponse<String> early = createRoot(server);
                 assertThat(early.statusCode()).isEqualTo(409);
                 assertThat(json(early).getString("detail")).contains("start or upgrade server 2");
-                server.hears(2, older); // the first attempt had no status from server 2
+                server.receiveStatus(2, older); // the first attempt had no status from server 2
             }
-            server.hears(2, older.copy().put("users", true));
+            server.receiveStatus(2, older.copy().put("users", true));
             assertThat(createRoot(server).statusCode()).isEqualTo(200);
         }
     }

@@ -4,7 +4,7 @@ import static io.latchkey.server.http.HttpTestServer.bytes;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.http.ScriptedEngine.Course;
+import io.latchkey.server.http.ScriptedEngine.SubmissionOutcome;
 import io.latchkey.server.http.locks.PendingLockRequest;
 import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
@@ -32,7 +32,7 @@ class LeaderlessTest {
 
     private StandaloneHttpServer withRequestTimeout(int ms) {
         HttpLimits limits = new HttpLimits(100, 10, 600_000, 1_000_000, ms, 1_000_000, 64 << 20);
-        return new StandaloneHttpServer(StandaloneHttpServer.USUAL.withLimits(limits), engine);
+        return new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG.withLimits(limits), engine);
     }
 
     @AfterEach
@@ -66,10 +66,10 @@ class LeaderlessTest {
     void overloaded_engine_returns_503_and_changes_nothing() {
         engine.serve();
         server.namespace("app");
-        engine.setCourse(Course.REFUSED);
+        engine.setOutcome(SubmissionOutcome.REJECTED);
         assertUnavailable(server.put(KEY, "x"), 503, "overloaded");
         assertUnavailable(server.get(KEY + "?consistency=linearizable"), 503, "overloaded");
-        engine.setCourse(Course.COMMITTED);
+        engine.setOutcome(SubmissionOutcome.COMMITTED);
         assertThat(server.get(KEY).statusCode()).isEqualTo(404);
     }
 
@@ -95,7 +95,7 @@ class LeaderlessTest {
     void request_timeout_returns_504_with_an_unknown_outcome_for_writes() {
         engine.serve();
         server.namespace("app");
-        engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
+        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
         server.close();
         server = withRequestTimeout(300);
         assertUnavailable(server.put(KEY, "x"), 504, "outcome-unknown");
@@ -106,11 +106,11 @@ class LeaderlessTest {
     void leader_loss_during_a_write_returns_504_with_an_unknown_outcome() {
         engine.serve();
         server.namespace("app");
-        engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
+        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
         CompletableFuture<HttpResponse<String>> put = server.client()
                 .sendAsync(server.request(KEY).PUT(HttpTestServer.body("x")).build(), HttpTestServer.TEXT);
         engine.awaitSubmission();
-        engine.lose();
+        engine.loseLeader();
         assertUnavailable(put.join(), 504, "outcome-unknown");
     }
 
@@ -120,12 +120,12 @@ class LeaderlessTest {
         engine.serve();
         JsonObject acquire =
                 new JsonObject().put("lease", lease()).put("attempt", "1").put("waitMs", 1_000);
-        engine.setCourse(Course.TAKEN_AND_NEVER_ANSWERED);
+        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
         CompletableFuture<HttpResponse<String>> failed = post("/api/v1/locks/acquire/report", acquire);
         engine.awaitSubmission();
-        engine.lose();
+        engine.loseLeader();
         assertUnavailable(failed.join(), 504, "outcome-unknown");
-        engine.setCourse(Course.COMMITTED);
+        engine.setOutcome(SubmissionOutcome.COMMITTED);
         engine.serve();
 
         assertThat(post("/api/v1/locks/acquire/report", acquire).join().statusCode())
@@ -161,7 +161,7 @@ class LeaderlessTest {
         try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             server.publish("app", "key", "live");
             assertThat(events.next().data().getString("value")).isEqualTo("live");
-            engine.lose();
+            engine.loseLeader();
             engine.commitElsewhere(new Request.SetData("/config/app/key", bytes("meanwhile"), -1));
             engine.serve();
             assertThat(events.next().data().getString("value")).isEqualTo("meanwhile");

@@ -91,8 +91,8 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void another_user_cannot_use_a_lease() {
-        String owner = somebody("owner", "lock shop/");
-        String other = somebody("other", "lock shop/");
+        String owner = createUserWithRules("owner", "lock shop/");
+        String other = createUserWithRules("other", "lock shop/");
         String lease = lease(owner, LONG_MS);
 
         assertThat(keepAlive(other, lease)).isEqualTo(403);
@@ -109,13 +109,14 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
         LeaseCredentials old = new LeaseCredentials(17, new byte[16]);
         server.submit(new Request.OpenSession(old.sessionId(), old.password(), LONG_MS));
 
-        assertThat(keepAlive(somebody("first", "lock shop/"), old.encode())).isEqualTo(200);
+        assertThat(keepAlive(createUserWithRules("first", "lock shop/"), old.encode()))
+                .isEqualTo(200);
         assertThat(keepAlive(admin, old.encode())).isEqualTo(403);
     }
 
     @Test
     void enabling_a_user_again_does_not_revive_the_lease() throws Exception {
-        String user = somebody("returning", "lock shop/");
+        String user = createUserWithRules("returning", "lock shop/");
         String lease = lease(user, LONG_MS);
         long session = Objects.requireNonNull(LeaseCredentials.decode(lease)).sessionId();
 
@@ -133,7 +134,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-19")
     void revoked_lease_releases_its_locks_early_once_a_local_holder_is_notified() throws Exception {
-        String user = somebody("reading", "lock shop/");
+        String user = createUserWithRules("reading", "lock shop/");
         long start = System.nanoTime();
         String lease = lease(user, LONG_MS);
         assertThat(acquire(user, lease, "shop/read")).isEqualTo(200);
@@ -152,7 +153,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @ValueSource(booleans = {false, true})
     void the_holder_confirms_the_loss_by_deleting_the_revoked_lease(boolean withCredential) {
         String name = "confirming-" + withCredential;
-        String user = somebody(name, "lock shop/");
+        String user = createUserWithRules(name, "lock shop/");
         String lease = lease(user, LONG_MS);
         String[] headers = withCredential ? new String[] {"Authorization", user} : new String[0];
         assertThat(acquire(user, lease, "shop/" + name)).isEqualTo(200);
@@ -176,7 +177,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @Tag("access-19")
     void revoked_lease_keeps_its_locks_for_the_ttl_if_the_holder_is_not_notified(boolean disconnects) throws Exception {
         String name = "silent-" + disconnects;
-        String user = somebody(name, "lock shop/");
+        String user = createUserWithRules(name, "lock shop/");
         String lease = lease(user, SHORT_MS);
         assertThat(acquire(user, lease, "shop/" + name)).isEqualTo(200);
 

@@ -446,7 +446,8 @@ class LockApiTest {
     void waiting_requests_above_the_limit_get_503() throws Exception {
         String holder = lease();
         String token = held(acquire("crowd", withLease(holder))).getString("token");
-        try (StandaloneHttpServer limited = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine())) {
+        try (StandaloneHttpServer limited =
+                new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, server.engine())) {
             List<CompletableFuture<HttpResponse<String>>> waiters = new ArrayList<>();
             List<String> leases = new ArrayList<>();
             for (int i = 0; i < StandaloneHttpServer.WAITS_MAX; i++) {

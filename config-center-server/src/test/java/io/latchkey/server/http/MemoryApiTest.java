@@ -14,7 +14,7 @@ class MemoryApiTest {
     private static final String VALUE = "x".repeat(10_000);
 
     private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving());
+            new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, ScriptedEngine.serving());
 
     @BeforeEach
     void fill() {

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class MemoryLimitsTest {
     private static final int BYTES_MAX = 100_000;
 
-    private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL.withMemory(4 * BYTES_MAX), ScriptedEngine.serving());
+    private final StandaloneHttpServer server = new StandaloneHttpServer(
+            StandaloneHttpServer.DEFAULT_CONFIG.withMemory(4 * BYTES_MAX), ScriptedEngine.serving());
 
     @Test
     void total_size_of_in_flight_request_bodies_is_bounded() throws IOException {

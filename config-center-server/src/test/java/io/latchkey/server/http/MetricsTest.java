@@ -167,7 +167,7 @@ class MetricsTest {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, true));
-        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
+        server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine);
         assertThat(metrics())
                 .containsEntry("latchkey_disk_free_bytes", 5_000.0)
                 .containsEntry("latchkey_read_only", 1.0);
@@ -178,7 +178,7 @@ class MetricsTest {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, false, 17_000, true));
-        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
+        server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine);
         assertThat(metrics())
                 .containsEntry("latchkey_disk_write_seconds", 17.0)
                 .containsEntry("latchkey_disk_hangs", 1.0);
@@ -211,7 +211,7 @@ class MetricsTest {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
         engine.setDisk(new DiskStatus(5_000, true));
-        server = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine);
+        server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine);
         String text = server.get("/metrics").body();
         Set<String> available = new HashSet<>(Set.of(
                 "latchkey_http_certificate_expiry_seconds", "latchkey_certificate_expiry_seconds")); // only with TLS

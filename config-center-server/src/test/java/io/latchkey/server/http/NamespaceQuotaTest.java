@@ -38,12 +38,12 @@ class NamespaceQuotaTest {
             new QuotaRule(true),
             new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), new PendingStores()));
     private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine, members, capacity);
+            new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine, members, capacity);
 
     @BeforeEach
     void reportSmallHeap() {
         engine.serve();
-        server.hears(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 4_000_000));
+        server.receiveStatus(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 4_000_000));
     }
 
     @AfterEach
@@ -162,7 +162,7 @@ class NamespaceQuotaTest {
         server.publish("wild", "folder", "1");
         server.publish("wild", "folder/a", "1");
         fill(0);
-        server.hears(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 3_000_000));
+        server.receiveStatus(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 3_000_000));
         assertThat(alerts()).contains("drafts: writes that add data to it are rejected");
         assertThat(server.put(NS + "wild/keys/folder/a", "2").statusCode()).isEqualTo(409);
         assertThat(server.delete(NS + "wild/keys/folder").statusCode()).isEqualTo(200);

@@ -218,7 +218,7 @@ class OidcSignInTest {
     void group_change_updates_roles_of_existing_sessions_which_later_expire() {
         AtomicLong elapsedMs = new AtomicLong();
         long startMs = System.currentTimeMillis();
-        Runnable reaper = AuthenticatedServerTestBase.overdue(
+        Runnable reaper = AuthenticatedServerTestBase.credentialReaper(
                 server, 0, () -> startMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
         String before = cookie(signIn("eda", "dev", CLIENT, key), "latchkey-session");
         assertThat(me(before).getJsonArray("roles")).containsExactly("editor");

@@ -94,8 +94,8 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-59")
     void user_cannot_approve_a_draft_written_under_a_linked_account() {
-        String ivy = somebody("ivy", "read till/", "write till/");
-        String joe = somebody("joe", "read till/", "write till/");
+        String ivy = createUserWithRules("ivy", "read till/", "write till/");
+        String joe = createUserWithRules("joe", "read till/", "write till/");
         server.put(TILL + "/keys/limit", "100", "Authorization", admin);
         put(TILL + "/settings", new JsonObject().put("review", true), admin);
         String browser = signIn("17", "ivy@corp.example", Map.of());
@@ -138,7 +138,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
     @Tag("access-59")
     void accounts_are_linked_by_username_and_verified_email() {
         for (String name : List.of("kay", "lee", "meg")) {
-            somebody(name);
+            createUserWithRules(name);
         }
         Map<String, Object> kay = Map.of("email", "Kay@corp.example", "email_verified", true);
         assertThat(nameOf(signIn("21", "u4711", kay))).isEqualTo("u4711");
@@ -178,7 +178,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-64")
     void sign_out_applies_to_all_linked_accounts() {
-        somebody("ned", "read orders/");
+        createUserWithRules("ned", "read orders/");
         String browser = signIn("31", "ned", Map.of());
         JsonObject token = personalToken(browser);
         assertThat(status(token)).isEqualTo(200);
@@ -211,7 +211,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         }
         AtomicLong elapsedMs = new AtomicLong();
         long startMs = System.currentTimeMillis();
-        Runnable reaper = overdue(
+        Runnable reaper = credentialReaper(
                 server, 0, () -> startMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
         reaper.run();
         elapsedMs.set(7 * DAY_MS);

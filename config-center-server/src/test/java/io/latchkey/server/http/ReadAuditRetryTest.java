@@ -39,7 +39,7 @@ class ReadAuditRetryTest {
         FullOnce leader = new FullOnce();
         ScriptedEngine engine = new ScriptedEngine(HistoryLimits.DEFAULT, leader);
         engine.serve();
-        try (StandaloneHttpServer http = new StandaloneHttpServer(StandaloneHttpServer.USUAL, engine)) {
+        try (StandaloneHttpServer http = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine)) {
             http.publish("payments", "password", "confidential");
             http.send(http.request("/api/v1/namespaces/payments/settings")
                     .header("Content-Type", "application/json")
@@ -48,9 +48,9 @@ class ReadAuditRetryTest {
             engine.commitElsewhere(ConfigTree.createInternalNode(AUDIT, null));
             http.get("/api/v1/namespaces/payments/keys/password");
 
-            assertThat(catchThrowable(http::writeNotes)).hasStackTraceContaining("QUOTA_EXCEEDED");
-            http.writeNotes();
-            http.writeNotes();
+            assertThat(catchThrowable(http::flushRecords)).hasStackTraceContaining("QUOTA_EXCEEDED");
+            http.flushRecords();
+            http.flushRecords();
 
             assertThat(leader.records).hasSize(2).allMatch(record -> record.contains("password"));
         }

@@ -28,7 +28,7 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
 
     @BeforeAll
     void open() {
-        http = new StandaloneHttpServer(StandaloneHttpServer.USUAL, server.engine());
+        http = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, server.engine());
     }
 
     @AfterAll
@@ -37,12 +37,12 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
     }
 
     @Override
-    HttpTestClient door() {
+    HttpTestClient httpClient() {
         return http == null ? server : http;
     }
 
     private List<String> reads(String user) {
-        http.writeNotes();
+        http.flushRecords();
         return json(get("/api/v1/access/audit?action=read&who=" + user, admin)).getJsonArray("records").stream()
                 .map(JsonObject.class::cast)
                 .map(record -> String.join(
@@ -58,8 +58,8 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
     void allowed_and_denied_reads_of_an_audited_namespace_are_recorded_once() throws Exception {
         String settings = "/api/v1/namespaces/orders/settings";
         put(settings, new JsonObject().put("auditReads", false), admin);
-        String rita = somebody("rita", "read orders/", "read billing/");
-        String sam = somebody("sam", "read billing/");
+        String rita = createUserWithRules("rita", "read orders/", "read billing/");
+        String sam = createUserWithRules("sam", "read billing/");
         assertThat(get("/api/v1/namespaces/orders/keys/pool.max", rita).body()).contains("17");
         assertThat(reads("rita")).as("nobody has asked for it").isEmpty();
 
@@ -96,13 +96,13 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
                         .statusCode())
                 .isEqualTo(204);
 
-        assertThat(get(vault + "/history/pin?version=1", somebody("hugo", "read vault/"))
+        assertThat(get(vault + "/history/pin?version=1", createUserWithRules("hugo", "read vault/"))
                         .body())
                 .contains("1234");
         assertThat(reads("hugo")).containsExactly("HTTP API config:vault/pin done");
 
         call(HttpMethod.PUT, vault, "", "Authorization", admin);
-        String archivist = somebody("iris", "read vault/", "read server");
+        String archivist = createUserWithRules("iris", "read vault/", "read server");
         assertThat(get("/api/v1/tree?path=/latchkey/removed/vault/drafts/next", archivist)
                         .statusCode())
                 .isEqualTo(200);
@@ -112,14 +112,14 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-65")
     void client_port_reads_are_audited() throws Exception {
-        somebody("tom", "read orders/pool.max");
+        createUserWithRules("tom", "read orders/pool.max");
         put("/api/v1/namespaces/orders/settings", new JsonObject().put("auditReads", true), admin);
         put("/api/v1/access/roles/anonymous", new JsonObject().put("rules", List.of()), admin);
         ZkServer clients = HttpTestClient.join(ZkServer.start(
                 http.vertx(),
                 TestNode.config(),
                 null,
-                new ClientAuthPolicy(http.parts.passwords(), false),
+                new ClientAuthPolicy(http.dependencies.passwords(), false),
                 server.engine(),
                 new ClusterMembers(QuorumConfig.majorityOf(1)),
                 new DeliveryTable(System::currentTimeMillis)));

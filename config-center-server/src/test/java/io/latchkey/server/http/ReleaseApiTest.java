@@ -162,7 +162,7 @@ class ReleaseApiTest {
     void point_in_time_before_the_retained_history_gets_410() {
         ScriptedEngine shortHistory = new ScriptedEngine(new HistoryLimits(2, 1_000, 1));
         shortHistory.serve();
-        try (StandaloneHttpServer small = new StandaloneHttpServer(StandaloneHttpServer.USUAL, shortHistory)) {
+        try (StandaloneHttpServer small = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, shortHistory)) {
             for (int i = 1; i <= 4; i++) {
                 small.publish("n", "a", "v" + i);
             }

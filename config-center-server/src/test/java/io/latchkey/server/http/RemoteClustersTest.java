@@ -58,7 +58,7 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
 
     @Test
     void proxied_requests_use_the_remote_clusters_sign_in_and_permissions() {
-        somebody("eve", "read orders/", "write orders/");
+        createUserWithRules("eve", "read orders/", "write orders/");
         assertThat(json(home.get("/api/v1/clusters")).getJsonArray("clusters"))
                 .extracting(one -> ((JsonObject) one).getString("name"))
                 .containsExactly("gone", "staging");

@@ -36,7 +36,7 @@ class RequestRevocationTest extends AuthenticatedServerTestBase {
     @ParameterizedTest
     @ValueSource(strings = {ORDERS + "/events", "/api/v1/locks/events"})
     void sign_out_closes_an_event_stream_with_the_reason(String path) {
-        String reader = somebody("reader", "read orders/", "read lock:");
+        String reader = createUserWithRules("reader", "read orders/", "read lock:");
         Stream<String> events = server.client()
                 .sendAsync(request(path, reader), BodyHandlers.ofLines())
                 .join()
@@ -49,7 +49,7 @@ class RequestRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void disabling_a_user_fails_a_long_poll_and_a_delivery_wait_with_401() {
-        String poller = somebody("poller", "read orders/");
+        String poller = createUserWithRules("poller", "read orders/");
         String zxid = json(get(ORDERS + "/changes", poller)).getString("zxid");
         CompletableFuture<HttpResponse<String>> poll = server.client()
                 .sendAsync(request(ORDERS + "/changes?waitMs=60000&after=" + zxid, poller), BodyHandlers.ofString());
@@ -69,7 +69,7 @@ class RequestRevocationTest extends AuthenticatedServerTestBase {
 
     @Test
     void a_write_whose_body_arrives_after_the_revocation_is_not_applied() throws IOException {
-        String writer = somebody("writer", "write orders/");
+        String writer = createUserWithRules("writer", "write orders/");
         assertThat(get("/api/v1/access/me", writer).statusCode()).isEqualTo(200);
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.setSoTimeout(60_000);
@@ -95,7 +95,7 @@ class RequestRevocationTest extends AuthenticatedServerTestBase {
         JsonObject login = json(post(
                 "/api/v1/access/tokens",
                 new JsonObject().put("name", "login").put("personal", true),
-                somebody("leaver", "read orders/")));
+                createUserWithRules("leaver", "read orders/")));
 
         HttpResponse<String> response = call(
                 HttpMethod.DELETE,

@@ -87,7 +87,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
     void an_override_needs_an_administrator_and_is_audited() {
         publish("urgent", "max", "1");
         settings("urgent", "'rolloutRequired': true");
-        String wendy = somebody("wendy", "read urgent/", "write urgent/");
+        String wendy = createUserWithRules("wendy", "read urgent/", "write urgent/");
         ok(post(API + "urgent/rollouts", body(CHANGE), wendy));
 
         assertRequiresRollout(post(API + "urgent/rollouts/1/promote", body(""), wendy));
@@ -121,7 +121,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
     @Test
     void approved_drafts_follow_the_default_plan() {
         publish("signed", "max", "1");
-        String dora = somebody("dora", "read signed/", "write signed/");
+        String dora = createUserWithRules("dora", "read signed/", "write signed/");
         settings("signed", "'review': true, 'rolloutRequired': true, 'rolloutPlan': {'steps': ['2']}");
         ok(server.put(API + "signed/drafts/max", "2", "Authorization", dora));
         rejected(post(API + "signed/releases", body("'drafts': true"), dora), 409, "not approved");

@@ -49,8 +49,8 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
     @Test
     void actions_depend_on_the_caller_and_the_review() {
         createReviewed("acts");
-        String anna = somebody("anna", "read acts/", "write acts/");
-        String reader = somebody("reader", "read acts/");
+        String anna = createUserWithRules("anna", "read acts/", "write acts/");
+        String reader = createUserWithRules("reader", "read acts/");
         ok(post(API + "acts/drafts", body(TWO), anna));
 
         assertThat(draft("acts", anna).getJsonArray("actions")).containsExactly("discard");
@@ -64,7 +64,7 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
     @Test
     void a_decline_removes_the_approval_until_the_draft_is_saved_again() {
         createReviewed("no");
-        String ben = somebody("ben", "read no/", "write no/");
+        String ben = createUserWithRules("ben", "read no/", "write no/");
         ok(post(API + "no/drafts", body(TWO), ben));
         ok(send("no/approvals", seen("no")));
 
@@ -88,7 +88,10 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         String body = "'version': 1, 'override': true, 'comment': 'outage'";
 
         rejected(send("back/rollback/max", "'version': 1"), 409, "requires review");
-        rejected(post(API + "back/rollback/max", body(body), somebody("dev", "write back/")), 403, "administer");
+        rejected(
+                post(API + "back/rollback/max", body(body), createUserWithRules("dev", "write back/")),
+                403,
+                "administer");
         ok(send("back/rollback/max", body));
 
         JsonObject release = read("back/releases/3");

@@ -31,8 +31,8 @@ class ReviewTest extends AuthenticatedServerTestBase {
 
     @BeforeAll
     void createUsers() {
-        amy = somebody("amy", "read rent/", "write rent/", "administer rent/");
-        ben = somebody(
+        amy = createUserWithRules("amy", "read rent/", "write rent/", "administer rent/");
+        ben = createUserWithRules(
                 "ben",
                 "write rent/",
                 "administer rent/",
@@ -49,7 +49,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
                 "write bank/",
                 "read fund/",
                 "write fund/");
-        cleo = somebody(
+        cleo = createUserWithRules(
                 "cleo", "read shop/a", "write shop/a", "read bank/", "write bank/", "read fund/", "write fund/");
     }
 
@@ -194,9 +194,9 @@ class ReviewTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-72")
     void service_account_draft_needs_two_approvers_other_than_the_token_creator() {
-        String dan = somebody("dan", "read mill/", "write mill/", "administer mill/");
-        String eve = somebody("eve", "read mill/", "write mill/");
-        String flo = somebody("flo", "read mill/", "write mill/");
+        String dan = createUserWithRules("dan", "read mill/", "write mill/", "administer mill/");
+        String eve = createUserWithRules("eve", "read mill/", "write mill/");
+        String flo = createUserWithRules("flo", "read mill/", "write mill/");
         assertOk(server.put(API + "mill/keys/a", "1", "Authorization", admin));
         assertOk(put(API + "mill/settings", new JsonObject().put("review", true), admin));
         JsonObject requestBody = new JsonObject().put("name", "job").put("roles", new JsonArray().add("of-dan"));
@@ -369,7 +369,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
         JsonObject settings = json(get(API + "rate/settings", admin));
         assertThat(putSettings("rate", admin, settings.put("review", true)).getBoolean("reviewOverlays"))
                 .isTrue();
-        String ida = somebody("ida", "read rate-east/");
+        String ida = createUserWithRules("ida", "read rate-east/");
         for (String authorization : List.of(ida, admin)) {
             assertThat(json(get(API + "rate-east/settings", authorization)).getString("reviewedBecauseOf"))
                     .isEqualTo(authorization.equals(ida) ? "another namespace" : "rate");

@@ -222,7 +222,7 @@ class RolloutApiTest extends RolloutApiTestBase {
     @Test
     void an_approval_covers_the_plan() throws Exception {
         List<ConfigView> views = fleet("bank", 1);
-        String amy = somebody("amy", "read bank/", "write bank/");
+        String amy = createUserWithRules("amy", "read bank/", "write bank/");
         ok(put(API + "bank/settings", body("'review': true"), admin));
         rejected(start("bank", "'steps': ['1']"), 409, "requires review");
         rejected(start("bank", at(Duration.ofHours(1))), 409, "requires review");
@@ -269,8 +269,8 @@ class RolloutApiTest extends RolloutApiTestBase {
         publish("split", "max", "1");
         String changes =
                 "'changes': [{'key': 'max', 'value': '2'}, {'key': 'secret', 'value': 'hidden'}], 'steps': ['1']";
-        String bob = somebody("bob", "read split/max", "write split/max");
-        String eve = somebody("eve", "read split/other");
+        String bob = createUserWithRules("bob", "read split/max", "write split/max");
+        String eve = createUserWithRules("eve", "read split/other");
         assertThat(post(API + "split/rollouts", body(changes), bob).statusCode())
                 .isEqualTo(403);
         ok(send("split/rollouts", changes));

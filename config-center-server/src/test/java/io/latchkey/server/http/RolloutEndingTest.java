@@ -97,7 +97,7 @@ class RolloutEndingTest extends AuthenticatedServerTestBase {
     @Test
     void a_restore_cannot_end_the_rollout_of_keys_that_the_caller_may_not_write() {
         prepare("teams");
-        String other = somebody("otto", "read teams/limit", "write teams/limit");
+        String other = createUserWithRules("otto", "read teams/limit", "write teams/limit");
 
         HttpResponse<String> denied = restore("teams", 3, other);
 

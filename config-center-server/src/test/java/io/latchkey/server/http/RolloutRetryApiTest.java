@@ -56,7 +56,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
     void retained_values_need_the_permissions_of_their_keys() {
         publish("hidden", "max", "1");
         startAndAbort("hidden", "[{'key': 'max', 'value': '2'}, {'key': 'secret', 'value': 'swordfish'}]");
-        String bob = somebody("bob", "read hidden/max", "write hidden/max");
+        String bob = createUserWithRules("bob", "read hidden/max", "write hidden/max");
 
         assertThat(ok(get(API + "hidden/rollouts/1", bob)).encode()).doesNotContain("secret", "swordfish");
         assertThat(get("/api/v1/tree?path=/latchkey/rollouts/hidden/1", bob).body())
@@ -69,7 +69,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
     void an_abort_needs_no_permission_on_the_keys_of_the_values_that_it_discards() {
         publish("teams", "max", "1");
         startAndAbort("teams", "[{'key': 'other', 'value': '2'}]");
-        String cal = somebody("cal", "read teams/max", "write teams/max");
+        String cal = createUserWithRules("cal", "read teams/max", "write teams/max");
         ok(post(API + "teams/rollouts", body("'changes': [{'key': 'max', 'value': '2'}], " + PLAN), cal));
 
         ok(post(API + "teams/rollouts/2/abort", body(""), cal));
@@ -111,7 +111,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
         ok(send("bank/rollouts/2/abort", ""));
         rejected(send("bank/rollouts/2/retry", ""), 409, "requires review");
 
-        String amy = somebody("amy", "read bank/", "write bank/");
+        String amy = createUserWithRules("amy", "read bank/", "write bank/");
         ok(server.put(
                 API + "bank/drafts/max?plan=" + URLEncoder.encode(body(PLAN).encode(), StandardCharsets.UTF_8),
                 "2",

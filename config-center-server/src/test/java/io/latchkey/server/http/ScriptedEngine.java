@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /** An engine without a cluster. The test controls when it has a leader and what happens to submissions. */
 final class ScriptedEngine implements ZabServer {
     /** The outcome of a submission. */
-    enum Course {
+    enum SubmissionOutcome {
         COMMITTED,
-        TAKEN_AND_NEVER_ANSWERED,
-        REFUSED
+        NO_RESPONSE,
+        REJECTED
     }
 
     private final Preparer preparer;
@@ -41,8 +41,8 @@ final class ScriptedEngine implements ZabServer {
     private DataTree tree = DataTree.empty();
     private long zxid = 1L << 32;
     private ServerState state = new ServerState(1, Role.LOOKING, Phase.ELECTION, 0, -1);
-    private final Semaphore taken = new Semaphore(0);
-    private volatile Course course = Course.COMMITTED;
+    private final Semaphore accepted = new Semaphore(0);
+    private volatile SubmissionOutcome outcome = SubmissionOutcome.COMMITTED;
     private @Nullable Request overtaking;
     private volatile DiskStatus disk = DiskStatus.UNKNOWN;
 
@@ -69,9 +69,9 @@ final class ScriptedEngine implements ZabServer {
     }
 
     /** Applies to later submissions. {@link #awaitSubmission} then waits for the next one. */
-    void setCourse(Course next) {
-        course = next;
-        taken.drainPermits();
+    void setOutcome(SubmissionOutcome next) {
+        outcome = next;
+        accepted.drainPermits();
     }
 
     void setDisk(DiskStatus next) {
@@ -79,7 +79,7 @@ final class ScriptedEngine implements ZabServer {
     }
 
     void awaitSubmission() {
-        taken.acquireUninterruptibly();
+        accepted.acquireUninterruptibly();
     }
 
     /** Becomes the leader of a new epoch. */
@@ -89,7 +89,7 @@ final class ScriptedEngine implements ZabServer {
         publish(List.of());
     }
 
-    synchronized void lose() {
+    synchronized void loseLeader() {
         state = new ServerState(1, Role.LOOKING, Phase.ELECTION, zxid >> 32, -1);
         publish(List.of());
     }
@@ -123,16 +123,16 @@ final class ScriptedEngine implements ZabServer {
 
     @Override
     public synchronized boolean submit(Submission submission, ReplyTo pending) {
-        if (course == Course.REFUSED || !state.serving()) {
+        if (outcome == SubmissionOutcome.REJECTED || !state.serving()) {
             return false;
         }
-        taken.release();
+        accepted.release();
         if (overtaking != null) {
             Submission earlier = Submission.ofServer(overtaking);
             overtaking = null;
             publish(List.of(prepare(earlier, null)));
         }
-        if (course == Course.COMMITTED) {
+        if (outcome == SubmissionOutcome.COMMITTED) {
             publish(List.of(prepare(submission, pending)));
         }
         return true;
@@ -140,11 +140,11 @@ final class ScriptedEngine implements ZabServer {
 
     @Override
     public synchronized boolean sync(ReplyTo pending) {
-        if (course == Course.REFUSED || !state.serving()) {
+        if (outcome == SubmissionOutcome.REJECTED || !state.serving()) {
             return false;
         }
-        taken.release();
-        if (course == Course.COMMITTED) {
+        accepted.release();
+        if (outcome == SubmissionOutcome.COMMITTED) {
             Batch batch = new Batch(tree, List.of(), List.of(pending), state);
             subscribers.forEach(subscriber -> subscriber.onBatch(batch));
         }

@@ -17,7 +17,7 @@ class SearchTest extends AuthenticatedServerTestBase {
 
     @BeforeAll
     void fill() {
-        ben = somebody("ben", "read orders/db/", "read weather/");
+        ben = createUserWithRules("ben", "read orders/db/", "read weather/");
         String[] ann = {"Authorization", admin, "Latchkey-Comment", "Black%20Friday"};
         server.put("/api/v1/namespaces/weather/keys/app.yaml", "a: 1\nUrl: jdbc:Über\nc: 3", ann);
         server.put("/api/v1/namespaces/weather/keys/one-line", "x".repeat(5_000) + " needle " + "y".repeat(5_000), ann);

@@ -125,7 +125,7 @@ class SecretsInLogsTest {
 
     /** @param httpOverTls whether the HTTP port uses TLS; both client ports are always open */
     private void sendAll(boolean httpOverTls) throws Exception {
-        TestCertificate certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1");
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forClients());
         if (httpOverTls) {
             settings.putAll(certificate.forHttp());

@@ -32,7 +32,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
 
     @Test
     void server_administrator_cannot_download_a_backup() {
-        String ops = somebody("ops", "administer server", "read server");
+        String ops = createUserWithRules("ops", "administer server", "read server");
         HttpResponse<String> rejected = get("/api/v1/cluster/backup", ops);
         assertThat(rejected.statusCode()).isEqualTo(403);
         assertThat(json(rejected).getString("detail"))
@@ -40,7 +40,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
         assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", ops)
                         .statusCode())
                 .isEqualTo(403);
-        String all = somebody(
+        String all = createUserWithRules(
                 "all",
                 "read config:",
                 "write config:",
@@ -61,8 +61,8 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
 
     @Test
     void server_administrator_sees_no_names_of_unreadable_znodes() throws Exception {
-        String ops = somebody("ops", "administer server", "read server");
-        somebody("other", "read orders/secret-key");
+        String ops = createUserWithRules("ops", "administer server", "read server");
+        createUserWithRules("other", "read orders/secret-key");
         put("/api/v1/namespaces/hidden-namespace/keys/x", new JsonObject(), admin);
         put("/api/v1/namespaces/hidden-namespace/settings", new JsonObject(), admin);
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> {})) {
@@ -95,7 +95,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     /** Locks can be anywhere in the tree, as with Curator. */
     @Test
     void read_lock_permission_does_not_reveal_queues_outside_the_locks_root() throws Exception {
-        String locks = somebody("locks", "read lock:", "administer server", "read server");
+        String locks = createUserWithRules("locks", "read lock:", "administer server", "read server");
         String queue = "/hidden/queue";
         for (String path : List.of("/hidden", queue)) {
             server.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.PERSISTENT));
@@ -128,7 +128,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
 
     @Test
     void server_administrator_cannot_widen_the_anonymous_role() {
-        String ops = somebody("ops", "administer server");
+        String ops = createUserWithRules("ops", "administer server");
         put(ANONYMOUS, rules("read path:/app"), admin);
         HttpResponse<String> rejected = delete(ANONYMOUS, ops);
         assertThat(rejected.statusCode()).isEqualTo(403);
@@ -142,8 +142,8 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
 
     @Test
     void server_administrator_cannot_escalate_through_users_or_roles() {
-        String ops = somebody("ops", "administer server");
-        somebody("eve", "write orders/");
+        String ops = createUserWithRules("ops", "administer server");
+        createUserWithRules("eve", "write orders/");
         put(USERS + "eve", new JsonObject().put("disabled", true), admin);
         for (JsonObject change : List.of(
                 new JsonObject().put("disabled", false),
@@ -162,10 +162,10 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
 
     @Test
     void role_is_visible_only_to_callers_who_can_see_its_resources() {
-        String unprivileged = somebody("nil");
-        String reader = somebody("una", "read orders/");
-        somebody("other", "write orders/secret-key");
-        somebody("more", "write orders/secret-key", "read billing/secret-rate");
+        String unprivileged = createUserWithRules("nil");
+        String reader = createUserWithRules("una", "read orders/");
+        createUserWithRules("other", "write orders/secret-key");
+        createUserWithRules("more", "write orders/secret-key", "read billing/secret-rate");
         assertThat(names(unprivileged))
                 .contains("viewer", "editor", "admin", "anonymous", "of-nil")
                 .doesNotContain("of-una", "of-other", "of-more");

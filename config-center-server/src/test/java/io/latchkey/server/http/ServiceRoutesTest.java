@@ -119,10 +119,11 @@ class ServiceRoutesTest extends AuthenticatedServerTestBase {
 
     @Test
     void a_caller_sees_only_the_registrations_that_it_may_read() {
-        JsonObject page = HttpTestServer.json(get("/api/v1/services", somebody("dubbo", "read path:/dubbo")));
+        JsonObject page =
+                HttpTestServer.json(get("/api/v1/services", createUserWithRules("dubbo", "read path:/dubbo")));
         assertThat(page.getInteger("total")).isEqualTo(1);
         assertThat(objects(page, "services").get(0).getString("name")).isEqualTo("shop.Stock");
-        assertThat(services("", somebody("other", "read orders/"))).isEmpty();
+        assertThat(services("", createUserWithRules("other", "read orders/"))).isEmpty();
         assertThat(server.get("/api/v1/services").statusCode()).isEqualTo(401);
     }
 

@@ -81,7 +81,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Tag("access-11")
     @Tag("access-52")
     void password_guessing_is_throttled_without_locking_out_the_owner() {
-        somebody("una", "read orders/");
+        createUserWithRules("una", "read orders/");
         List<Integer> statuses = IntStream.range(0, 200)
                 .mapToObj(i -> guess("una", "horse " + i, "192.0.2.66"))
                 .toList();
@@ -114,7 +114,7 @@ class SignInTest extends AuthenticatedServerTestBase {
 
     @Test
     void personal_token_acts_as_its_user_until_the_user_is_disabled() {
-        String lea = somebody("lea", "read orders/", "write orders/");
+        String lea = createUserWithRules("lea", "read orders/", "write orders/");
         JsonObject requestBody = new JsonObject().put("name", "login").put("personal", true);
         String token = "Bearer "
                 + json(post("/api/v1/access/tokens", requestBody, lea)).getString("token");
@@ -131,7 +131,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-50")
     void a_browser_signs_in_and_out() {
-        somebody("gus", "read orders/");
+        createUserWithRules("gus", "read orders/");
         JsonObject credentials = new JsonObject().put("user", "gus").put("password", PASSWORD);
         HttpResponse<String> signedIn = server.post("/api/v1/access/sign-in", credentials);
         assertThat(signedIn.statusCode()).as(signedIn.body()).isEqualTo(200);
@@ -154,7 +154,7 @@ class SignInTest extends AuthenticatedServerTestBase {
 
     @Test
     void cookie_is_secure_behind_a_tls_terminating_proxy() {
-        somebody("gil", "read orders/");
+        createUserWithRules("gil", "read orders/");
         JsonObject credentials = new JsonObject().put("user", "gil").put("password", PASSWORD);
         String origin = "https://127.0.0.1:" + server.port();
         String[] proxied = {"Origin", origin, "X-Forwarded-Proto", "https"};
@@ -169,7 +169,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Tag("access-12")
     @Tag("access-52")
     void password_change_invalidates_the_old_password_and_its_cookies() {
-        String hal = somebody("hal", "read orders/");
+        String hal = createUserWithRules("hal", "read orders/");
         JsonObject credentials = new JsonObject().put("user", "hal").put("password", PASSWORD);
         String set = server.post("/api/v1/access/sign-in", credentials)
                 .headers()
@@ -192,7 +192,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-48")
     void event_stream_is_filtered_and_closes_when_its_user_is_disabled() throws Exception {
-        String jim = somebody("jim", "read orders/db/");
+        String jim = createUserWithRules("jim", "read orders/db/");
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
                 .header("Authorization", jim)
                 .build();
@@ -220,12 +220,12 @@ class SignInTest extends AuthenticatedServerTestBase {
     /** An HTTP/1.1 connection stays open after its response ends. */
     @Test
     void closing_a_revoked_http1_stream_does_not_affect_other_streams() throws Exception {
-        String gus = somebody("gus", "read orders/");
+        String gus = createUserWithRules("gus", "read orders/");
         try (BufferedReader ending = openHttp1Stream(gus);
-                BufferedReader staying = openHttp1Stream(somebody("sue", "read orders/"))) {
+                BufferedReader staying = openHttp1Stream(createUserWithRules("sue", "read orders/"))) {
             put(USERS + "gus", new JsonObject().put("disabled", true), admin);
             assertThat(next(ending)).contains("sign-in-required");
-            somebody("tom", "read orders/"); // all streams are checked again
+            createUserWithRules("tom", "read orders/"); // all streams are checked again
             put("/api/v1/namespaces/orders/keys/heard", new JsonObject(), admin);
             assertThat(next(staying)).contains("heard");
         }
@@ -242,7 +242,7 @@ class SignInTest extends AuthenticatedServerTestBase {
 
     @Test
     void signing_out_ends_the_streams_of_all_tabs() throws Exception {
-        somebody("nel", "read orders/", "read lock:");
+        createUserWithRules("nel", "read orders/", "read lock:");
         String cookie = cookie("nel");
         List<Stream<String>> tabs = new ArrayList<>();
         for (String path : List.of("/api/v1/namespaces/orders/events", "/api/v1/locks/events")) {
@@ -257,10 +257,10 @@ class SignInTest extends AuthenticatedServerTestBase {
 
     @Test
     void idle_browser_session_expires_despite_unattended_requests() {
-        somebody("ola", "read orders/");
+        createUserWithRules("ola", "read orders/");
         AtomicLong elapsedMs = new AtomicLong();
         long startMs = System.currentTimeMillis();
-        Runnable reaper = overdue(
+        Runnable reaper = credentialReaper(
                 server, IDLE_MS, () -> startMs + elapsedMs.get(), () -> TimeUnit.MILLISECONDS.toNanos(elapsedMs.get()));
         String cookie = cookie("ola");
         int before = uses();
@@ -282,7 +282,7 @@ class SignInTest extends AuthenticatedServerTestBase {
     @Test
     @Tag("access-07")
     void tokens_and_sessions_of_the_previous_release_stay_valid() {
-        somebody("pia", "read orders/");
+        createUserWithRules("pia", "read orders/");
         String cookie = cookie("pia");
         JsonObject requestBody = new JsonObject().put("name", "old").put("roles", new JsonArray(List.of("viewer")));
         JsonObject token = json(post("/api/v1/access/tokens", requestBody, admin));
@@ -290,7 +290,7 @@ class SignInTest extends AuthenticatedServerTestBase {
         ZNode sessions = Objects.requireNonNull(server.tree().node("/latchkey/access/sessions"));
         sessions.childNames().forEach(name -> removeStoredField("/latchkey/access/sessions/" + name, "idles"));
         long laterMs = System.currentTimeMillis() + 2 * IDLE_MS;
-        overdue(server, IDLE_MS, () -> laterMs, () -> 0).run();
+        credentialReaper(server, IDLE_MS, () -> laterMs, () -> 0).run();
         assertThat(withCookie(cookie, "Accept", "application/json")).isEqualTo(200);
         assertThat(get("/api/v1/namespaces", "Bearer " + token.getString("token"))
                         .statusCode())

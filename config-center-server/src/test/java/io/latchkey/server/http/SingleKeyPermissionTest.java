@@ -63,7 +63,7 @@ class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
                 namespace + "/gray",
                 new JsonObject("{\"instances\": [\"a\"], \"changes\": [{\"key\": \"new\", \"value\": \"zebra\"}]}"),
                 admin);
-        String reader = somebody("subscriber", "read scoped/open");
+        String reader = createUserWithRules("subscriber", "read scoped/open");
         JsonObject poll =
                 new JsonObject().put("id", "subscriber").put("sequence", 1).put("instance", "a");
         String first = post(namespace + "/subscriptions", poll, reader).body();
@@ -80,7 +80,7 @@ class SingleKeyPermissionTest extends AuthenticatedServerTestBase {
     @Test
     void no_get_endpoint_leaks_data_of_unreadable_keys() throws Exception {
         fill();
-        String reader = somebody("reads-one", "read orders/pool.max");
+        String reader = createUserWithRules("reads-one", "read orders/pool.max");
         ClientOptions options = ClientOptions.builder("127.0.0.1:" + server.clientPort())
                 .application(WORD)
                 .label("zone", WORD)

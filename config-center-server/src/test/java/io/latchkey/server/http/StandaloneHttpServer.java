@@ -42,7 +42,7 @@ import java.util.Map;
  * the status of other servers.
  */
 final class StandaloneHttpServer extends HttpTestClient {
-    static final HttpConfig USUAL = HttpConfig.of("127.0.0.1", 0, 2);
+    static final HttpConfig DEFAULT_CONFIG = HttpConfig.of("127.0.0.1", 0, 2);
 
     /** The limit of in-flight lock requests, low enough for a test to exceed. */
     static final int WAITS_MAX = 8;
@@ -50,7 +50,7 @@ final class StandaloneHttpServer extends HttpTestClient {
     private static final PendingStores PENDING = new PendingStores(new GrayRecords(), new RolloutRecords());
 
     /** The dependencies of the port. */
-    final HttpDependencies parts;
+    final HttpDependencies dependencies;
 
     private final Vertx vertx = AcceptedConnections.vertx(new VertxOptions(), List.of(Transport.IO_URING));
     private final HttpApi api;
@@ -67,7 +67,7 @@ final class StandaloneHttpServer extends HttpTestClient {
     /** @param capacity the data limit, which statuses from other members update */
     StandaloneHttpServer(HttpConfig config, ZabServer engine, ClusterMembers members, ClusterCapacity capacity) {
         ClusterStatus others = new ClusterStatus(engine::status, capacity, new FeatureLevels(1));
-        parts = new HttpDependencies(
+        dependencies = new HttpDependencies(
                 engine,
                 new ClusterView(members, others, new RemotePresenceTable(), new EditPresenceTracker(System::nanoTime)),
                 List::of,
@@ -86,7 +86,7 @@ final class StandaloneHttpServer extends HttpTestClient {
                 new HttpUsage(),
                 WebhookNetwork.DIRECT,
                 ServerClock.SYSTEM);
-        api = join(HttpApi.start(vertx, config, parts));
+        api = join(HttpApi.start(vertx, config, dependencies));
     }
 
     private static ServerReport withoutClientPort(LocalTreeView view) {
@@ -94,17 +94,17 @@ final class StandaloneHttpServer extends HttpTestClient {
     }
 
     /** Delivers the status of another member. */
-    void hears(int member, JsonObject status) {
-        parts.cluster().status().onStatus(member, status.toBuffer().getBytes());
+    void receiveStatus(int member, JsonObject status) {
+        dependencies.cluster().status().onStatus(member, status.toBuffer().getBytes());
     }
 
     /** Flushes the audit and token usage records that a server writes once a minute. */
-    void writeNotes() {
+    void flushRecords() {
         Context loop = vertx.getOrCreateContext();
         LocalTreeView view = LocalTreeView.attach(loop, engine());
         join(view.started());
-        run(loop, () -> parts.passwords().audit().flush(view));
-        run(loop, () -> parts.passwords().tokens().flush(view));
+        run(loop, () -> dependencies.passwords().audit().flush(view));
+        run(loop, () -> dependencies.passwords().tokens().flush(view));
         view.detach();
     }
 
@@ -115,7 +115,7 @@ final class StandaloneHttpServer extends HttpTestClient {
 
     @Override
     ZabServer engine() {
-        return parts.engine();
+        return dependencies.engine();
     }
 
     @Override

@@ -85,8 +85,8 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
     void a_subscriber_has_no_delivery_status_for_a_key_that_it_cannot_read() {
         publish("status", "public/name");
         publish("status", "db/pool");
-        Subscriber partial = new Subscriber("status", "reports-1", somebody("pia", "read status/public"));
-        Subscriber full = new Subscriber("status", "shop-1", somebody("fay", "read status"));
+        Subscriber partial = new Subscriber("status", "reports-1", createUserWithRules("pia", "read status/public"));
+        Subscriber full = new Subscriber("status", "shop-1", createUserWithRules("fay", "read status"));
         partial.poll();
         partial.reject("db/pool", 1);
         full.poll();
@@ -103,7 +103,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
         publish("acl", "secret");
         server.submit(new Request.SetAcl(
                 "/config/acl/secret", List.of(new Acl(Acl.ALL, new Id("digest", "other:x"))), Request.ANY_VERSION));
-        somebody("cy", "read acl");
+        createUserWithRules("cy", "read acl");
         try (ConfigClient client = ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + server.clientPort())
                 .connectTimeout(Duration.ofMinutes(5))
                 .credentials("cy", PASSWORD)
@@ -143,7 +143,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
     @Test
     void only_the_selected_identity_can_reject_a_rollout_under_the_name_of_a_canary() throws Exception {
         publish("canary", "pool");
-        Subscriber canary = new Subscriber("canary", "shop-1", somebody("shop", "read canary"));
+        Subscriber canary = new Subscriber("canary", "shop-1", createUserWithRules("shop", "read canary"));
         canary.poll();
         JsonObject start = new JsonObject(
                 "{\"steps\":[\"1\"],\"holdMs\":3600000,\"changes\":[{\"key\":\"pool\",\"value\":\"twenty\"}]}");
@@ -151,7 +151,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
                 new JsonObject(post(API + "canary/rollouts", start, admin).body()).getInteger("gray"));
         Waiting.until("the canary has the value", () -> canary.poll().contains("twenty"));
 
-        String other = somebody("mal", "read canary");
+        String other = createUserWithRules("mal", "read canary");
         for (String name : List.of("shop-1", "bystander")) {
             Subscriber unselected = new Subscriber("canary", name, other);
             assertThat(unselected.poll()).doesNotContain("twenty");

@@ -58,11 +58,11 @@ class TreeCopyTest extends AuthenticatedServerTestBase {
 
     @Test
     void copy_requires_read_on_the_source_and_write_on_the_target() {
-        String limited = somebody("some", "read path:/app/open", "write path:/mine");
+        String limited = createUserWithRules("some", "read path:/app/open", "write path:/mine");
         assertThat(copy("/app/open", "/mine", limited).statusCode()).isEqualTo(200);
         assertThat(copy("/app", "/mine/all", limited).statusCode()).isEqualTo(404);
         assertThat(copy("/app/open", "/elsewhere", limited).statusCode()).isEqualTo(403);
-        String root = somebody("root", "read path:/", "write path:/");
+        String root = createUserWithRules("root", "read path:/", "write path:/");
         assertThat(copy("/config", "/stolen", root).statusCode()).isIn(403, 404);
         assertThat(server.tree().node("/mine/all")).isNull();
         assertThat(server.tree().node("/elsewhere")).isNull();

@@ -140,7 +140,7 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
     void a_draft_requests_a_review_only_where_reviews_are_required() throws Exception {
         publish("reviewed", "first");
         done(HttpMethod.PUT, NAMESPACES + "reviewed/settings", JsonObject.of("review", true), admin);
-        String ben = somebody("ben", "write reviewed/");
+        String ben = createUserWithRules("ben", "write reviewed/");
         add(definition("chat"));
 
         done(HttpMethod.PUT, NAMESPACES + "orders/drafts/unreviewed", VALUE, admin);
@@ -379,7 +379,7 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
 
     @Test
     void server_administrator_cannot_manage_webhooks() {
-        String operator = somebody("operator", "administer server");
+        String operator = createUserWithRules("operator", "administer server");
 
         assertThat(post(WEBHOOKS, definition("ci"), operator).statusCode()).isEqualTo(403);
         assertThat(get(WEBHOOKS, operator).statusCode()).isEqualTo(403);
@@ -435,7 +435,7 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
     @Test
     void every_member_must_support_webhooks() {
         try (StandaloneHttpServer mixed = new StandaloneHttpServer(
-                StandaloneHttpServer.USUAL,
+                StandaloneHttpServer.DEFAULT_CONFIG,
                 server.engine(),
                 new ClusterMembers(QuorumConfig.majorityOf(1, 2, 3)),
                 new ClusterCapacity(MemoryBudget.ofProcess()))) {

@@ -12,7 +12,7 @@ class WorkerIsolationTest {
     private static final String NS = "/api/v1/namespaces/";
 
     private final StandaloneHttpServer server =
-            new StandaloneHttpServer(StandaloneHttpServer.USUAL, ScriptedEngine.serving());
+            new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, ScriptedEngine.serving());
     private final CompletableFuture<Void> release = new CompletableFuture<>();
 
     @AfterEach

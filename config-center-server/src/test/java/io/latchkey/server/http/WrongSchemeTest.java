@@ -41,7 +41,7 @@ class WrongSchemeTest {
     @Test
     void plaintext_request_to_the_tls_port_gets_400_and_is_logged() throws Exception {
         try (HttpTestServer server = new HttpTestServer(
-                        TestCertificate.make(dir, "server", "ip:127.0.0.1").forHttp());
+                        TestCertificate.create(dir, "server", "ip:127.0.0.1").forHttp());
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
             socket.getOutputStream().write(bytes(REQUEST));
             socket.getOutputStream()

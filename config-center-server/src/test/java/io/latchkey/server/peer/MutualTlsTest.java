@@ -66,8 +66,8 @@ class MutualTlsTest extends PeerSocketTestBase {
 
     @Test
     void a_server_whose_certificate_is_revoked_gets_no_link() throws Exception {
-        TestCertificate ours = TestCertificate.make(dir, "ours", "ip:127.0.0.1");
-        TestCertificate lost = TestCertificate.make(dir, "lost", "ip:127.0.0.1");
+        TestCertificate ours = TestCertificate.create(dir, "ours", "ip:127.0.0.1");
+        TestCertificate lost = TestCertificate.create(dir, "lost", "ip:127.0.0.1");
         Path both = Files.writeString(
                 dir.resolve("both.crt"), Files.readString(ours.certificate()) + Files.readString(lost.certificate()));
         Instant tomorrow = Instant.now().plus(1, ChronoUnit.DAYS);
@@ -90,8 +90,8 @@ class MutualTlsTest extends PeerSocketTestBase {
     /** Without reloading, three healthy servers would lose their quorum once the old certificates expire. */
     @Test
     void renewed_certificate_and_ca_apply_to_new_links() throws Exception {
-        TestCertificate before = TestCertificate.make(dir, "before", "ip:127.0.0.1");
-        TestCertificate renewed = TestCertificate.make(dir, "renewed", "ip:127.0.0.1");
+        TestCertificate before = TestCertificate.create(dir, "before", "ip:127.0.0.1");
+        TestCertificate renewed = TestCertificate.create(dir, "renewed", "ip:127.0.0.1");
         Path certificate = Files.copy(before.certificate(), dir.resolve("peer.crt"));
         Path key = Files.copy(before.key(), dir.resolve("peer.key"));
         Path ca = Files.copy(before.certificate(), dir.resolve("authority.crt"));
@@ -116,8 +116,8 @@ class MutualTlsTest extends PeerSocketTestBase {
 
     @Test
     void certificate_rejection_is_logged_with_the_peer_and_the_certificate_file() throws Exception {
-        TestCertificate ours = TestCertificate.make(dir, "ours", "ip:127.0.0.1");
-        TestCertificate theirs = TestCertificate.make(dir, "theirs", "ip:127.0.0.1");
+        TestCertificate ours = TestCertificate.create(dir, "ours", "ip:127.0.0.1");
+        TestCertificate theirs = TestCertificate.create(dir, "theirs", "ip:127.0.0.1");
         Path both = Files.writeString(
                 dir.resolve("both.crt"), Files.readString(ours.certificate()) + Files.readString(theirs.certificate()));
         PeerCredentials.Tls trusting = new PeerCredentials.Tls(ours.certificate(), ours.key(), both);
@@ -154,7 +154,7 @@ class MutualTlsTest extends PeerSocketTestBase {
     }
 
     private String identity(String name, String subjectAltName) throws Exception {
-        TestCertificate.make(dir, name, subjectAltName);
+        TestCertificate.create(dir, name, subjectAltName);
         return name;
     }
 

@@ -77,11 +77,11 @@ class SettingsLoaderTest {
         assertThat(config.clients().minSessionTimeoutMs()).isEqualTo(4_000);
         assertThat(config.clients().maxSessionTimeoutMs()).isEqualTo(40_000);
         assertThat(config.clients().fourLetterWords()).containsExactly("srvr");
-        assertUsualHttp(config);
+        assertDefaultHttp(config);
         assertThat(config.httpOptional()).isFalse();
     }
 
-    static void assertUsualHttp(ServerConfig config) {
+    static void assertDefaultHttp(ServerConfig config) {
         assertThat(config.http().address()).isEqualTo("127.0.0.1");
         assertThat(config.http().port()).isEqualTo(8080);
         assertThat(config.http().adminKey()).isNull();

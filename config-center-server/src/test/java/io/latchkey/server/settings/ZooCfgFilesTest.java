@@ -82,7 +82,7 @@ class ZooCfgFilesTest {
                         clients.settings()));
         assertThat(config.settings().get(Settings.ENGINE_INIT_LIMIT_MS)).isEqualTo(10_000);
         assertThat(config.settings().get(Settings.ENGINE_SYNC_LIMIT_MS)).isEqualTo(5_000);
-        SettingsLoaderTest.assertUsualHttp(config);
+        SettingsLoaderTest.assertDefaultHttp(config);
         assertThat(config.httpOptional()).isTrue();
     }
 

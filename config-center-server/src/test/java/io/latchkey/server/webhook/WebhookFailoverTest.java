@@ -19,7 +19,7 @@ class WebhookFailoverTest extends ThreeServerTestBase {
     private String secret;
 
     private void publish(int server, String key) throws Exception {
-        until("the key is published", () -> status(server, "PUT", KEYS + key, BY_KEY) / 100 == 2);
+        until("the key is published", () -> status(server, "PUT", KEYS + key, ADMIN_KEY_HEADER) / 100 == 2);
     }
 
     /** Accepts repeats of earlier releases, and returns the unanswered request for this one. */
@@ -40,7 +40,7 @@ class WebhookFailoverTest extends ThreeServerTestBase {
     void unacknowledged_event_is_resent_with_its_id_after_failover_and_restart() throws Exception {
         try (WebhookReceiver receiver = new WebhookReceiver()) {
             JsonObject webhook = new JsonObject().put("name", "ci").put("url", receiver.url("ci"));
-            secret = json(send(1, "POST", WEBHOOKS, webhook.encode(), "Authorization", BY_KEY))
+            secret = json(send(1, "POST", WEBHOOKS, webhook.encode(), "Authorization", ADMIN_KEY_HEADER))
                     .getString("secret");
             int leader = leader();
             int follower = leader % 3 + 1;
@@ -66,7 +66,7 @@ class WebhookFailoverTest extends ThreeServerTestBase {
             for (int id : ALL) {
                 until("server " + id + " reports both deliveries", () -> {
                     receiver.acceptRepeats("ci");
-                    return get(id, "/metrics", BY_KEY)
+                    return get(id, "/metrics", ADMIN_KEY_HEADER)
                             .body()
                             .contains("latchkey_webhook_delivered_events_total{webhook=\"ci\"} 2");
                 });

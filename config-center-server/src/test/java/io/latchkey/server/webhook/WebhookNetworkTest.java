@@ -61,7 +61,7 @@ class WebhookNetworkTest {
 
     @BeforeAll
     static void createCertificate(@TempDir Path dir) throws Exception {
-        certificate = TestCertificate.make(dir, "receiver", "dns:" + NAME + ",ip:::1");
+        certificate = TestCertificate.create(dir, "receiver", "dns:" + NAME + ",ip:::1");
         trust = ClientTls.jvmTrustAnd(new KeyStoreSource(certificate.certificate()));
     }
 

@@ -94,7 +94,7 @@ class WebhookSenderTest {
 
     @Test
     void tls_requires_a_trusted_certificate_for_the_host(@TempDir Path dir) throws Exception {
-        TestCertificate certificate = TestCertificate.make(dir, "receiver", "dns:localhost");
+        TestCertificate certificate = TestCertificate.create(dir, "receiver", "dns:localhost");
         HttpServerOptions tls = new HttpServerOptions()
                 .setSsl(true)
                 .setKeyCertOptions(

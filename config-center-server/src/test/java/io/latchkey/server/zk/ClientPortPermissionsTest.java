@@ -82,7 +82,7 @@ class ClientPortPermissionsTest {
         String other = token(OTHERS);
         for (PermissionTable.Line line : PermissionTable.read()) {
             String permitted = token("\"" + line.rule() + "\"");
-            for (String request : line.byClientPort()) {
+            for (String request : line.clientPortOperations()) {
                 described.add(request);
                 OpCode op = OpCode.valueOf(request.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
                 boolean unrestricted = line.rule().isEmpty();

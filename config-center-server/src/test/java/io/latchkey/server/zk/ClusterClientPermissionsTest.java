@@ -64,8 +64,8 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     @Override
     protected Map<Setting<?>, String> settings(int id, Path dir) throws Exception {
         if (certificate == null) {
-            certificate = TestCertificate.make(dir, "server", "ip:127.0.0.1,dns:localhost");
-            robot = TestCertificate.make(dir, "robot", "dns:robot");
+            certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
+            robot = TestCertificate.create(dir, "robot", "dns:robot");
         }
         tlsPorts.put(id, Ports.free());
         return Map.of(
@@ -103,7 +103,7 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
             assertThatThrownBy(() -> next.lock("billing/1").acquire())
                     .isInstanceOf(LatchkeyException.class)
                     .hasMessageContaining("NO_AUTH");
-            assertThat(status(1, "DELETE", ACCESS + "tokens/" + ownerToken.getString("id"), BY_KEY))
+            assertThat(status(1, "DELETE", ACCESS + "tokens/" + ownerToken.getString("id"), ADMIN_KEY_HEADER))
                     .isEqualTo(204);
             assertThat(Waiting.get(held.lost())).isNotNull();
             next.lock("shop/1").acquire().close();
@@ -153,7 +153,7 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
             for (String rule : List.of("read orders/seen", "read orders/later")) {
                 role("of-watcher", rule);
                 for (String key : List.of("hidden", "seen", "later")) {
-                    assertThat(status(3, "PUT", KEYS + key, BY_KEY)).isIn(200, 201);
+                    assertThat(status(3, "PUT", KEYS + key, ADMIN_KEY_HEADER)).isIn(200, 201);
                 }
             }
             assertThat(List.of(Waiting.take(seen), Waiting.take(seen)))
@@ -203,8 +203,12 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
         config.setProperty(
                 "zookeeper.ssl.trustStore.location", certificate.certificate().toString());
         config.setProperty("zookeeper.ssl.trustStore.type", "PEM");
-        put(1, ACCESS + "roles/robots", new JsonObject().put("rules", List.of("read path:/", "write path:/")), BY_KEY);
-        put(1, ACCESS + "users/robot", new JsonObject().put("roles", List.of("robots")), BY_KEY);
+        put(
+                1,
+                ACCESS + "roles/robots",
+                new JsonObject().put("rules", List.of("read path:/", "write path:/")),
+                ADMIN_KEY_HEADER);
+        put(1, ACCESS + "users/robot", new JsonObject().put("roles", List.of("robots")), ADMIN_KEY_HEADER);
         // unlike List.of, supports contains(null)
         List<ACL> own = Collections.singletonList(new ACL(Perms.ALL, new Id("x509", "CN=robot")));
         for (int id : ALL) {
@@ -257,7 +261,7 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
     }
 
     private void createSaslUser(String name) {
-        assertThat(put(1, ACCESS + "users/" + name, user("viewer").put("sasl", true), BY_KEY)
+        assertThat(put(1, ACCESS + "users/" + name, user("viewer").put("sasl", true), ADMIN_KEY_HEADER)
                         .statusCode())
                 .isEqualTo(200);
     }

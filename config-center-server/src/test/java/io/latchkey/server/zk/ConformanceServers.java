@@ -18,14 +18,14 @@ final class ConformanceServers implements AutoCloseable {
     ConformanceServers(Path dir) throws IOException, InterruptedException {
         ServerMetrics.metricsProviderInitialized(new DefaultMetricsProvider()); // for mntr
         stock = new StockServer(dir);
-        node = TestNode.start(TestNode.likeStock());
+        node = TestNode.start(TestNode.conformanceConfig());
         stockSweeper = superUser(stock.port());
         nodeSweeper = superUser(node.port());
     }
 
     private static RawClient superUser(int port) throws IOException {
         RawClient client = new RawClient(port);
-        client.connect(0, new byte[16], TestNode.PATIENT_SESSION_MS);
+        client.connect(0, new byte[16], TestNode.LONG_SESSION_MS);
         Command auth = Requests.auth("digest", StockServer.SUPER_USER);
         client.sendFrame(RawClient.request(auth.xid(0), auth.type(), auth.body()));
         if (client.read().err() != 0) {

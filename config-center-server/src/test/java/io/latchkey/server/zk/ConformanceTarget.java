@@ -45,7 +45,7 @@ final class ConformanceTarget implements AutoCloseable {
     /** Opens a new connection with a new session. */
     private void reopen(int client) throws IOException {
         clients[client] = new RawClient(port);
-        ConnectResponse session = clients[client].connect(0, new byte[16], TestNode.PATIENT_SESSION_MS);
+        ConnectResponse session = clients[client].connect(0, new byte[16], TestNode.LONG_SESSION_MS);
         sessions.put(session.getSessionId(), "session of client " + client);
         alias(ping(client));
     }

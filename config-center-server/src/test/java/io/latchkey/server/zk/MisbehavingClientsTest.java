@@ -295,7 +295,7 @@ class MisbehavingClientsTest {
 
     @Test
     void session_expiry_deletes_ephemerals_and_closes_the_connection() throws IOException {
-        try (TestNode node = TestNode.start(TestNode.impatient());
+        try (TestNode node = TestNode.start(TestNode.shortSessionConfig());
                 RawClient watcher = new RawClient(node.port());
                 RawClient silent = new RawClient(node.port())) {
             watcher.connect(0, new byte[16], 40_000);

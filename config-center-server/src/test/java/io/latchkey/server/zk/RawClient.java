@@ -59,7 +59,7 @@ final class RawClient implements AutoCloseable {
     /** Returns a client that is connected with a new session. */
     static RawClient opened(int port) throws IOException {
         RawClient client = new RawClient(port);
-        client.connect(0, new byte[16], TestNode.PATIENT_SESSION_MS);
+        client.connect(0, new byte[16], TestNode.LONG_SESSION_MS);
         return client;
     }
 
@@ -86,8 +86,8 @@ final class RawClient implements AutoCloseable {
      */
     byte[] connectExtended(long lastZxid, long sessionId, byte[] password, int... extension) throws IOException {
         ByteArrayOutputStream frame = new ByteArrayOutputStream();
-        frame.writeBytes(Records.bytes(
-                new ConnectRequest(0, lastZxid, TestNode.PATIENT_SESSION_MS, sessionId, password, false)));
+        frame.writeBytes(
+                Records.bytes(new ConnectRequest(0, lastZxid, TestNode.LONG_SESSION_MS, sessionId, password, false)));
         DataOutputStream more = new DataOutputStream(frame);
         more.writeInt(ProtocolExtension.MAGIC);
         for (int value : extension) {

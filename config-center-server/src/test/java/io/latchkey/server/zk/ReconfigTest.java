@@ -44,7 +44,7 @@ class ReconfigTest {
                 connected.countDown();
             }
         });
-        assertThat(connected.await(TestNode.PATIENCE_S, TimeUnit.SECONDS)).isTrue();
+        assertThat(connected.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
         return client;
     }
 
@@ -72,7 +72,7 @@ class ReconfigTest {
         CountDownLatch changed = new CountDownLatch(1);
         admin.getConfig(event -> changed.countDown(), new Stat());
         admin.reconfigure(null, null, ONE, 0, new Stat());
-        assertThat(changed.await(TestNode.PATIENCE_S, TimeUnit.SECONDS)).isTrue();
+        assertThat(changed.await(TestNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

@@ -58,7 +58,7 @@ class SessionRevocationTest extends ThreeServerTestBase {
     }
 
     private void revoke(JsonObject token) {
-        assertThat(status(1, "DELETE", ACCESS + "tokens/" + token.getString("id"), BY_KEY))
+        assertThat(status(1, "DELETE", ACCESS + "tokens/" + token.getString("id"), ADMIN_KEY_HEADER))
                 .isEqualTo(204);
     }
 
@@ -92,19 +92,20 @@ class SessionRevocationTest extends ThreeServerTestBase {
     }
 
     private String addUser(String name) {
-        assertThat(put(1, ACCESS + "users/" + name, user("viewer"), BY_KEY).statusCode())
+        assertThat(put(1, ACCESS + "users/" + name, user("viewer"), ADMIN_KEY_HEADER)
+                        .statusCode())
                 .isEqualTo(200);
         return name + ":" + PASSWORD;
     }
 
     private void setDisabled(String name, boolean disabled) {
-        assertThat(put(1, ACCESS + "users/" + name, new JsonObject().put("disabled", disabled), BY_KEY)
+        assertThat(put(1, ACCESS + "users/" + name, new JsonObject().put("disabled", disabled), ADMIN_KEY_HEADER)
                         .statusCode())
                 .isEqualTo(200);
     }
 
     private int waiters(String lock) {
-        return json(get(1, "/api/v1/locks?consistency=linearizable&path=/locks/" + lock, BY_KEY))
+        return json(get(1, "/api/v1/locks?consistency=linearizable&path=/locks/" + lock, ADMIN_KEY_HEADER))
                 .getJsonArray("locks")
                 .getJsonObject(0)
                 .getInteger("waiting");
@@ -176,13 +177,14 @@ class SessionRevocationTest extends ThreeServerTestBase {
 
             client.addAuthInfo("digest", OWNER.getBytes(UTF_8));
             client.create("/failover", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-            assertThat(get(1, ACCESS + "audit?consistency=linearizable", BY_KEY).body())
+            assertThat(get(1, ACCESS + "audit?consistency=linearizable", ADMIN_KEY_HEADER)
+                            .body())
                     .doesNotContain("binding");
 
             for (int id : new int[] {2, 3}) {
                 stop(id);
                 start(id);
-                until("server " + id + " is ready", () -> status(id, "GET", "/readyz", BY_KEY) == 200);
+                until("server " + id + " is ready", () -> status(id, "GET", "/readyz", ADMIN_KEY_HEADER) == 200);
             }
 
             until("the client is served again", () -> {
@@ -193,7 +195,7 @@ class SessionRevocationTest extends ThreeServerTestBase {
                 }
             });
             assertThat(client.getEphemerals()).containsExactly("/failover");
-            assertThat(get(1, "/api/v1/sessions", BY_KEY).body()).doesNotContain("binding");
+            assertThat(get(1, "/api/v1/sessions", ADMIN_KEY_HEADER).body()).doesNotContain("binding");
         }
     }
 
@@ -241,7 +243,7 @@ class SessionRevocationTest extends ThreeServerTestBase {
         stop(1);
         Files.delete(dataDirs.get(1).resolve("member-features")); // Server 3 now counts as level 0.
         start(1);
-        until("server 1 is ready", () -> status(1, "GET", "/readyz", BY_KEY) == 200);
+        until("server 1 is ready", () -> status(1, "GET", "/readyz", ADMIN_KEY_HEADER) == 200);
         ConnectResponse session;
         try (RawClient client = new RawClient(clientPort(1))) {
             session = client.connect(0, new byte[16], LONG_MS);
@@ -252,7 +254,7 @@ class SessionRevocationTest extends ThreeServerTestBase {
 
             until("the session is bound", () -> isBound(session));
         }
-        until("server 3 is ready", () -> status(3, "GET", "/readyz", BY_KEY) == 200);
+        until("server 3 is ready", () -> status(3, "GET", "/readyz", ADMIN_KEY_HEADER) == 200);
         setDisabled("early", true);
         assertThat(canResume(3, session)).isFalse();
     }

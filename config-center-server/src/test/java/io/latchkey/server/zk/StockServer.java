@@ -28,7 +28,7 @@ final class StockServer implements AutoCloseable {
 
     StockServer(Path dir) throws IOException, InterruptedException {
         ZooKeeperServer server = new ZooKeeperServer(dir.toFile(), dir.toFile(), TICK_MS);
-        server.setMaxSessionTimeout(TestNode.PATIENT_SESSION_MS);
+        server.setMaxSessionTimeout(TestNode.LONG_SESSION_MS);
         connections = new NIOServerCnxnFactory();
         connections.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 500);
         connections.startup(server);

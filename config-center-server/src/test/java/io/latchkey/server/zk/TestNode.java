@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** An in-process server: a real engine with in-memory storage behind a real client port. */
 public final class TestNode implements AutoCloseable {
-    public static final long PATIENCE_S = 300;
+    public static final long TIMEOUT_SECONDS = 300;
 
-    static final int PATIENT_SESSION_MS = 3_600_000;
+    static final int LONG_SESSION_MS = 3_600_000;
 
     private final Vertx vertx = Vertx.vertx();
     private final AtomicReference<Throwable> fatal = new AtomicReference<>();
@@ -80,7 +80,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     static TestNode start(List<WriteRule> rules) {
-        return new TestNode(patient(), engineConfig(), inMemory(), true, rules, engine -> engine);
+        return new TestNode(longSessionConfig(), engineConfig(), inMemory(), true, rules, engine -> engine);
     }
 
     private static EngineEnvironment inMemory() {
@@ -164,7 +164,7 @@ public final class TestNode implements AutoCloseable {
     }
 
     /** Allows the shortest practical sessions, which expire within half a second. */
-    static ZkConfig impatient() {
+    static ZkConfig shortSessionConfig() {
         return withSessions(config(Set.of("*"), 0, ZkLimits.DEFAULT, 2), 50, 40_000);
     }
 
@@ -172,16 +172,16 @@ public final class TestNode implements AutoCloseable {
      * Allows sessions that outlast any test. Uses one event loop, so that a watch event arrives no later than another
      * client's reply.
      */
-    static ZkConfig patient() {
-        return withSessions(config(Set.of(), 0, ZkLimits.DEFAULT, 1), 2_000, PATIENT_SESSION_MS);
+    static ZkConfig longSessionConfig() {
+        return withSessions(config(Set.of(), 0, ZkLimits.DEFAULT, 1), 2_000, LONG_SESSION_MS);
     }
 
-    /** Like {@link #patient}, with all four-letter words and the super user of {@link StockServer}. */
-    static ZkConfig likeStock() {
+    /** Like {@link #longSessionConfig}, with all four-letter words and the super user of {@link StockServer}. */
+    static ZkConfig conformanceConfig() {
         return withSessions(
                 withSuperUser(System.getProperty("zookeeper.DigestAuthenticationProvider.superDigest")),
                 2_000,
-                PATIENT_SESSION_MS);
+                LONG_SESSION_MS);
     }
 
     private static ZkConfig withSessions(ZkConfig base, int tickMs, int sessionMsMax) {
@@ -215,9 +215,9 @@ public final class TestNode implements AutoCloseable {
 
     static <T> T await(CompletableFuture<T> future) {
         try {
-            return future.get(PATIENCE_S, TimeUnit.SECONDS);
+            return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (Exception e) {
-            throw new AssertionError("did not come within " + PATIENCE_S + " s", e);
+            throw new AssertionError("did not come within " + TIMEOUT_SECONDS + " s", e);
         }
     }
 

@@ -26,7 +26,7 @@ class NacosClientFailoverTest {
     @Test
     void grpc_port_in_use_is_reported_with_its_setting() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                EmbeddedNodes servers = EmbeddedNodes.alone()) {
+                EmbeddedNodes servers = EmbeddedNodes.standalone()) {
             String port = Integer.toString(taken.getLocalPort());
             Map<Setting<?>, String> settings =
                     Map.of(AdapterSettings.ENABLED, "nacos", AdapterSettings.NACOS_GRPC_PORT, port);

@@ -37,7 +37,7 @@ class ZooKeeperReplacementTest {
         old.stop();
         Path data = dir.resolve("data");
         new OfflineImport(line -> {}).run(dir.resolve("zk"), dir.resolve("zk"), data, data);
-        try (EmbeddedNodes latchkey = EmbeddedNodes.alone()) {
+        try (EmbeddedNodes latchkey = EmbeddedNodes.standalone()) {
             latchkey.start(1, data, Map.of(Settings.CLIENT_PORT, Integer.toString(port)));
             EmbeddedNodes.until("the same client is served", () -> isServed(client));
             assertThat(client.getSessionId()).isEqualTo(session);

@@ -22,9 +22,9 @@ public final class PermissionTable {
      *
      * @param rule a sufficient rule for namespace {@code orders}, key {@code pool.max} and lock {@code orders/17}, or
      *     empty if no permission is required
-     * @param byClientPort the names of the client port operations
+     * @param clientPortOperations the names of the client port operations
      */
-    public record Line(String rule, List<String> byClientPort) {}
+    public record Line(String rule, List<String> clientPortOperations) {}
 
     public static List<Line> read() {
         List<Line> lines = new ArrayList<>();

@@ -43,7 +43,7 @@ public final class FakeOidcProvider implements AutoCloseable {
     private final RSAKey key;
     private final Map<String, String> lastAuthorizationRequest = new ConcurrentHashMap<>();
     /** The discovery document. */
-    final JsonObject description = new JsonObject();
+    final JsonObject discovery = new JsonObject();
     /** The claims of the ID token, in addition to the standard ones. */
     public final Map<String, Object> identity =
             new TreeMap<>(Map.of("preferred_username", "ann", "groups", List.of("dev")));
@@ -52,22 +52,22 @@ public final class FakeOidcProvider implements AutoCloseable {
     /** The UserInfo response. If it is empty, the endpoint returns 401. */
     JsonObject userInfo = new JsonObject();
 
-    List<String> manyGroups = List.of();
+    List<String> overageGroups = List.of();
     boolean clientInForm;
     int keysDelayMs;
 
     public FakeOidcProvider() throws IOException, JOSEException {
         key = new RSAKeyGenerator(2048).keyID("one").generate();
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        description
+        discovery
                 .put("issuer", address())
                 .put("authorization_endpoint", address() + "/authorize")
                 .put("token_endpoint", address() + "/token")
                 .put("userinfo_endpoint", address() + "/userinfo")
                 .put("jwks_uri", address() + "/keys");
-        server.createContext("/.well-known/openid-configuration", exchange -> respond(exchange, 200, description));
+        server.createContext("/.well-known/openid-configuration", exchange -> respond(exchange, 200, discovery));
         server.createContext(
-                "/common/v2.0/.well-known/openid-configuration", exchange -> respond(exchange, 200, description));
+                "/common/v2.0/.well-known/openid-configuration", exchange -> respond(exchange, 200, discovery));
         server.createContext("/keys", this::keys);
         server.createContext("/token", this::token);
         server.createContext("/userinfo", exchange -> respond(exchange, userInfo.isEmpty() ? 401 : 200, userInfo));
@@ -153,7 +153,7 @@ public final class FakeOidcProvider implements AutoCloseable {
 
     private String signed(Map<String, Object> extraClaims, String nonce) throws IOException {
         JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder()
-                .issuer(description.getString("issuer"))
+                .issuer(discovery.getString("issuer"))
                 .audience(nonce == null ? "account" : CLIENT)
                 .subject("1")
                 .issueTime(new Date())
@@ -173,7 +173,7 @@ public final class FakeOidcProvider implements AutoCloseable {
     private void groups(HttpExchange exchange) throws IOException {
         boolean known = exchange.getRequestMethod().equals("POST")
                 && exchange.getRequestHeaders().getFirst("Authorization").equals("Bearer for the provider alone");
-        respond(exchange, known ? 200 : 403, new JsonObject().put("value", new JsonArray(manyGroups)));
+        respond(exchange, known ? 200 : 403, new JsonObject().put("value", new JsonArray(overageGroups)));
     }
 
     /** Simulates a browser that follows this authorization URL, and returns the URL's query parameters. */

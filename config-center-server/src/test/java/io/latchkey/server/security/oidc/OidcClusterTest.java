@@ -105,7 +105,7 @@ class OidcClusterTest extends ThreeServerTestBase {
     @Tag("access-34")
     void wrong_digest_password_is_rejected_by_every_server_that_requires_sign_in() throws Exception {
         for (int id : ALL) {
-            expectRefusal(id, "digest", "ann:wrong horse");
+            expectAuthFailed(id, "digest", "ann:wrong horse");
         }
     }
 }

@@ -70,14 +70,14 @@ class OidcProviderVariantsTest {
     @Test
     void default_scopes_are_limited_to_those_the_provider_supports() throws Exception {
         assertThat(requestedScopes(null)).isEqualTo("openid profile email groups");
-        idp.description.put("scopes_supported", new JsonArray(List.of("openid", "email", "profile", "roles")));
+        idp.discovery.put("scopes_supported", new JsonArray(List.of("openid", "email", "profile", "roles")));
         assertThat(requestedScopes(null)).isEqualTo("openid profile email");
         assertThat(requestedScopes("openid User.Read")).isEqualTo("openid User.Read");
     }
 
     @Test
     void authorization_endpoint_with_a_query_gets_parameters_appended() throws Exception {
-        idp.description.put("authorization_endpoint", idp.address() + "/authorize?p=sign-in");
+        idp.discovery.put("authorization_endpoint", idp.address() + "/authorize?p=sign-in");
         assertThat(provider("groups", null).begin(NOW_MS).address())
                 .startsWith(idp.address() + "/authorize?p=sign-in&client_id=");
     }
@@ -120,7 +120,7 @@ class OidcProviderVariantsTest {
         idp.identity.put("_claim_names", Map.of("groups", "src1"));
         idp.identity.put(
                 "_claim_sources", Map.of("src1", Map.of("endpoint", idp.address() + "/v1.0/me/getMemberObjects")));
-        idp.manyGroups = List.of("0b1c", "dev");
+        idp.overageGroups = List.of("0b1c", "dev");
         assertThat(signIn("groups"))
                 .isEqualTo(
                         new OidcProvider.AuthenticatedUser(idp.address(), "1", NAME, List.of(NAME), List.of("editor")));
@@ -138,7 +138,7 @@ class OidcProviderVariantsTest {
     void multi_tenant_entra_accepts_only_configured_tenants() throws Exception {
         String ours = "11111111-2222-3333-4444-555555555555";
         String common = idp.address() + "/common/v2.0";
-        idp.description.put("issuer", idp.address() + "/{tenantid}/v2.0");
+        idp.discovery.put("issuer", idp.address() + "/{tenantid}/v2.0");
         assertThatThrownBy(() -> signIn(provider(common, "groups", null, Set.of())))
                 .hasMessageContaining("users of any organization")
                 .hasMessageContaining("http.oidcTenants");
@@ -153,12 +153,12 @@ class OidcProviderVariantsTest {
 
     @Test
     void issuer_that_differs_from_the_configured_url_keeps_the_same_accounts() throws Exception {
-        idp.description.put("issuer", "https://login.example/realms/company");
+        idp.discovery.put("issuer", "https://login.example/realms/company");
         idp.identity.put("iss", "https://login.example/realms/company");
         assertThat(signIn("groups").issuer()).isEqualTo(idp.address());
         idp.identity.put("iss", idp.address());
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("failed validation");
-        idp.description.put("issuer", idp.address() + "/");
+        idp.discovery.put("issuer", idp.address() + "/");
         idp.identity.put("iss", idp.address() + "/");
         assertThat(signIn("groups").issuer()).isEqualTo(idp.address());
     }
@@ -232,7 +232,7 @@ class OidcProviderVariantsTest {
         assertThat(provider.declined(redirect.cookie(), "of-a-stranger", "x", "call this number", NOW_MS))
                 .hasMessageNotContaining("number")
                 .returns(OidcSignInException.FailureType.BEGIN_AGAIN, OidcSignInException::kind);
-        idp.description.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
+        idp.discovery.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
         assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("supports neither client_secret_basic");
     }
 

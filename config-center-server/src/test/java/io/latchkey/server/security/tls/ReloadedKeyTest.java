@@ -30,8 +30,8 @@ class ReloadedKeyTest {
     @Test
     @Tag("access-37")
     void changed_key_and_trust_files_are_reloaded_and_invalid_ones_rejected() throws Exception {
-        TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
-        TestCertificate two = TestCertificate.make(dir, "two", "ip:127.0.0.1");
+        TestCertificate one = TestCertificate.create(dir, "one", "ip:127.0.0.1");
+        TestCertificate two = TestCertificate.create(dir, "two", "ip:127.0.0.1");
         Path keyStore = Files.copy(one.store(), dir.resolve("shown.p12"));
         ReloadingKeyManager keys = ReloadingKeyManager.of(new KeyStoreSource(keyStore, null, TestCertificate.PASSWORD));
         assertThat(subject(keys)).isEqualTo("CN=one");
@@ -81,7 +81,7 @@ class ReloadedKeyTest {
         byte[] pkcs1 = Arrays.copyOfRange(pkcs8, 26, pkcs8.length);
         String pem = "-----BEGIN RSA PRIVATE KEY-----\n"
                 + Base64.getMimeEncoder().encodeToString(pkcs1) + "\n-----END RSA PRIVATE KEY-----\n";
-        TestCertificate other = TestCertificate.make(dir, "three", "ip:127.0.0.1");
+        TestCertificate other = TestCertificate.create(dir, "three", "ip:127.0.0.1");
         Path key = Files.writeString(dir.resolve("rsa.key"), pem);
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(other.certificate(), key, null)))
                 .as("read, and found to be of another certificate")

@@ -43,10 +43,10 @@ class RevokedCertificatesTest {
 
     @BeforeAll
     static void createCertificates() throws Exception {
-        server = TestCertificate.make(dir, "server", "ip:127.0.0.1");
-        robot = TestCertificate.make(dir, "robot", "dns:robot");
-        other = TestCertificate.make(dir, "other", "dns:other");
-        sameSubject = TestCertificate.make(Files.createDirectory(dir.resolve("elsewhere")), "robot", "dns:robot");
+        server = TestCertificate.create(dir, "server", "ip:127.0.0.1");
+        robot = TestCertificate.create(dir, "robot", "dns:robot");
+        other = TestCertificate.create(dir, "other", "dns:other");
+        sameSubject = TestCertificate.create(Files.createDirectory(dir.resolve("elsewhere")), "robot", "dns:robot");
     }
 
     @AfterAll
@@ -138,8 +138,8 @@ class RevokedCertificatesTest {
 
     @Test
     void missing_current_crl_is_rejected_only_if_one_is_required() throws Exception {
-        X509Certificate[] chain = {robot.itself()};
-        X509Certificate[] trusted = {other.itself()};
+        X509Certificate[] chain = {robot.x509()};
+        X509Certificate[] trusted = {other.x509()};
         Instant now = Instant.now();
         CertificateTrustStore.RevocationLists none = lists(TestRevocations.of(other, TOMORROW));
         none.check(chain, trusted);

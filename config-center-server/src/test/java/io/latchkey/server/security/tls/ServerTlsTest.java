@@ -50,8 +50,8 @@ class ServerTlsTest {
     @Test
     @Tag("access-37")
     void reloaded_certificate_applies_to_new_connections_and_keeps_open_ones() throws Exception {
-        TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
-        TestCertificate two = TestCertificate.make(dir, "two", "ip:127.0.0.1");
+        TestCertificate one = TestCertificate.create(dir, "one", "ip:127.0.0.1");
+        TestCertificate two = TestCertificate.create(dir, "two", "ip:127.0.0.1");
         Path certificate = Files.copy(one.certificate(), dir.resolve("shown.crt"));
         Path key = Files.copy(one.key(), dir.resolve("shown.key"));
         ServerTls tls =
@@ -83,7 +83,7 @@ class ServerTlsTest {
     @Test
     @Tag("access-69")
     void cipher_suite_without_forward_secrecy_is_rejected() throws Exception {
-        TestCertificate one = TestCertificate.make(dir, "one", "ip:127.0.0.1");
+        TestCertificate one = TestCertificate.create(dir, "one", "ip:127.0.0.1");
         ServerTls tls = ServerTls.load(
                 new ServerTls.Config(new KeyStoreSource(one.certificate(), one.key(), null), null, ClientAuth.NONE));
         assertThat(tls.engine().getEnabledProtocols()).containsExactlyInAnyOrder("TLSv1.2", "TLSv1.3");

@@ -51,8 +51,8 @@ class SessionResumptionTest {
 
     @BeforeAll
     static void createCertificates() throws Exception {
-        server = TestCertificate.make(dir, "server", "ip:" + HOST);
-        client = TestCertificate.make(dir, "client", "dns:client");
+        server = TestCertificate.create(dir, "server", "ip:" + HOST);
+        client = TestCertificate.create(dir, "client", "dns:client");
     }
 
     @AfterAll

@@ -16,16 +16,16 @@ import java.time.Instant;
 import java.util.Map;
 
 /** A self-signed certificate that is its own CA, in PKCS#12 and PEM format. */
-public record TestCertificate(X509Certificate itself, Path store, Path certificate, Path key) {
+public record TestCertificate(X509Certificate x509, Path store, Path certificate, Path key) {
     public static final String PASSWORD = "changeit";
 
     /** @param subjectAltNames comma-separated, such as {@code ip:127.0.0.1} */
-    public static TestCertificate make(Path dir, String name, String subjectAltNames) throws Exception {
-        return make(dir, name, subjectAltNames, 90);
+    public static TestCertificate create(Path dir, String name, String subjectAltNames) throws Exception {
+        return create(dir, name, subjectAltNames, 90);
     }
 
     /** Creates a certificate that expires after this many days. */
-    public static TestCertificate make(Path dir, String name, String subjectAltNames, int days) throws Exception {
+    public static TestCertificate create(Path dir, String name, String subjectAltNames, int days) throws Exception {
         Instant now = Instant.now();
         CertificateBuilder builder = new CertificateBuilder()
                 .ecp256()

@@ -30,23 +30,25 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     void spring_endpoint_returns_only_keys_that_the_user_may_read(String path) {
         assertThat(server.get(path).statusCode()).isEqualTo(401);
         assertThat(get(path, basic("ann", "wrong")).statusCode()).isEqualTo(401);
-        HttpResponse<String> other = get(path, somebody("other", "read billing/", "write billing/"));
+        HttpResponse<String> other = get(path, createUserWithRules("other", "read billing/", "write billing/"));
         assertThat(other.statusCode()).isEqualTo(403);
         assertThat(other.body()).doesNotContain("17", "secret-url", "pool.max");
         assertThat(get(path.replace("orders", "unheard-of"), basic("other", PASSWORD))
                         .statusCode())
                 .as("whether it exists or not")
                 .isEqualTo(403);
-        assertThat(get(path, somebody("viewer", "read config:")).body()).contains("17", "secret-url");
-        assertThat(get(path, somebody("right", "read orders/")).body()).contains("17", "secret-url");
-        assertThat(get(path, somebody("part", "read orders/db")).body())
+        assertThat(get(path, createUserWithRules("viewer", "read config:")).body())
+                .contains("17", "secret-url");
+        assertThat(get(path, createUserWithRules("right", "read orders/")).body())
+                .contains("17", "secret-url");
+        assertThat(get(path, createUserWithRules("part", "read orders/db")).body())
                 .contains("secret-url")
                 .doesNotContain("pool.max");
     }
 
     @Test
     void disabling_a_user_fails_a_pending_spring_long_poll_with_401() throws Exception {
-        String authorization = somebody("waiting", "read orders/");
+        String authorization = createUserWithRules("waiting", "read orders/");
         String path = "/spring/orders/default";
         String state = HttpTestServer.json(get(path, authorization)).getString("state");
         CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
@@ -79,11 +81,13 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
     void single_file_endpoint_requires_the_same_read_permission() {
         String path = "/spring/orders/default/main/db/url";
         assertThat(server.get(path).statusCode()).isEqualTo(401);
-        assertThat(get(path, somebody("stranger", "read billing/")).statusCode())
+        assertThat(get(path, createUserWithRules("stranger", "read billing/")).statusCode())
                 .isEqualTo(403);
-        assertThat(get(path, somebody("beside", "read orders/pool.max")).statusCode())
+        assertThat(get(path, createUserWithRules("beside", "read orders/pool.max"))
+                        .statusCode())
                 .isEqualTo(404);
-        assertThat(get(path, somebody("reads", "read orders/db")).body()).isEqualTo("secret-url");
+        assertThat(get(path, createUserWithRules("reads", "read orders/db")).body())
+                .isEqualTo("secret-url");
     }
 
     @Test
@@ -91,7 +95,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
         server.send(server.request("/api/v1/namespaces/orders-prod/keys/pool.max")
                 .header("Authorization", admin)
                 .PUT(HttpTestServer.body("99")));
-        String authorization = somebody("half", "read orders/");
+        String authorization = createUserWithRules("half", "read orders/");
         assertThat(get("/spring/orders/default", authorization).statusCode()).isEqualTo(200);
         HttpResponse<String> response = get("/spring/orders/prod", authorization);
         assertThat(response.statusCode()).isEqualTo(403);

@@ -133,7 +133,7 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
         assertThat(signed(poll, poll, "orders", part, now).body())
                 .contains("application")
                 .doesNotContain("billing");
-        assertThat(get(PATH, somebody("viewer", "read config:")).statusCode())
+        assertThat(get(PATH, createUserWithRules("viewer", "read config:")).statusCode())
                 .as("people may look too")
                 .isEqualTo(200);
     }

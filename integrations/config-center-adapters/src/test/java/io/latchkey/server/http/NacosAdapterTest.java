@@ -275,8 +275,8 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
     void every_authentication_method_works_and_enforces_permissions() {
         String path = CONFIGS + "?dataId=pool.max&group=DEFAULT_GROUP&tenant=orders";
         assertThat(server.get(path).statusCode()).isEqualTo(403);
-        somebody("reader", "read orders/");
-        somebody("others", "read billing/", "write billing/");
+        createUserWithRules("reader", "read orders/");
+        createUserWithRules("others", "read billing/", "write billing/");
         String byName = "&username=reader&password=" + encoded(PASSWORD);
         assertThat(server.get(path + byName).body()).as("as Node's client").isEqualTo("17");
         assertThat(server.get(path + byName.replace("reader", "others")).statusCode())

@@ -31,7 +31,7 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
 
     /** Opens a connection for a new user whose role has these rules. */
     private GrpcConnection connect(String name, String... rules) throws Exception {
-        somebody(name, rules);
+        createUserWithRules(name, rules);
         HttpResponse<String> signedIn = server.send(server.request("/nacos/v3/auth/user/login?username=" + name)
                 .header("Content-Type", "application/x-www-form-urlencoded")
                 .POST(HttpTestServer.body("password=" + PASSWORD.replace(' ', '+'))));

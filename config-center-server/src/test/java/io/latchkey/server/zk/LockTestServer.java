@@ -20,22 +20,22 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** An in-process server for the lock client's tests. */
-public final class BenchNode implements TestServer {
+public final class LockTestServer implements TestServer {
     private final TestNode node;
     private final int port;
     private ZkServer server;
 
-    public BenchNode() {
+    public LockTestServer() {
         this(TestNode.engineConfig(), System::currentTimeMillis);
     }
 
     /** @param wallClockMs the leader's clock, in epoch milliseconds */
-    public BenchNode(LongSupplier wallClockMs) {
+    public LockTestServer(LongSupplier wallClockMs) {
         this(TestNode.engineConfig(), wallClockMs);
     }
 
     /** @param wallClockMs the leader's clock, in epoch milliseconds */
-    public BenchNode(EngineConfig engine, LongSupplier wallClockMs) {
+    public LockTestServer(EngineConfig engine, LongSupplier wallClockMs) {
         node = TestNode.start(config(0), engine, wallClockMs);
         port = node.port();
         server = node.server();
@@ -106,14 +106,14 @@ public final class BenchNode implements TestServer {
     }
 
     /** Starts the lock monitor, as a full server does. */
-    public LockMonitor watchLocks() {
+    public LockMonitor startLockMonitor() {
         return TestNode.await(LockMonitor.start(node.vertx(), node.engine())
                 .toCompletionStage()
                 .toCompletableFuture());
     }
 
     /** Returns a metric from the output of {@code mntr}. */
-    public int figure(String name) {
+    public int metric(String name) {
         try (RawClient client = new RawClient(port)) {
             client.sendBytes("mntr".getBytes(StandardCharsets.US_ASCII));
             String start = name + "\t";
