@@ -28,7 +28,7 @@ class CoordinationOnLatchkeyTest {
         }
 
         @Override
-        int makesEntry() {
+        int createEntryOpcode() {
             return FaultProxy.ACQUIRE;
         }
     }

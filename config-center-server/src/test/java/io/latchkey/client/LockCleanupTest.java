@@ -76,7 +76,8 @@ class LockCleanupTest {
         bench = new ClientTestBed(node, false);
         monitor = node.startLockMonitor();
         extended = bench.direct();
-        stock = bench.open(bench.options(node.address(), ClientTestBed.STEADY).stockProtocol(true));
+        stock = bench.open(bench.options(node.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .stockProtocol(true));
     }
 
     @AfterEach

@@ -48,8 +48,8 @@ class LockDelayTest {
     }
 
     private LockClient stock() {
-        return bench.open(
-                bench.options(bench.server.address(), ClientTestBed.STEADY).stockProtocol(true));
+        return bench.open(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .stockProtocol(true));
     }
 
     private static LockLease acquire(LockClient client, AcquireOptions options) throws Exception {
@@ -140,8 +140,8 @@ class LockDelayTest {
     void a_partitioned_holders_lock_is_free_only_after_the_delay() throws Exception {
         LockClient holder = bench.behindProxy(SHORT);
         LockLease lease = acquire(holder, DELAYED);
-        CompletableFuture<Long> last =
-                CompletableFuture.supplyAsync(() -> LostLeaseTest.lastMoment(lease), task -> new Thread(task).start());
+        CompletableFuture<Long> last = CompletableFuture.supplyAsync(
+                () -> LostLeaseTest.lastValidNanos(lease), task -> new Thread(task).start());
         CompletableFuture<Long> granted = queueUp(bench.direct(), System.nanoTime(), 2);
         CompletableFuture<Long> grantedAt = granted.thenApply(elapsed -> System.nanoTime());
         bench.proxy.blackhole();
@@ -202,7 +202,7 @@ class LockDelayTest {
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("lock-delay");
         LockClient client = bench.behindProxy();
-        bench.proxy.refuseNext(FaultProxy.ACQUIRE);
+        bench.proxy.rejectNext(FaultProxy.ACQUIRE);
         assertThatThrownBy(() -> acquire(client, DELAYED)).isInstanceOf(LockUnavailableException.class);
         assertThatThrownBy(() -> acquire(client, DELAYED))
                 .as("and for the next while")

@@ -57,7 +57,7 @@ class LockKindsOnLatchkeyTest {
         }
 
         @Override
-        int makesEntries() {
+        int createEntriesOpcode() {
             return FaultProxy.ACQUIRE;
         }
     }
@@ -79,11 +79,11 @@ class LockKindsOnLatchkeyTest {
 
         @Override
         List<Integer> requestsFor(WaitTarget goal) {
-            return List.of(goal == WaitTarget.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE);
+            return List.of(goal == WaitTarget.SEMAPHORE ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE);
         }
 
         @Override
-        List<Integer> requestsOfWaiting(WaitTarget goal) {
+        List<Integer> requestsWhenContended(WaitTarget goal) {
             return requestsFor(goal);
         }
     }
@@ -104,7 +104,7 @@ class LockKindsOnLatchkeyTest {
         }
 
         @Override
-        boolean holdersAreTold() {
+        boolean holdersAreNotified() {
             return true;
         }
     }

@@ -20,7 +20,7 @@ class LocksOnLatchkeyTest {
         }
 
         @Override
-        int requestsOfHandOver() {
+        int requestsPerHandoff() {
             return 0;
         }
     }
@@ -33,7 +33,7 @@ class LocksOnLatchkeyTest {
         }
 
         @Override
-        int makesEntry() {
+        int createEntryOpcode() {
             return FaultProxy.ACQUIRE;
         }
     }

@@ -21,7 +21,7 @@ class LostDataTest {
             LockLease lost = client.lock("door").acquire();
             assertThat(lost.token().zxid()).isGreaterThan(after.zxid());
 
-            bench.proxy.leadTo(after);
+            bench.proxy.routeTo(after);
             bench.proxy.cut();
             assertThat(get(lost.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
             LockLease reacquired = client.lock("door").acquire();

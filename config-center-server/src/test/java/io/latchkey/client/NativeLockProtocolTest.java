@@ -238,13 +238,13 @@ class NativeLockProtocolTest {
     void entry_is_removed_if_the_retry_after_a_lost_response_is_rejected() throws Exception {
         LockClient client = bench.behindProxy();
         for (WaitTarget target : WaitTarget.values()) {
-            int request = target == WaitTarget.PERMITS ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE;
+            int request = target == WaitTarget.SEMAPHORE ? FaultProxy.TAKE_PERMITS : FaultProxy.ACQUIRE;
             bench.proxy.dropNextReplyTo(request);
             bench.proxy.refuse();
-            var waiting = target.ask(client, "busy", AcquireOptions.waitForever());
+            var waiting = target.acquireAsync(client, "busy", AcquireOptions.waitForever());
             until("its answer is lost", bench.proxy::dropped);
             assertThat(target.entries(bench, "busy")).isPositive();
-            bench.proxy.refuseNext(request, FaultProxy.THROTTLED);
+            bench.proxy.rejectNext(request, FaultProxy.THROTTLED);
             bench.proxy.heal();
             assertThatThrownBy(() -> get(waiting)).hasMessageContaining("THROTTLED");
             until("nothing of it is left", () -> target.entries(bench, "busy") == 0);
@@ -309,7 +309,7 @@ class NativeLockProtocolTest {
     @Test
     void client_falls_back_to_the_stock_protocol_if_the_leader_rejects_acquire() throws Exception {
         LockClient client = bench.behindProxy();
-        bench.proxy.refuseNext(FaultProxy.ACQUIRE);
+        bench.proxy.rejectNext(FaultProxy.ACQUIRE);
         LockLease lease = client.lock("door").acquire();
         assertThat(bench.proxy.dropped()).isTrue();
         assertUses(client, 1, 0);

@@ -30,14 +30,14 @@ class AbortedWaitsTest extends ClientTestBase {
     List<Integer> requestsFor(WaitTarget target) {
         return switch (target) {
             case LOCK -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.CREATE, FaultProxy.LIST);
-            case SEVERAL -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.MULTI, FaultProxy.LIST);
-            case PERMITS ->
+            case MULTI_LOCK -> List.of(FaultProxy.CREATE_CONTAINER, FaultProxy.MULTI, FaultProxy.LIST);
+            case SEMAPHORE ->
                 List.of(FaultProxy.CREATE, FaultProxy.GET_DATA, FaultProxy.EXISTS, FaultProxy.LIST, FaultProxy.MULTI);
         };
     }
 
     /** Returns the additional opcodes that a contended acquisition sends. */
-    List<Integer> requestsOfWaiting(WaitTarget target) {
+    List<Integer> requestsWhenContended(WaitTarget target) {
         return List.of(FaultProxy.GET_DATA);
     }
 
@@ -52,23 +52,23 @@ class AbortedWaitsTest extends ClientTestBase {
     @EnumSource(Abort.class)
     @Tag("trap-38")
     void multi_lock_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
-        assertAbortCleansUp(WaitTarget.SEVERAL, abort);
+        assertAbortCleansUp(WaitTarget.MULTI_LOCK, abort);
     }
 
     @ParameterizedTest
     @EnumSource(Abort.class)
     @Tag("trap-07")
     void semaphore_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
-        assertAbortCleansUp(WaitTarget.PERMITS, abort);
+        assertAbortCleansUp(WaitTarget.SEMAPHORE, abort);
     }
 
     private void assertAbortCleansUp(WaitTarget target, Abort abort) throws Exception {
         for (int request : requestsFor(target)) {
             assertAbortCleansUp(target, request, "free/" + request, abort);
         }
-        for (int request : requestsOfWaiting(target)) {
+        for (int request : requestsWhenContended(target)) {
             String name = "held/" + request;
-            AutoCloseable holder = get(target.ask(bench.direct(), name, FOREVER));
+            AutoCloseable holder = get(target.acquireAsync(bench.direct(), name, FOREVER));
             assertAbortCleansUp(target, request, name, abort);
             holder.close();
         }
@@ -78,12 +78,12 @@ class AbortedWaitsTest extends ClientTestBase {
         int before = target.entries(bench, name);
         try (LockClient client = bench.behindProxy()) {
             if (before == 0 && request != FaultProxy.CREATE_CONTAINER) {
-                get(target.ask(client, name, FOREVER)).close(); // creates the parent znodes
+                get(target.acquireAsync(client, name, FOREVER)).close(); // creates the parent znodes
                 until("nobody is there", () -> target.entries(bench, name) == 0);
             }
             bench.proxy.holdNextRequest(request);
             AcquireOptions options = abort == Abort.TIMED_OUT ? AcquireOptions.within(Duration.ofMillis(200)) : FOREVER;
-            CompletableFuture<? extends AutoCloseable> waiting = target.ask(client, name, options);
+            CompletableFuture<? extends AutoCloseable> waiting = target.acquireAsync(client, name, options);
             until(
                     "request " + request + " is under way, or came too late",
                     () -> bench.proxy.held() || waiting.isDone());
@@ -112,7 +112,7 @@ class AbortedWaitsTest extends ClientTestBase {
         client.close();
         for (WaitTarget target : WaitTarget.values()) {
             for (AcquireOptions options : List.of(FOREVER, AcquireOptions.within(Waiting.BOUND))) {
-                assertThatThrownBy(() -> get(target.ask(client, "door", options)))
+                assertThatThrownBy(() -> get(target.acquireAsync(client, "door", options)))
                         .hasCauseInstanceOf(LockUnavailableException.class)
                         .hasMessageContaining("closed");
             }

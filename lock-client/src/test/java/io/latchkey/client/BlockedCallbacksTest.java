@@ -66,7 +66,7 @@ class BlockedCallbacksTest extends ClientTestBase {
         CountDownLatch unblock = new CountDownLatch(1);
         ExecutorService executor = Executors.newSingleThreadExecutor();
         executor.execute(() -> awaitUninterruptibly(unblock));
-        LockClient client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.STEADY)
+        LockClient client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
                 .clock(clock)
                 .executor(executor)); // the application's executor is stuck
         Queue<String> notifications = new ConcurrentLinkedQueue<>();
@@ -85,7 +85,7 @@ class BlockedCallbacksTest extends ClientTestBase {
         second.onLost(reason -> notifications.add("second " + reason), Runnable::run);
         second.onLost(reason -> notifications.add("late"), executor);
         bench.proxy.blackhole();
-        clock.flyUntil(
+        clock.fastForwardUntil(
                 "all are told who can be",
                 () -> notifications.contains("first SESSION_EXPIRED")
                         && notifications.contains("second SESSION_EXPIRED"));
@@ -112,14 +112,14 @@ class BlockedCallbacksTest extends ClientTestBase {
                     .thenAccept(lease -> awaitUninterruptibly(release));
         }
         LockLease lease = client.lock("door").acquire();
-        pass(3, client, clock);
+        advanceSessionTimeouts(3, client, clock);
         assertThat(lease.isValid()).isTrue();
         bench.proxy.cut();
         client.lock("other").acquire().close(); // the client still reconnects
         CompletableFuture<LossReason> lossReason = new CompletableFuture<>();
         lease.onLost(lossReason::complete, Runnable::run);
         bench.proxy.blackhole();
-        clock.flyUntil("the loss is told", lossReason::isDone);
+        clock.fastForwardUntil("the loss is told", lossReason::isDone);
         assertThat(get(lossReason)).isEqualTo(LossReason.SESSION_EXPIRED);
         release.countDown();
     }

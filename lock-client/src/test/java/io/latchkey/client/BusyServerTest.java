@@ -17,11 +17,11 @@ class BusyServerTest extends ClientTestBase {
             String name = "busy-" + target;
             LockClient client = bench.behindProxy();
             client.semaphore(name, 2).setMax(2); // avoids an extra exists request for the semaphore
-            get(target.ask(client, name, AcquireOptions.waitForever())).close();
+            get(target.acquireAsync(client, name, AcquireOptions.waitForever())).close();
             until("nobody is there", () -> target.entries(bench, name) == 0);
             bench.proxy.dropNextReplyTo(target == WaitTarget.LOCK ? FaultProxy.CREATE : FaultProxy.MULTI);
-            bench.proxy.refuseNext(FaultProxy.EXISTS, FaultProxy.THROTTLED);
-            get(target.ask(client, name, AcquireOptions.waitForever())).close();
+            bench.proxy.rejectNext(FaultProxy.EXISTS, FaultProxy.THROTTLED);
+            get(target.acquireAsync(client, name, AcquireOptions.waitForever())).close();
             assertThat(bench.proxy.dropped()).as("all happened for " + target).isTrue();
             until("nothing of it is left", () -> target.entries(bench, name) == 0);
         }

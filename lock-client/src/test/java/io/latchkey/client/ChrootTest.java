@@ -11,11 +11,12 @@ import org.junit.jupiter.api.Test;
 class ChrootTest extends ClientTestBase {
     @Test
     void missing_chroot_is_created_by_the_first_write() throws Exception {
-        LockClient client = bench.open(bench.options(bench.server.address() + "/team/app", ClientTestBed.STEADY));
+        LockClient client =
+                bench.open(bench.options(bench.server.address() + "/team/app", ClientTestBed.LONG_SESSION_TIMEOUT));
         client.lock("orders/42").acquire().close();
         assertThat(bench.server.children("/team/app")).contains("locks");
         assertThat(get(client.counter("numbers").addAsync(1))).isEqualTo(1);
-        ClientOptions other = bench.options(bench.server.address() + "/other", ClientTestBed.STEADY)
+        ClientOptions other = bench.options(bench.server.address() + "/other", ClientTestBed.LONG_SESSION_TIMEOUT)
                 .build();
         try (ConfigClient config = ConfigClient.connect(other);
                 ConfigView view = config.view("ns").ready(Waiting.BOUND)) {

@@ -41,9 +41,10 @@ abstract class ClientTestBase {
     }
 
     /** Advances the client's clock by {@code timeouts} session timeouts, waiting for a renewal after each step. */
-    static void pass(int timeouts, LockClient client, ShiftedClock clock) throws Exception {
+    static void advanceSessionTimeouts(int timeouts, LockClient client, ShiftedClock clock) throws Exception {
         ServerSession session = client.core.session().serverSession();
-        Duration pingInterval = ClientTestBed.STEADY.dividedBy(3).plusMillis(1); // just enough to trigger a ping
+        Duration pingInterval =
+                ClientTestBed.LONG_SESSION_TIMEOUT.dividedBy(3).plusMillis(1); // just enough to trigger a ping
         for (int i = 0; i < 3 * timeouts; i++) {
             clock.jump(pingInterval);
             until("it has been renewed", () -> session.remainingNanos() > 2 * pingInterval.toNanos());

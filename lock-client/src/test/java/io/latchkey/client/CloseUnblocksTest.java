@@ -33,8 +33,8 @@ class CloseUnblocksTest extends ClientTestBase {
         other.latch("count").trySetCount(1_000);
         other.barrier("gate").set();
         get(other.election("scheduler").campaign());
-        client = bench.open(
-                bench.options(bench.proxy.address(), ClientTestBed.STEADY).requestTimeout(LONG));
+        client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .requestTimeout(LONG));
 
         DLock lock = client.lock("door");
         calls.put("DLock.acquire", lock::acquire);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Double barrier members that lose responses, connections, sessions or their znode, or that time out. */
 class DoubleBarrierLossTest extends ClientTestBase {
     /** A call that overruns its own timeout would wait for the session timeout or indefinitely. */
-    private static final long TOO_LONG_MILLIS = ClientTestBed.STEADY.toMillis() / 2;
+    private static final long TOO_LONG_MILLIS = ClientTestBed.LONG_SESSION_TIMEOUT.toMillis() / 2;
 
     private static final Duration LONG = Waiting.BOUND;
     private static final Duration SHORT = Duration.ofMillis(400);

@@ -277,7 +277,7 @@ class DoubleBarrierTest extends ClientTestBase {
     void enter_succeeds_at_its_timeout_if_the_barrier_opened_without_a_watch_event() throws Exception {
         LockClient client = bench.behindProxy();
         LockClient other = bench.direct(); // connect now: the first member waits only a few seconds
-        bench.proxy.swallowEvents();
+        bench.proxy.dropEvents();
         CompletableFuture<Optional<Attendance>> first = client.doubleBarrier("race", 2)
                 .enterAsync(Duration.ofSeconds(12))
                 .toCompletableFuture();

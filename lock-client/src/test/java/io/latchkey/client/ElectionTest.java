@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests candidates, leadership terms and their loss. */
 class ElectionTest extends ClientTestBase {
     /** Returns the opcode of the request that creates an entry. */
-    int makesEntry() {
+    int createEntryOpcode() {
         return FaultProxy.CREATE;
     }
 
@@ -454,10 +454,10 @@ class ElectionTest extends ClientTestBase {
         RecordingListener second = new RecordingListener();
         LockClient one = bench.behindProxy();
         LockClient two = bench.behindProxy();
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         one.election("captain").join(first, ForkJoinPool.commonPool());
         assertThat(first.next()).isEqualTo("elected");
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         two.election("captain").join(second, ForkJoinPool.commonPool());
         until(
                 "two candidates",
@@ -625,7 +625,7 @@ class ElectionTest extends ClientTestBase {
         LeaderElection election = client.election("captain");
         get(election.campaign()).close();
         until("it may stand again", () -> election.state() == LeaderElection.State.IDLE);
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         bench.proxy.refuse(); // prevents a retry before the campaign is cancelled
         CompletableFuture<Leadership> campaign = election.campaign().toCompletableFuture();
         until("the answer is lost", bench.proxy::dropped);

@@ -27,7 +27,7 @@ class ExternalEventLoopTest extends ClientTestBase {
         NetworkLoop loop = NetworkLoop.on(vertx);
         CountDownLatch release = new CountDownLatch(1);
         try {
-            LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.STEADY)
+            LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
                     .clock(clock)
                     .loop(loop));
             long session = client.core.session().serverSession().id();
@@ -38,7 +38,9 @@ class ExternalEventLoopTest extends ClientTestBase {
                     bench.direct().lock("door").acquireAsync(FOREVER).toCompletableFuture();
             until("two in the queue", () -> bench.queued("door") == 2);
             loop.execute(() -> awaitUninterruptibly(release)); // application code blocks the loop
-            clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // too early for a server-side expiry
+            clock.jump(ClientTestBed.LONG_SESSION_TIMEOUT
+                    .multipliedBy(5)
+                    .dividedBy(6)); // too early for a server-side expiry
             assertThat(lease.isValid()).as("while the entry is there").isFalse();
             assertThat(bench.queued("door")).isEqualTo(2);
             bench.server.expire(session);
@@ -58,14 +60,14 @@ class ExternalEventLoopTest extends ClientTestBase {
     @Tag("trap-21")
     void lease_expires_by_the_clock_after_the_application_stops_the_event_loop() throws Exception {
         Vertx vertx = Vertx.vertx();
-        LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.STEADY)
+        LockClient client = bench.open(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
                 .clock(clock)
                 .loop(NetworkLoop.on(vertx)));
         long session = client.core.session().serverSession().id();
         LockLease lease = client.lock("door").acquire();
         get(vertx.close().toCompletionStage());
         assertThat(lease.isValid()).isTrue();
-        clock.jump(ClientTestBed.STEADY);
+        clock.jump(ClientTestBed.LONG_SESSION_TIMEOUT);
         assertThat(lease.isValid()).isFalse();
         client.close();
         assertThat(get(lease.lost())).isEqualTo(LossReason.CLIENT_CLOSED);

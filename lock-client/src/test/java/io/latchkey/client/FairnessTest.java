@@ -22,7 +22,7 @@ class FairnessTest extends ClientTestBase {
     private static final int TURNS = 100;
 
     /** Returns the number of requests that a waiter sends on a grant: one listing, and one watch on its own entry. */
-    int requestsOfHandOver() {
+    int requestsPerHandoff() {
         return 2;
     }
 
@@ -110,7 +110,7 @@ class FairnessTest extends ClientTestBase {
         LockLease next = get(waiting.get(0));
         get(next.verify());
         // plus the two requests that verify() sends
-        assertThat(bench.proxy.requests() - before).isEqualTo(requestsOfHandOver() + 2);
+        assertThat(bench.proxy.requests() - before).isEqualTo(requestsPerHandoff() + 2);
         assertThat(waiting.subList(1, 50)).allMatch(future -> !future.isDone());
     }
 

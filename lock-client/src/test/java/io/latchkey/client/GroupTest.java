@@ -138,7 +138,8 @@ class GroupTest extends ClientTestBase {
         long before = observer.core.session().serverSession().id();
         bench.proxy.refuse();
         bench.proxy.cut();
-        clock.flyUntil("its session is over", () -> observer.core.session().serverSession() == null);
+        clock.fastForwardUntil(
+                "its session is over", () -> observer.core.session().serverSession() == null);
         assertThat(view.isLive()).isFalse();
         assertThat(view.snapshot()).hasSize(2);
         get(departing.leave());

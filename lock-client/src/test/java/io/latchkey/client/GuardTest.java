@@ -29,8 +29,8 @@ class GuardTest extends ClientTestBase {
 
     @BeforeEach
     void start() throws Exception {
-        config = ConfigClient.connect(
-                bench.options(bench.server.address(), ClientTestBed.STEADY).build());
+        config = ConfigClient.connect(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .build());
         zooKeeper = bench.zooKeeper();
     }
 

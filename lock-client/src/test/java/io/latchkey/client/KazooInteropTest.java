@@ -21,7 +21,7 @@ class KazooInteropTest extends ClientTestBase {
     private ZooKeeper kazoo;
 
     /** Returns whether the server also notifies a lock holder, which no longer lists the queue. */
-    boolean holdersAreTold() {
+    boolean holdersAreNotified() {
         return false;
     }
 
@@ -74,7 +74,7 @@ class KazooInteropTest extends ClientTestBase {
         Leadership leadership = get(client.election("scheduler").campaign());
         createKazooEntry("/locks/held", "__rlock__");
         createKazooEntry("/elections/scheduler", "__lock__");
-        if (holdersAreTold()) {
+        if (holdersAreNotified()) {
             until("both are told", () -> log.messages().size() == 2);
             assertThat(log.messages().get(1)).contains("/elections/scheduler");
         }

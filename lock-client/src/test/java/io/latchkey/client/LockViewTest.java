@@ -34,7 +34,7 @@ class LockViewTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         LockLease lease = client.lock("door").acquire();
         MultiLease both = client.all("a", "b").acquire();
-        bench.proxy.refuseNext(FaultProxy.DELETE, FaultProxy.THROTTLED);
+        bench.proxy.rejectNext(FaultProxy.DELETE, FaultProxy.THROTTLED);
         Thread.currentThread().interrupt();
         assertThat(lease.release()).isTrue();
         assertThat(both.release()).isTrue();
@@ -45,8 +45,8 @@ class LockViewTest extends ClientTestBase {
 
     @Test
     void release_times_out_if_the_server_does_not_confirm() throws Exception {
-        LockClient client = bench.open(
-                bench.options(bench.proxy.address(), ClientTestBed.STEADY).requestTimeout(Duration.ofMillis(300)));
+        LockClient client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .requestTimeout(Duration.ofMillis(300)));
         LockLease lease = client.lock("door").throughOutages().acquire();
         client.lock("gate").throughOutages().asLock().lock();
         bench.proxy.blackhole();

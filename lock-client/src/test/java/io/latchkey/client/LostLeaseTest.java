@@ -33,7 +33,7 @@ class LostLeaseTest extends ClientTestBase {
         for (int i = 0; i < PAIRS; i++) {
             String name = "door-" + i;
             LockLease lease = bench.behindProxy(SHORT).lock(name).acquire();
-            last.add(CompletableFuture.supplyAsync(() -> lastMoment(lease), task -> new Thread(task).start()));
+            last.add(CompletableFuture.supplyAsync(() -> lastValidNanos(lease), task -> new Thread(task).start()));
             first.add(bench.direct()
                     .lock(name)
                     .acquireAsync(FOREVER)
@@ -48,7 +48,7 @@ class LostLeaseTest extends ClientTestBase {
     }
 
     /** Returns a time at which the lease was valid, at most a millisecond before it became invalid. */
-    static long lastMoment(LockLease lease) {
+    static long lastValidNanos(LockLease lease) {
         long last = System.nanoTime();
         long before = last;
         while (lease.isValid()) { // valid at some time after "before"
@@ -99,7 +99,7 @@ class LostLeaseTest extends ClientTestBase {
                     },
                     Runnable::run);
             bench.proxy.blackhole();
-            clock.flyUntil("it is lost", healed::isDone);
+            clock.fastForwardUntil("it is lost", healed::isDone);
             LockLease next = client.lock("door").acquire();
             assertThat(next.token()).isGreaterThan(lease.token());
             assertThat(client.state()).isEqualTo(ConnectionState.CONNECTED);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests involuntary loss of a lock, which the holder must detect before any other client. */
 class LostOwnershipTest extends ClientTestBase {
     /** An attempt that overruns its own timeout would wait for the session timeout or indefinitely. */
-    private static final long TOO_LONG_MILLIS = ClientTestBed.STEADY.toMillis() / 2;
+    private static final long TOO_LONG_MILLIS = ClientTestBed.LONG_SESSION_TIMEOUT.toMillis() / 2;
 
     @Test
     @Tag("trap-08")
@@ -65,7 +65,7 @@ class LostOwnershipTest extends ClientTestBase {
                 .isLessThan(TOO_LONG_MILLIS);
         assertThat(lease.isValid() || other.isValid()).isFalse();
         assertThat(released).isNotDone();
-        clock.jump(ClientTestBed.STEADY);
+        clock.jump(ClientTestBed.LONG_SESSION_TIMEOUT);
         assertThat(get(released)).as("nobody knows").isFalse();
     }
 
@@ -84,7 +84,8 @@ class LostOwnershipTest extends ClientTestBase {
                 .toCompletableFuture();
         until("two in the queue", () -> bench.queued("door") == 2);
         bench.proxy.blackhole();
-        clock.jump(ClientTestBed.STEADY.multipliedBy(5).dividedBy(6)); // too early for a server-side expiry
+        clock.jump(
+                ClientTestBed.LONG_SESSION_TIMEOUT.multipliedBy(5).dividedBy(6)); // too early for a server-side expiry
         assertThat(lease.isValid()).isFalse();
         assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(bench.queued("door"))

@@ -20,7 +20,7 @@ class LostRepliesTest extends ClientTestBase {
     private static final Duration ENQUEUE_TIMEOUT = Duration.ofSeconds(2);
 
     /** Returns the opcode of the request that creates an entry. */
-    int makesEntry() {
+    int createEntryOpcode() {
         return FaultProxy.CREATE;
     }
 
@@ -44,7 +44,7 @@ class LostRepliesTest extends ClientTestBase {
     @Tag("trap-01")
     void trap_1_lost_create_response_does_not_duplicate_the_entry() throws Exception {
         LockClient client = bench.behindProxy();
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         LockLease lease = client.lock("door").acquire();
         assertThat(bench.proxy.dropped()).isTrue();
         assertThat(bench.queued("door")).isEqualTo(1);
@@ -57,7 +57,7 @@ class LostRepliesTest extends ClientTestBase {
     @Tag("trap-01")
     void trap_1_lost_create_request_is_retried() throws Exception {
         LockClient client = bench.behindProxy();
-        bench.proxy.dropNextRequest(makesEntry());
+        bench.proxy.dropNextRequest(createEntryOpcode());
         LockLease lease = client.lock("door").acquire();
         assertThat(bench.proxy.dropped()).isTrue();
         assertThat(bench.queued("door")).isEqualTo(1);
@@ -107,7 +107,7 @@ class LostRepliesTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         LockClient other = bench.direct();
         LockLease holder = other.lock("door").acquire();
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         until("the reply is lost", bench.proxy::dropped);
@@ -122,7 +122,7 @@ class LostRepliesTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         long session = sessionOf(client);
         bench.proxy.refuse();
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         until("the reply is lost", bench.proxy::dropped);
@@ -138,7 +138,7 @@ class LostRepliesTest extends ClientTestBase {
     void trap_3_client_that_abandoned_its_session_acquires_with_a_new_entry() throws Exception {
         LockClient client = bench.behindProxy();
         long session = sessionOf(client);
-        bench.proxy.dropNextReplyTo(makesEntry());
+        bench.proxy.dropNextReplyTo(createEntryOpcode());
         bench.proxy.refuse();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();

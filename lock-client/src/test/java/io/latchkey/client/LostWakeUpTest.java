@@ -18,8 +18,8 @@ class LostWakeUpTest extends ClientTestBase {
     @Test
     void disconnect_between_events_of_one_transaction_loses_no_wake_up() throws Exception {
         LockClient holder = bench.direct();
-        LockClient waiter = bench.open(
-                bench.options(bench.proxy.address(), ClientTestBed.STEADY).stockProtocol(true));
+        LockClient waiter = bench.open(bench.options(bench.proxy.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .stockProtocol(true));
         List<CompletableFuture<LockLease>> waiting = new ArrayList<>();
         for (String pool : POOLS) {
             holder.semaphore(pool, 1).acquire();
@@ -28,7 +28,7 @@ class LostWakeUpTest extends ClientTestBase {
                     .toCompletableFuture());
         }
         until("both watch", () -> waiter.core.session().watchCount() == WATCHES);
-        bench.proxy.cutBehindNextEvent();
+        bench.proxy.cutAfterNextEvent();
         holder.close();
         for (CompletableFuture<LockLease> one : waiting) {
             get(one).close();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class MultiLockTest extends ClientTestBase {
 
     /** Returns the opcode of the request that creates the entries. */
-    int makesEntries() {
+    int createEntriesOpcode() {
         return FaultProxy.MULTI;
     }
 
@@ -129,9 +129,9 @@ class MultiLockTest extends ClientTestBase {
                 awaitEmpty("a", "b");
             }
             if (i == 0) {
-                bench.proxy.dropNextRequest(makesEntries());
+                bench.proxy.dropNextRequest(createEntriesOpcode());
             } else {
-                bench.proxy.dropNextReplyTo(makesEntries());
+                bench.proxy.dropNextReplyTo(createEntriesOpcode());
             }
             MultiLease lease = i < 2
                     ? client.all("a", "b").acquire()
@@ -181,7 +181,7 @@ class MultiLockTest extends ClientTestBase {
         long session = client.core.session().serverSession().id();
         MultiLease lease = client.all("a", "b").acquire();
         bench.proxy.blackhole();
-        clock.jump(ClientTestBed.STEADY);
+        clock.jump(ClientTestBed.LONG_SESSION_TIMEOUT);
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(lease.remaining()).isZero();
         bench.server.expire(session);

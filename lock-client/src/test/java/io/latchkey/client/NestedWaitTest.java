@@ -26,7 +26,7 @@ class NestedWaitTest extends ClientTestBase {
 
     private void assertSelfDeadlockDetected(Callable<?> nested) throws Exception {
         Future<?> result = runOnNewThread(nested);
-        bench.clock.flyUntil("it has ended", result::isDone);
+        bench.clock.fastForwardUntil("it has ended", result::isDone);
         assertThatThrownBy(result::get)
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(LockUnavailableException.class)
@@ -102,7 +102,7 @@ class NestedWaitTest extends ClientTestBase {
 
     private void assertStillWaitingAfterLongWait(Future<?> waiting) throws Exception {
         long end = bench.clock.nanos() + 40_000_000_000L;
-        bench.clock.flyUntil("long enough", () -> bench.clock.nanos() > end);
+        bench.clock.fastForwardUntil("long enough", () -> bench.clock.nanos() > end);
         assertThat(waiting).isNotDone();
     }
 }

@@ -29,7 +29,7 @@ class RenewalTest extends ClientTestBase {
         LockClient client = bench.behindProxy(clock);
         LockLease lease = client.lock("door").acquire();
         LockLease shared = lease.reenter();
-        pass(3, client, clock);
+        advanceSessionTimeouts(3, client, clock);
         assertThat(lease.isValid()).isTrue();
         lease.close();
         assertThat(shared.isValid()).isTrue();
@@ -73,7 +73,7 @@ class RenewalTest extends ClientTestBase {
         get(client.lock("elsewhere").inspectAsync());
         int requests = bench.proxy.requests();
         int pings = bench.proxy.pings();
-        pass(2, client, clock);
+        advanceSessionTimeouts(2, client, clock);
         assertThat(bench.proxy.pings()).isGreaterThan(pings);
         assertThat(bench.proxy.requests()).isEqualTo(requests);
         assertThat(client.core.session().watchCount()).isZero();
@@ -86,9 +86,9 @@ class RenewalTest extends ClientTestBase {
 
         client.close();
         pings = bench.proxy.pings();
-        LockClient another = bench.open(
-                bench.options(bench.server.address(), ClientTestBed.STEADY).clock(clock));
-        pass(2, another, clock); // a closed client that still ran would ping in this time
+        LockClient another = bench.open(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .clock(clock));
+        advanceSessionTimeouts(2, another, clock); // a closed client that still ran would ping in this time
         assertThat(bench.proxy.pings()).as("and then not even that").isEqualTo(pings);
     }
 
@@ -143,7 +143,7 @@ class RenewalTest extends ClientTestBase {
         shared.onLost(reason -> notifications.add("shared"), Runnable::run);
         ServerSession old = client.core.session().serverSession();
         fault.inject(client);
-        clock.flyUntil("it is lost", () -> !lease.isValid());
+        clock.fastForwardUntil("it is lost", () -> !lease.isValid());
         // the server may report the entry's deletion before it closes the expired session's connection
         assertThat(get(lease.lost())).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
         assertThat(shared.isValid()).isFalse();

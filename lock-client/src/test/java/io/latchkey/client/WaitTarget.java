@@ -7,15 +7,15 @@ import java.util.concurrent.CompletableFuture;
 /** The recipes that a client can wait for. */
 enum WaitTarget {
     LOCK,
-    SEVERAL,
-    PERMITS;
+    MULTI_LOCK,
+    SEMAPHORE;
 
-    CompletableFuture<? extends AutoCloseable> ask(LockClient client, String name, AcquireOptions options) {
+    CompletableFuture<? extends AutoCloseable> acquireAsync(LockClient client, String name, AcquireOptions options) {
         return switch (this) {
             case LOCK -> client.lock(name + "/a").acquireAsync(options).toCompletableFuture();
-            case SEVERAL ->
+            case MULTI_LOCK ->
                 client.all(name + "/a", name + "/b").acquireAsync(options).toCompletableFuture();
-            case PERMITS -> client.semaphore(name, 2).acquireAsync(2, options).toCompletableFuture();
+            case SEMAPHORE -> client.semaphore(name, 2).acquireAsync(2, options).toCompletableFuture();
         };
     }
 

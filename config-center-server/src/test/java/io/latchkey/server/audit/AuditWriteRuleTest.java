@@ -86,7 +86,7 @@ class AuditWriteRuleTest {
         assertThat(targets(leader)).containsExactly("user eve", "user dan", "user cid");
         assertThat(leader.tree().node(AuditTrail.PATH).childNames()).hasSize(KEPT);
 
-        leader.open(1).in(1).as(ClientPortAuthorizer.withIdentity(Leader.NOBODY, Identity.user("ann")));
+        leader.open(1).in(1).as(ClientPortAuthorizer.withIdentity(Leader.ANONYMOUS_CALLER, Identity.user("ann")));
         for (Request forbidden : List.of(
                 new Request.Delete(AuditTrail.path(4), Request.ANY_VERSION),
                 new Request.SetData(AuditTrail.path(4), new byte[0], Request.ANY_VERSION),
@@ -186,11 +186,11 @@ class AuditWriteRuleTest {
         }
         publish(now, "/config", "/config/orders", "/config/orders/a");
         Leader earlier = new Leader(new EarlierRule());
-        earlier.goOnWith(now);
+        earlier.continueFrom(now);
         for (int i = 0; i < 5; i++) {
             publish(earlier, "/config/orders/a");
         }
-        now.goOnWith(earlier);
+        now.continueFrom(earlier);
         for (int i = 0; i < 2 * KEPT; i++) {
             publish(now, "/config/orders/a");
         }

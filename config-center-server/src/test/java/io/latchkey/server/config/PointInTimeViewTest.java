@@ -94,7 +94,7 @@ class PointInTimeViewTest {
         imported.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         imported.create("/config/app/a");
         long importZxid = imported.tree().zxid();
-        leader.goOnWith(imported);
+        leader.continueFrom(imported);
         leader.setData("/config/app/a", "y");
         leader.setData("/config/app/a", "z");
         ConfigTree configTree = new ConfigTree(leader.tree());

@@ -48,7 +48,7 @@ public final class LockTestServer implements TestServer {
                 1,
                 ClientTestBed.TICK_MILLIS,
                 2 * ClientTestBed.TICK_MILLIS,
-                (int) ClientTestBed.STEADY.toMillis(),
+                (int) ClientTestBed.LONG_SESSION_TIMEOUT.toMillis(),
                 0,
                 ZkConfig.FRAME_BYTES_MAX,
                 null,

@@ -23,7 +23,7 @@ public final class ClientTestBed implements AutoCloseable {
      * Timeout of sessions that must not expire. No machine stalls for a third of it, after which a client would fail
      * over. Tests expire these sessions explicitly on the server.
      */
-    public static final Duration STEADY = Duration.ofSeconds(60);
+    public static final Duration LONG_SESSION_TIMEOUT = Duration.ofSeconds(60);
 
     public final TestServer server;
     public final FaultProxy proxy;
@@ -48,12 +48,12 @@ public final class ClientTestBed implements AutoCloseable {
 
     /** Opens a client that connects directly to the server. */
     public LockClient direct() {
-        return open(options(server.address(), STEADY));
+        return open(options(server.address(), LONG_SESSION_TIMEOUT));
     }
 
     /** Opens a client that connects through the proxy. */
     public LockClient behindProxy() {
-        return behindProxy(STEADY);
+        return behindProxy(LONG_SESSION_TIMEOUT);
     }
 
     /** Opens a proxied client whose session may time out. */
@@ -63,7 +63,7 @@ public final class ClientTestBed implements AutoCloseable {
 
     /** Opens a proxied client with a dedicated clock, so that advancing the clock affects only this client. */
     public LockClient behindProxy(ShiftedClock clientClock) {
-        return open(options(proxy.address(), STEADY).clock(clientClock));
+        return open(options(proxy.address(), LONG_SESSION_TIMEOUT).clock(clientClock));
     }
 
     public LockClient open(ClientOptions.Builder options) {
@@ -81,13 +81,16 @@ public final class ClientTestBed implements AutoCloseable {
 
     /** Opens an Apache ZooKeeper client. */
     public ZooKeeper zooKeeper() throws IOException {
-        return register(new ZooKeeper(server.address(), (int) STEADY.toMillis(), event -> {}));
+        return register(new ZooKeeper(server.address(), (int) LONG_SESSION_TIMEOUT.toMillis(), event -> {}));
     }
 
     /** Opens a Curator client. */
     public CuratorFramework curator() {
         CuratorFramework curator = register(CuratorFrameworkFactory.newClient(
-                server.address(), (int) STEADY.toMillis(), (int) Waiting.BOUND.toMillis(), new RetryNTimes(10, 100)));
+                server.address(),
+                (int) LONG_SESSION_TIMEOUT.toMillis(),
+                (int) Waiting.BOUND.toMillis(),
+                new RetryNTimes(10, 100)));
         curator.start();
         return curator;
     }

@@ -111,12 +111,12 @@ public final class FaultProxy implements AutoCloseable {
      * Rejects the next request with this opcode like a server whose leader does not support it. No other request may be
      * in flight.
      */
-    public void refuseNext(int opcode) {
-        refuseNext(opcode, UNIMPLEMENTED);
+    public void rejectNext(int opcode) {
+        rejectNext(opcode, UNIMPLEMENTED);
     }
 
     /** Rejects the next request with this opcode with the given error. No other request may be in flight. */
-    public void refuseNext(int opcode, int error) {
+    public void rejectNext(int opcode, int error) {
         rejectionCode.set(error);
         rejectRequest.set(opcode);
     }
@@ -152,17 +152,17 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /** Drops all watch events from now on. */
-    public void swallowEvents() {
+    public void dropEvents() {
         swallowing = true;
     }
 
     /** Routes new connections to another server. */
-    public void leadTo(TestServer other) {
+    public void routeTo(TestServer other) {
         serverPort = other.port();
     }
 
     /** Forwards the next watch event and then closes its connection. */
-    public void cutBehindNextEvent() {
+    public void cutAfterNextEvent() {
         cutsAfterEvent.set(true);
     }
 

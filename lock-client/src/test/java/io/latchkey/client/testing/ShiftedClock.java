@@ -24,7 +24,7 @@ public final class ShiftedClock implements MonotonicClock {
     }
 
     /** Runs the clock ten times faster until the condition holds, which still gives a client time to react. */
-    public void flyUntil(String description, BooleanSupplier condition) throws TimeoutException {
+    public void fastForwardUntil(String description, BooleanSupplier condition) throws TimeoutException {
         AtomicLong last = new AtomicLong(System.nanoTime());
         Waiting.until(description, () -> {
             long now = System.nanoTime();

@@ -37,7 +37,7 @@ public final class LoopDisk implements AutoCloseable {
      *
      * @throws IOException if root, loop devices, ext4 or python3 are not available
      */
-    public static LoopDisk make(Path directory, long bytes) throws IOException, InterruptedException {
+    public static LoopDisk create(Path directory, long bytes) throws IOException, InterruptedException {
         Path image = directory.resolve("disk.img");
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);

@@ -166,7 +166,7 @@ public class RealDiskTest {
 
     private LoopDisk createDisk() throws InterruptedException {
         try {
-            return LoopDisk.make(dir, DISK_BYTES);
+            return LoopDisk.create(dir, DISK_BYTES);
         } catch (IOException e) {
             System.out.println("SKIPPED: no disk can be made here whose power can be cut: " + e.getMessage());
             throw new TestAbortedException(e.getMessage(), e);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalBytes {
     /** A bug that can be planted in the journal. */
-    public enum Mistake {
+    public enum PlantedBug {
         NONE,
         /** The directory is not fsynced after a segment is created. */
         NAMES_NOT_SYNCED,
@@ -35,7 +35,7 @@ public final class JournalBytes {
      * @param hole whether an intact record follows a torn one
      * @param headless whether a new segment has lost even its header
      */
-    public record Left(int survivors, boolean hole, boolean headless) {}
+    public record CrashResult(int survivors, boolean hole, boolean headless) {}
 
     /** A source of random numbers from 0 to the bound, exclusive. */
     public interface RandomSource {
@@ -45,7 +45,7 @@ public final class JournalBytes {
     /** A record that was written but not fsynced. */
     private record Unsynced(SegmentBytes segment, int start, int end) {}
 
-    private final Mistake bug;
+    private final PlantedBug bug;
     private final int sectorBytes;
     private final int segmentBytes;
     private final List<SegmentBytes> segments = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class JournalBytes {
      * @param sectorBytes the unit that a power loss keeps or discards atomically
      * @param segmentBytes the size of a segment, unless its only record is larger
      */
-    public JournalBytes(Mistake bug, int sectorBytes, int segmentBytes) {
+    public JournalBytes(PlantedBug bug, int sectorBytes, int segmentBytes) {
         this.bug = bug;
         this.sectorBytes = sectorBytes;
         this.segmentBytes = segmentBytes;
@@ -96,7 +96,7 @@ public final class JournalBytes {
         segments.removeIf(segment -> segment.number() > recovered.lastNumber);
         if (!segments.isEmpty()) {
             lastSegment().cut(recovered.lastPosition, recovered.lastRecords);
-            if (bug != Mistake.RECOVERED_UNSYNCED) {
+            if (bug != PlantedBug.RECOVERED_UNSYNCED) {
                 lastSegment().force(); // it may be only in the page cache
             }
         }
@@ -128,7 +128,7 @@ public final class JournalBytes {
         SegmentBytes segment = lastSegment();
         int bytes = JournalCodec.bytes(record);
         if (!segment.hasRoomFor(bytes)) {
-            if (bug != Mistake.ROLLS_UNSYNCED) {
+            if (bug != PlantedBug.ROLLS_UNSYNCED) {
                 segment.seal();
             }
             startSegment(format, segment.records());
@@ -170,10 +170,10 @@ public final class JournalBytes {
     // Power loss and corruption.
 
     /** Simulates a power loss during or after the unsynced writes. */
-    public Left crash(RandomSource random) {
+    public CrashResult crash(RandomSource random) {
         int written = written(random);
         loseFrom(written, random);
-        if (bug == Mistake.NAMES_NOT_SYNCED && segments.size() > 1 && random.below(2) == 0) {
+        if (bug == PlantedBug.NAMES_NOT_SYNCED && segments.size() > 1 && random.below(2) == 0) {
             segments.remove(segments.size() - 1);
         }
         segments.forEach(segment -> segment.tear(sectorBytes, random));
@@ -186,7 +186,8 @@ public final class JournalBytes {
                         segments.contains(record.segment()) && record.segment().isIntactAt(record.start()));
         unsynced.clear();
         started.clear();
-        return new Left(survivors, hole, !segments.isEmpty() && !lastSegment().hasHeader());
+        return new CrashResult(
+                survivors, hole, !segments.isEmpty() && !lastSegment().hasHeader());
     }
 
     /** Chooses how many records were written before the crash: usually all, with a bias toward a segment's start. */
@@ -322,7 +323,7 @@ public final class JournalBytes {
     private List<SegmentHeader> readHeaders(int newestFormat) throws IOException {
         List<SegmentHeader> headers = new ArrayList<>();
         for (SegmentBytes segment : segments) {
-            SegmentBytes.Scan scan = segment.scan(newestFormat, Mistake.NONE);
+            SegmentBytes.Scan scan = segment.scan(newestFormat, PlantedBug.NONE);
             ByteBuffer record = scan.next();
             if (record != null && JournalCodec.isSegmentHeader(record)) {
                 headers.add(JournalCodec.head(record));

@@ -172,7 +172,7 @@ final class SegmentBytes {
 
     /** Returns the length of the prefix that consists of intact records. */
     int intactBytes() {
-        Scan scan = scan(Integer.MAX_VALUE, JournalBytes.Mistake.NONE);
+        Scan scan = scan(Integer.MAX_VALUE, JournalBytes.PlantedBug.NONE);
         try {
             while (scan.next() != null) {
                 // scan to the end
@@ -186,7 +186,7 @@ final class SegmentBytes {
     boolean isIntactAt(int start) {
         try {
             return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(start) == mark
-                    && scan(Integer.MAX_VALUE, JournalBytes.Mistake.NONE).intactAt(start) != null;
+                    && scan(Integer.MAX_VALUE, JournalBytes.PlantedBug.NONE).intactAt(start) != null;
         } catch (IOException e) {
             throw new AssertionError("every version is read", e);
         }
@@ -236,7 +236,7 @@ final class SegmentBytes {
         return false;
     }
 
-    Scan scan(int newestFormat, JournalBytes.Mistake bug) {
+    Scan scan(int newestFormat, JournalBytes.PlantedBug bug) {
         return new Scan(newestFormat, bug);
     }
 
@@ -247,12 +247,12 @@ final class SegmentBytes {
     /** Mirrors {@link SegmentScan}. */
     final class Scan {
         private final int newestFormat;
-        private final JournalBytes.Mistake bug;
+        private final JournalBytes.PlantedBug bug;
         private int position;
         private int records;
         private long found; // the mark
 
-        Scan(int newestFormat, JournalBytes.Mistake bug) {
+        Scan(int newestFormat, JournalBytes.PlantedBug bug) {
             this.newestFormat = newestFormat;
             this.bug = bug;
         }
@@ -268,7 +268,7 @@ final class SegmentBytes {
         @Nullable
         ByteBuffer next() throws IOException {
             ByteBuffer record = intactAt(position);
-            if (record == null && bug == JournalBytes.Mistake.HOLES_SKIPPED) {
+            if (record == null && bug == JournalBytes.PlantedBug.HOLES_SKIPPED) {
                 for (int at = position + 4; record == null && at < bytes.length - JournalCodec.HEADER_BYTES; at += 4) {
                     record = intactAt(at);
                     position = record == null ? position : at;
@@ -305,7 +305,7 @@ final class SegmentBytes {
 
         private boolean isMarked(int document) {
             return records == 0
-                    || bug == JournalBytes.Mistake.MARKS_IGNORED
+                    || bug == JournalBytes.PlantedBug.MARKS_IGNORED
                     || (document >= 0
                             && ByteBuffer.wrap(bytes)
                                             .order(ByteOrder.LITTLE_ENDIAN)

@@ -222,7 +222,8 @@ class EntryQueueTest {
         Preparer preparer = new Preparer(List.of());
         for (int i = 0; i < 3; i++) {
             Request create = new Request.Create("/q/_c_a-lock-", null, Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL);
-            Submission submission = new Submission(1, tree.session(1).attachment(), Leader.NOBODY, null, create);
+            Submission submission =
+                    new Submission(1, tree.session(1).attachment(), Leader.ANONYMOUS_CALLER, null, create);
             tree = preparer.prepare(tree, tree.zxid() + 1, 1, 1, 1, submission)
                     .applied()
                     .tree();
@@ -279,7 +280,7 @@ class EntryQueueTest {
     }
 
     private static DataTree applied(DataTree tree, Request request) {
-        Submission submission = new Submission(1, tree.session(1).attachment(), Leader.NOBODY, null, request);
+        Submission submission = new Submission(1, tree.session(1).attachment(), Leader.ANONYMOUS_CALLER, null, request);
         return new Preparer(List.of())
                 .prepare(tree, tree.zxid() + 1, 1, 1, 1, submission)
                 .applied()

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A leader and a replica in one. Each request is serialized and applied to both, and the results must be equal. */
 public final class Leader {
-    public static final Caller NOBODY = new Caller(List.of(), false);
+    public static final Caller ANONYMOUS_CALLER = new Caller(List.of(), false);
 
     private final Preparer preparer;
     private DataTree tree = DataTree.empty();
     private DataTree replica = DataTree.empty();
     private long timeMs = 1_000;
-    private Caller caller = NOBODY;
+    private Caller caller = ANONYMOUS_CALLER;
     private long sessionId;
     private List<Change> changes = List.of();
     private @Nullable TxnRecord last;
@@ -41,7 +41,7 @@ public final class Leader {
     }
 
     /** Continues from the state of another leader, which may have had different rules. */
-    public void goOnWith(Leader other) {
+    public void continueFrom(Leader other) {
         tree = other.tree;
         replica = other.replica;
         timeMs = other.timeMs;

@@ -48,7 +48,7 @@ class PreparerAclTest {
     void operation_requires_its_permission(Request op, int perm) {
         node(perm);
         assertThat(leader.as(IS_BOB).submit(op)).isEqualTo(NO_AUTH);
-        assertThat(leader.as(Leader.NOBODY).submit(op)).isEqualTo(NO_AUTH);
+        assertThat(leader.as(Leader.ANONYMOUS_CALLER).submit(op)).isEqualTo(NO_AUTH);
         assertThat(leader.as(IS_ANN).submit(op)).isNotInstanceOf(Result.Failed.class);
     }
 

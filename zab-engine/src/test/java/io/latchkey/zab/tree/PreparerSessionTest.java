@@ -27,7 +27,7 @@ class PreparerSessionTest {
     }
 
     private Submission late(long attachment, Request request) {
-        return new Submission(5, attachment, Leader.NOBODY, null, request);
+        return new Submission(5, attachment, Leader.ANONYMOUS_CALLER, null, request);
     }
 
     @Test

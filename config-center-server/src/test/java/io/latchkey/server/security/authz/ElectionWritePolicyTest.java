@@ -36,7 +36,7 @@ class ElectionWritePolicyTest {
         change(change -> change.put(new Role(Role.ANONYMOUS, List.of())));
         change(change -> change.put(new Role("candidate", List.of(Permission.parse(rule)))));
         change(change -> change.put(new User("c", null, null, List.of("candidate"), false)));
-        leader.as(ClientPortAuthorizer.withIdentity(Leader.NOBODY, Identity.user("c")));
+        leader.as(ClientPortAuthorizer.withIdentity(Leader.ANONYMOUS_CALLER, Identity.user("c")));
     }
 
     private void change(AccessChange.Plan plan) {

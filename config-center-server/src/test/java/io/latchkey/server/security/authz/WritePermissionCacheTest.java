@@ -24,7 +24,7 @@ class WritePermissionCacheTest {
     }
 
     private static Caller signedIn(Identity identity) {
-        return ClientPortAuthorizer.withIdentity(Leader.NOBODY, identity);
+        return ClientPortAuthorizer.withIdentity(Leader.ANONYMOUS_CALLER, identity);
     }
 
     @Test
@@ -32,7 +32,7 @@ class WritePermissionCacheTest {
         Caller ann = signedIn(Identity.user("ann"));
         AccessPolicy before = policy("write path:/a");
         assertThat(writes.of(before, ann).of("/a/b")).isEqualTo(Visibility.ALL);
-        assertThat(writes.of(before, Leader.NOBODY).of("/a/b")).isEqualTo(Visibility.NOTHING);
+        assertThat(writes.of(before, Leader.ANONYMOUS_CALLER).of("/a/b")).isEqualTo(Visibility.NOTHING);
         assertThat(writes.of(before, signedIn(Identity.token("ann"))).of("/a/b"))
                 .as("a token of the same name")
                 .isEqualTo(Visibility.NOTHING);

@@ -79,8 +79,8 @@ class Mutation {
     }
 
     /** Returns the bug to plant in the journal's byte-level behavior. */
-    JournalBytes.Mistake journalMistake() {
-        return JournalBytes.Mistake.NONE;
+    JournalBytes.PlantedBug journalMistake() {
+        return JournalBytes.PlantedBug.NONE;
     }
 
     /** Returns whether recovery treats a torn record as intact. */

@@ -82,23 +82,23 @@ enum Mutations {
     SEGMENT_NAMES_NOT_SYNCED(
             5,
             "the directory is not synced when a segment of the journal has begun",
-            () -> new SectorMutations(JournalBytes.Mistake.NAMES_NOT_SYNCED)),
+            () -> new SectorMutations(JournalBytes.PlantedBug.NAMES_NOT_SYNCED)),
     SEGMENTS_ROLL_UNSYNCED(
             5,
             "a segment of the journal begins before the one before it is durable",
-            () -> new SectorMutations(JournalBytes.Mistake.ROLLS_UNSYNCED)),
+            () -> new SectorMutations(JournalBytes.PlantedBug.ROLLS_UNSYNCED)),
     RECOVERED_NOT_SYNCED(
             26,
             "a start does not sync what it has read",
-            () -> new SectorMutations(JournalBytes.Mistake.RECOVERED_UNSYNCED)),
+            () -> new SectorMutations(JournalBytes.PlantedBug.RECOVERED_UNSYNCED)),
     HOLES_SKIPPED(
             26,
             "recovery goes on behind a record that is not whole",
-            () -> new SectorMutations(JournalBytes.Mistake.HOLES_SKIPPED)),
+            () -> new SectorMutations(JournalBytes.PlantedBug.HOLES_SKIPPED)),
     MARKS_IGNORED(
             26,
             "recovery takes for its own what an older segment has left",
-            () -> new SectorMutations(JournalBytes.Mistake.MARKS_IGNORED)),
+            () -> new SectorMutations(JournalBytes.PlantedBug.MARKS_IGNORED)),
     NEWEST_VERSION_SPOKEN(
             32, "a server speaks its own newest version with everybody", VersionMutations.NewestSpoken::new),
     BOND_TAKEN_TWICE(

@@ -4,14 +4,14 @@ import io.latchkey.zab.storage.JournalBytes;
 
 /** A planted bug in the journal's byte-level behavior. */
 final class SectorMutations extends Mutation {
-    private final JournalBytes.Mistake mutation;
+    private final JournalBytes.PlantedBug mutation;
 
-    SectorMutations(JournalBytes.Mistake mutation) {
+    SectorMutations(JournalBytes.PlantedBug mutation) {
         this.mutation = mutation;
     }
 
     @Override
-    JournalBytes.Mistake journalMistake() {
+    JournalBytes.PlantedBug journalMistake() {
         return mutation;
     }
 }

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimDisk {
     /** The unsynced writes that a crash kept and lost, each in order. */
-    record Loss(List<WriteKind> kept, List<WriteKind> lost, JournalBytes.Left left, boolean losesName) {
+    record Loss(List<WriteKind> kept, List<WriteKind> lost, JournalBytes.CrashResult left, boolean losesName) {
         Loss(List<WriteKind> kept, List<WriteKind> lost) {
             this(kept, lost, NOTHING_LEFT, false);
         }
     }
 
-    private static final JournalBytes.Left NOTHING_LEFT = new JournalBytes.Left(0, false, false);
+    private static final JournalBytes.CrashResult NOTHING_LEFT = new JournalBytes.CrashResult(0, false, false);
 
     /** A complete snapshot whose directory entry may still be lost. */
     private record Named(long zxid, DataTree snapshot) {}
@@ -259,7 +259,7 @@ final class SimDisk {
     }
 
     private Loss crash(SimSectors bySector) {
-        JournalBytes.Left left = bySector.crash();
+        JournalBytes.CrashResult left = bySector.crash();
         List<WriteKind> kept = queue.persist(left.survivors());
         List<WriteKind> lost = queue.kinds();
         if (queue.first() instanceof SimRecord.Install install && bySector.keepsName()) {

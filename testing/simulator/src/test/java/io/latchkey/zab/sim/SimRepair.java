@@ -45,7 +45,7 @@ final class SimRepair {
         ProposalFetchRound round = new ProposalFetchRound(losses.zxids());
         for (SimNode peer : sim.nodes()) {
             if (peer != node && (peer.isUp() || peer.repair().fetching)) {
-                round.ask(peer.id(), peer.repair().availableProposals(), peer.isServing());
+                round.fetchFrom(peer.id(), peer.repair().availableProposals(), peer.isServing());
             }
         }
         if (node.disk().queue().isFull() || (!round.isDone() && !round.isNeedless())) {

@@ -38,14 +38,14 @@ final class SimSectors {
     private static final int SMALL_SECTOR_BYTES = 64; // scaled down to the simulator's small records
 
     private final SimRandom random;
-    private final JournalBytes.Mistake mutation;
+    private final JournalBytes.PlantedBug mutation;
     private final int sectorBytes;
     private final int segmentBytes;
     private final boolean keepsSnapshots;
     private final TreeMap<Long, Written> snapshots = new TreeMap<>();
     private JournalBytes journal;
 
-    private SimSectors(SimRandom random, JournalBytes.Mistake mutation, boolean keepsSnapshots) {
+    private SimSectors(SimRandom random, JournalBytes.PlantedBug mutation, boolean keepsSnapshots) {
         this.keepsSnapshots = keepsSnapshots;
         this.random = random;
         this.mutation = mutation;
@@ -59,8 +59,8 @@ final class SimSectors {
      * only if the bug is at this level.
      */
     static @Nullable SimSectors of(Simulation sim, int node) {
-        JournalBytes.Mistake mutation = sim.mutation().journalMistake();
-        boolean other = sim.mutation() != Mutation.NONE && mutation == JournalBytes.Mistake.NONE;
+        JournalBytes.PlantedBug mutation = sim.mutation().journalMistake();
+        boolean other = sim.mutation() != Mutation.NONE && mutation == JournalBytes.PlantedBug.NONE;
         long seed = sim.setup().seed();
         boolean mixed = sim.versions().areMixed();
         return mixed
@@ -96,7 +96,7 @@ final class SimSectors {
         return journal.isDamaged();
     }
 
-    JournalBytes.Left crash() {
+    JournalBytes.CrashResult crash() {
         return journal.crash(random::below);
     }
 

@@ -56,7 +56,7 @@ final class Versions {
         if (frame[0] > to.program().peerMax()) {
             throw new SimFailure("Versions", to + " received a frame of the unsupported version " + frame[0]);
         }
-        return PeerFrames.withVersion(frame, PeerFrames.PRESENT);
+        return PeerFrames.withVersion(frame, PeerFrames.CURRENT_VERSION);
     }
 
     void onReceive(SimNode to, Message m) {

@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
 /** Gives the simulator access to peer links, and to frames of protocol versions that do not exist yet. */
 public final class PeerFrames {
     /** The current protocol version. */
-    public static final int PRESENT = PeerCodec.VERSION;
+    public static final int CURRENT_VERSION = PeerCodec.VERSION;
 
     private static final int HEAD_BYTES = 6;
 

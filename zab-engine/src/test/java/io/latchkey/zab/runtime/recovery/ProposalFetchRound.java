@@ -21,7 +21,7 @@ public final class ProposalFetchRound {
      * @param proposals the peer's proposals, in zxid order
      * @param serves whether the peer has a leader
      */
-    public void ask(int peer, List<Proposal> proposals, boolean serves) {
+    public void fetchFrom(int peer, List<Proposal> proposals, boolean serves) {
         fetcher.linkUp(peer, PeerTransport.REPAIR_VERSION);
         for (PeerFrame.FetchProposalsRequest request = fetcher.nextRequest(peer);
                 request != null;

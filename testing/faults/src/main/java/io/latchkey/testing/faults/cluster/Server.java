@@ -39,7 +39,7 @@ final class Server {
     void configure(String peers, String secret, boolean loopDisk) throws IOException, InterruptedException {
         Path root = Files.createDirectories(storage);
         if (loopDisk) {
-            disk = LoopDisk.make(storage, DISK_BYTES);
+            disk = LoopDisk.create(storage, DISK_BYTES);
             root = disk.path();
         }
         String data = root.resolve("data").toString().replace("'", "''");
