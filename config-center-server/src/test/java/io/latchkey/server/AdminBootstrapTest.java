@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.http.CheckedHttpClient;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
@@ -14,7 +15,6 @@ import io.vertx.core.json.JsonObject;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -151,7 +151,7 @@ class AdminBootstrapTest {
     }
 
     private static int probe(int port, String path) throws Exception {
-        return HttpClient.newHttpClient()
+        return CheckedHttpClient.forHealthPort()
                 .send(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                                 .build(),

@@ -37,6 +37,9 @@ class AccessTest extends AuthenticatedServerTestBase {
     void user_without_permissions_gets_no_data_from_any_endpoint() {
         String unprivileged = createUserWithRules("zoe");
         for (Endpoint endpoint : ApiOperations.ALL) {
+            if (endpoint.template().equals("/openapi.yaml")) {
+                continue; // A static file, whose examples use the same names.
+            }
             HttpResponse<String> response = call(endpoint, unprivileged);
             assertThat(response.body())
                     .as(endpoint.method() + " " + endpoint.template())
