@@ -326,7 +326,7 @@ class LatchkeyExtensionTest {
         closeLeaked(Leaking.class);
         assertThat(outcome.failure("LatchkeyExtensionTest$Leaking"))
                 .startsWith("clients are still open at the end of LatchkeyExtensionTest$Leaking: session 0x")
-                .contains("on line billing, which holds /locks/orders/");
+                .contains("on link billing, which holds /locks/orders/");
     }
 
     @LatchkeyTest
@@ -342,7 +342,7 @@ class LatchkeyExtensionTest {
         Outcome outcome = run(Careless.class, false);
         closeLeaked(Careless.class);
         outcome.assertAllPassed();
-        assertThat(outcome.entries).singleElement().asString().contains("on line billing");
+        assertThat(outcome.entries).singleElement().asString().contains("on link billing");
     }
 
     @LatchkeyTest(leaks = Leaks.FAIL)

@@ -132,7 +132,7 @@ class LatchkeyServerTest {
             assertThat(server.openSessions())
                     .singleElement()
                     .asString()
-                    .contains("on line service, which holds /locks/orders/", "the service");
+                    .contains("on link service, which holds /locks/orders/", "the service");
         }
     }
 }
