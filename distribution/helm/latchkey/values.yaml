@@ -38,7 +38,7 @@ resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {memory: 1Gi}
 
-# Kubernetes rejects changes to these values after the installation.
+# These values cannot change after the installation.
 persistence:
   size: 10Gi
   # Choose a class with low fsync latency. Defaults to the cluster's default class.

@@ -14,6 +14,8 @@ kind: StatefulSet
 metadata:
   name: {{ $name }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
+  # For upgrade-checks.yaml, because Kubernetes normalizes the size in the claim template.
+  annotations: {latchkey.io/volume-size: {{ quote .Values.persistence.size }}}
 spec:
   serviceName: {{ $name }}-servers
   replicas: {{ .Values.replicas }}

@@ -85,6 +85,13 @@ public final class StatusCommand extends ApiCommand {
                     + ": some features are disabled until every member is running the new version");
         }
         addCapacity(responses, lines);
+        for (JsonNode server : servers) {
+            if (server.path("kind").asText().equals("NONE")) {
+                lines.add("");
+                lines.add("WARNING: server " + server.path("serverId").asText()
+                        + " is not a member, so it adds no fault tolerance; see 'latchkey members'");
+            }
+        }
         for (JsonNode a : responses) {
             for (JsonNode error : a.path("attention")) {
                 lines.add("");
