@@ -18,7 +18,7 @@ import { subscribe } from '../stream/subscribe.js';
 import { AudiencePicker } from './audience-picker.js';
 import { Outcome } from './change-outcome.js';
 import { closeChange, stepsTo } from './change.js';
-import { colorOf } from './namespaces.js';
+import { colorOf, namespaceOf, namespaces } from './namespaces.js';
 import { PlanTable } from './plan-table.js';
 import { Acknowledge, Recipients, useRecipients } from './recipients.js';
 import { PlanPreview, usePlanPreview } from './rollout-plan.js';
@@ -92,10 +92,17 @@ function Confirmation({ change, rollouts, onResult }) {
   /** Another user's later draft must not be removed. */
   const fromDraft = replaced.length > 0 && replaced[0].timeMs <= form.saved?.timeMs;
 
+  /** Returns a result if the server already has the values, as it does when the response to an earlier attempt was lost. */
   const rebase = async () => {
     const current = await stepsTo(ns, steps.map(step => [step.key, step.after]));
+    const sent = current.filter(step => keys.includes(step.key));
+    if (sent.every(step => step.kind === 'same')) {
+      const changes = /** @type {any[]} */ (sent.flatMap(step => step.before ?? [])).sort((a, b) => Number(BigInt(b.zxid) - BigInt(a.zxid)));
+      return { ...changes[0], changes };
+    }
     if (change.onConflict) change.onConflict(current[0].before ?? ABSENT);
     else setSteps(current.map((step, i) => ({ ...step, late: steps[i].late || step.before?.version !== steps[i].before?.version })));
+    return null;
   };
   const send = async asDraft => {
     const signed = { author: author.value, comment: form.comment ?? '', ...(override && { override }) };
@@ -109,8 +116,7 @@ function Confirmation({ change, rollouts, onResult }) {
       return await api.publishRelease(ns, { ...signed, drafts: [{ key, version }], rollout: false });
     } catch (e) {
       if (!api.isVersionConflict(e) || (stored && !stored.conditional)) throw e;
-      await rebase();
-      return null;
+      return rebase();
     }
   };
   const { submit, busy, error } = useSubmit(async event => {
@@ -128,7 +134,7 @@ function Confirmation({ change, rollouts, onResult }) {
   const ready = !busy && policy && keys.length > 0 && validation.known && recipients.ready && (!fresh || (plan !== null && preview.ready));
   const count = kind => formatNumber(chosen.filter(step => step.kind === kind).length);
   const releases = useMemo(() => splitIntoReleases(chosen).length, [chosen]);
-  const deletes = fresh && chosen.every(step => !step.after);
+  const deletes = fresh && keys.length > 0 && chosen.every(step => !step.after);
   const label = stored?.label ?? t(proposes ? 'publish.propose' : plan?.at ? 'rollout.schedule' : plan || (fresh && planForm.stepped) ? 'rollout.start' : first ? 'publish.first' : deletes ? 'remove.now' : 'publish.now', { ns });
   const failure = /** @type {any} */ (error ?? policyError);
   return html`<form class="change-form" onSubmit=${submit}><div class="part change-body">
@@ -141,13 +147,15 @@ function Confirmation({ change, rollouts, onResult }) {
         : html`${plan && html`<div class="audience" id="stored-plan"><p>${describePlan(plan)}</p><${PlanPreview} preview=${{ ...preview, error: null }} /></div>`}<${Recipients} of=${recipients} />`}
       ${!plan?.at && rollouts.filter(rollout => isScheduled(rollout) && rollout.number !== stored?.rollout && rollout.keys.some(({ key }) => keys.includes(key)))
         .map(rollout => html`<p class="banner warn">${t('rollout.cancels', { name: rolloutName(rollout) })}</p>`)}
-      ${replaced.length > 0 && html`<p class="banner plain" id="over">${t(fromDraft ? 'publish.fromDraft' : 'publish.over', { author: replaced[0].author, key: replaced[0].key })}</p>`}
+      ${replaced.length > 0 && html`<p class="banner plain" id="over">${t(fromDraft ? 'publish.fromDraft' : 'publish.over', {
+        author: [...new Set(replaced.map(draft => draft.author))].join(', '), keys: replaced.map(draft => draft.key).join(', ') })}</p>`}
+      ${!ns.includes('/') && namespaces.value && !namespaceOf(ns) && html`<p class="banner warn">${t('change.newNamespace', { ns })}</p>`}
       ${change.note && html`<p class="banner plain">${change.note}</p>`}
     </div>
     ${findings.length > 0 && html`<div class="banner ${invalid ? 'bad' : 'warn'}" id="findings" role="alert" tabindex="0">${invalid && t('change.invalid')}<${FindingList} findings=${findings} withKeys /></div>`}
     ${stored && left.length > 0 && html`<${Acknowledge} name="partial" text=${t('drafts.partial', { keys: left.join(', ') })} />`}
     ${late.length > 0 && html`<${Acknowledge} key=${late.map(step => step.before?.version).join()} name="overwrite" label=${t('change.overwrite')} text=${t('change.late', {
-      keys: late.slice(0, 5).map(step => step.key).join(', '), authors: [...new Set(late.map(step => step.before?.author || '–'))].join(', ') })} />`}
+      keys: late.slice(0, 5).map(step => step.key).join(', '), authors: [...new Set(late.map(step => step.before?.author || t('change.unknownAuthor')))].join(', ') })} />`}
     ${concurrent && !busy && html`<div class="banner warn" role="alert">${t('publish.meanwhile', { n: concurrent.version, key: concurrent.key })}</div>`}
     ${failure && html`<div class="banner bad" role="alert">${failure.body?.findings ? html`${t('change.invalid')}<${FindingList} findings=${failure.body.findings} withKeys />` : failure.message}</div>`}
     ${!stored?.approves && html`

@@ -30,6 +30,12 @@ function HealthHeading({ status }) {
     && t('home.leads', { id: status.leader })}</span></h1>`;
 }
 
+/** The cluster status reports an automatic rollback for an hour, even after it has been resolved. */
+function RolloutLink({ note }) {
+  const ns = /^rollout \d+ of namespace '([^']+)'/.exec(note)?.[1];
+  return ns && html` <a href=${`${link('config', ns)}?tab=releases`}>${t('tab.releases')}</a>`;
+}
+
 /** @param status absent for users who may not view the cluster */
 function Attention({ status, work }) {
   const noted = Boolean(status?.attention.some(isDeadlock));
@@ -45,7 +51,7 @@ function Attention({ status, work }) {
   return html`<section class="panel" id="attention" aria-label=${t('home.attention')}><h2>${t('home.attention')}</h2><ul class="attention">
     ${work.answer && html`<${PendingWork} work=${work.answer} />`}
     ${deadlocks > 0 && html`<li><${Icon} name="warning" /><span>${certain ? t('home.deadlocks', { n: formatNumber(certain) }) : t('home.possibleDeadlocks', { n: formatNumber(deadlocks) })} <a href=${link('locks')}>${t('home.see')}</a></span></li>`}
-    ${all.map(text => html`<li><${Icon} name="warning" /><span>${text}</span></li>`)}</ul></section>`;
+    ${all.map(text => html`<li><${Icon} name="warning" /><span>${text}<${RolloutLink} note=${text} /></span></li>`)}</ul></section>`;
 }
 
 /** Returns whether no namespace exists, or null while loading. Stops polling once one does. */

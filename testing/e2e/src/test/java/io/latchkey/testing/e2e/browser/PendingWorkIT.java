@@ -192,6 +192,35 @@ class PendingWorkIT extends BrowserTestBase {
     }
 
     @Test
+    void a_retry_shows_the_outcome_if_the_server_already_has_the_values() throws Exception {
+        subscribe("repeated");
+        open("config/repeated");
+        editRow(KEY, "20");
+        browser.click("#publish-edits");
+        browser.see("#recipients");
+        ann.publish("repeated", KEY, "20");
+
+        browser.click("#publish-now");
+
+        browser.see("#arriving .outcome.ok", "applied by all instances");
+        browser.awaitAbsent("#edits", "unpublished");
+    }
+
+    @Test
+    void a_key_is_not_shown_as_rejected_because_of_another_key_in_its_release() throws Exception {
+        subscribe("siblings");
+        ann.send(
+                "POST",
+                "namespaces/siblings/releases",
+                "{'changes': [{'key': 'pool.max', 'value': '500'}, {'key': 'retries', 'value': '3'}]}");
+
+        open("config/siblings/pool.max?tab=delivery");
+        browser.see("#panel-delivery", "4 rejected");
+        open("config/siblings/retries?tab=delivery");
+        assertThat(browser.see("#panel-delivery", "4 unconfirmed").getText()).doesNotContain("4 rejected");
+    }
+
+    @Test
     void a_release_is_rolled_back_after_a_later_change_only_with_confirmation() throws Exception {
         ann.publish("later", "a", "0");
         ann.publishTogether("later", List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n"));
