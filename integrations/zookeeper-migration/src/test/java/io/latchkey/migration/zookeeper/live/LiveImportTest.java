@@ -41,8 +41,8 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,19 +61,19 @@ class LiveImportTest {
             Arrays.asList(new ACL(31, Ids.ANYONE_ID_UNSAFE), new ACL(1, new Id("digest", "a:b")));
 
     @TempDir
-    static Path dir;
+    Path dir;
 
-    private static final Vertx VERTX = Vertx.vertx();
-    private static StockServer stock;
-    private static ZooKeeper source;
-    private static ZooKeeper target;
-    private static int port;
+    private final Vertx vertx = Vertx.vertx();
+    private StockServer stock;
+    private ZooKeeper source;
+    private ZooKeeper target;
+    private int port;
 
     private final List<String> output = new CopyOnWriteArrayList<>();
     private final AtomicBoolean enterPressed = new AtomicBoolean();
 
-    @BeforeAll
-    static void start() throws Exception {
+    @BeforeEach
+    void start() throws Exception {
         stock = new StockServer(dir.resolve("zk"), TICK_MS);
         ServerConfig config = ServerConfig.of(SettingsLoader.load(
                 null,
@@ -98,7 +98,7 @@ class LiveImportTest {
                         Settings.CLIENT_SIGN_IN_REQUIRED,
                         "true")));
         NodeVerticle verticle = new NodeVerticle(config, problem -> {});
-        Waiting.get(VERTX.deployVerticle(verticle).toCompletionStage());
+        Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
         Waiting.until("it leads itself", verticle::isReady);
         port = verticle.clientTlsPort();
         createUser(verticle);
@@ -106,7 +106,7 @@ class LiveImportTest {
         target = connected(verticle.clientPort());
     }
 
-    private static void createUser(NodeVerticle verticle) throws Exception {
+    private void createUser(NodeVerticle verticle) throws Exception {
         String key = Files.readString(dir.resolve("data/admin.key")).strip();
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + verticle.httpPort() + "/api/v1/access/users/ann"))
@@ -117,12 +117,12 @@ class LiveImportTest {
         assertThat(created.statusCode()).as(created.body()).isEqualTo(200);
     }
 
-    @AfterAll
-    static void stop() throws Exception {
+    @AfterEach
+    void stop() throws Exception {
         source.close();
         target.close();
         stock.close();
-        Waiting.get(VERTX.close().toCompletionStage());
+        Waiting.get(vertx.close().toCompletionStage());
     }
 
     private static ZooKeeper connected(int port) throws Exception {
@@ -133,7 +133,7 @@ class LiveImportTest {
         return client;
     }
 
-    private static void createInSource(String path) throws Exception {
+    private void createInSource(String path) throws Exception {
         source.create(path, path.getBytes("UTF-8"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
@@ -247,7 +247,7 @@ class LiveImportTest {
         }
     }
 
-    private static boolean exists(String path) {
+    private boolean exists(String path) {
         try {
             return target.exists(path, false) != null;
         } catch (Exception e) {
@@ -309,7 +309,7 @@ class LiveImportTest {
         }
     }
 
-    private static void change() throws Exception {
+    private void change() throws Exception {
         ZKUtil.deleteRecursive(source, "/app/old");
         createInSource("/app/old"); // a new znode at the same path
         source.setData("/app/a", null, -1);
