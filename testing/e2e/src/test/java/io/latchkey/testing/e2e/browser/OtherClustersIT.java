@@ -85,6 +85,7 @@ class OtherClustersIT {
             browser.open(earlier.address() + "/#/config/orders-dev?tab=compare");
             browser.click("#sides input[aria-label='pool.max']");
             browser.click(".copy-to", "Copy 1 to orders-prod");
+            browser.fill("dialog input[name=author]", "Ann");
             browser.click("dialog button[name=draft]");
             browser.see(".toast", "Saved as drafts in orders-prod");
 
