@@ -130,7 +130,8 @@ class RolloutIT {
     private String rollBack(String mode) {
         String output =
                 cli(ExitCode.ROLLOUT_ENDED, "rollout", "start", "fleet/mode", mode, "--steps", "5,50%", "--hold", "1h");
-        assertThat(output).contains("step 1/3   5 of 20 selected").doesNotContain("step 2/3");
+        // The total can include instances of an earlier test whose exit report did not reach a server in time.
+        assertThat(output).containsPattern("step 1/3   5 of \\d+ selected").doesNotContain("step 2/3");
         assertThat(received(mode)).hasSizeBetween(1, 5);
         return output;
     }
@@ -212,7 +213,7 @@ class RolloutIT {
         assertThat(followed.exitCode()).as(followed::toString).isEqualTo(ExitCode.OK);
         assertThat(followed.out())
                 .containsPattern(
-                        "(?s)step 1/3   5 of 20 selected.*healthy for 3s.*step 2/3.*healthy for 3s.*step 3/3.*healthy for 3s\\s+completed");
+                        "(?s)step 1/3   5 of \\d+ selected.*healthy for 3s.*step 2/3.*healthy for 3s.*step 3/3.*healthy for 3s\\s+completed");
         published = "good";
     }
 }
