@@ -197,7 +197,9 @@ final class HttpRequests {
     private Object generate(String name, JsonObject reference, Sample sample) {
         JsonObject schema = resolve(reference);
         Object known = known(name, sample);
-        if (known != null) {
+        if (name.equals("keys") && "array".equals(schema.getValue("type"))) {
+            return new JsonArray().add(Sample.LARGE_KEY);
+        } else if (known != null) {
             return known;
         } else if (schema.containsKey("oneOf")) {
             return generate(name, schema.getJsonArray("oneOf").getJsonObject(0), sample);
