@@ -134,7 +134,7 @@ scenario("calls time out without a server", async ({ name, connect, proxy }) => 
 
 scenario("the deprecated option patience sets the retry timeout", async ({ name, proxy }) => {
   const url = await proxy(() => SILENCE);
-  assert.throws(() => new latchkey.Client(url, { patience: -1 }), /retryTimeout/);
+  assert.throws(() => new latchkey.Client(url, { patience: NaN }), /retryTimeout/);
   await assert.rejects(new latchkey.Client(url, { patience: 1 }).lock(name).acquire(), latchkey.UnavailableError);
 });
 
