@@ -92,9 +92,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <jacoco.version>0.8.15</jacoco.version>
 
-    <jacoco.args/>
     <!-- Quick builds skip the SBOM, which takes several seconds. -->
     <cyclonedx.skip>true</cyclonedx.skip>
     <shade.skip>false</shade.skip>
@@ -373,7 +371,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>@{jacoco.args} ${test.jvm.compiler} ${test.jvm.args}</argLine>
+            <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>${test.output.file}</redirectTestOutputToFile>
@@ -396,7 +394,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>@{jacoco.args} ${test.jvm.compiler} ${test.jvm.args}</argLine>
+            <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <!-- Start with the browser tests, which take longest. -->
             <runOrder>reversealphabetical</runOrder>
@@ -514,11 +512,6 @@
               <endWithNewline/>
             </java>
           </configuration>
-        </plugin>
-        <plugin>
-          <groupId>org.jacoco</groupId>
-          <artifactId>jacoco-maven-plugin</artifactId>
-          <version>${jacoco.version}</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -659,35 +652,6 @@
                 <phase>validate</phase>
                 <goals>
                   <goal>check</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>coverage</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>agent</id>
-                <goals>
-                  <goal>prepare-agent</goal>
-                </goals>
-                <configuration>
-                  <propertyName>jacoco.args</propertyName>
-                </configuration>
-              </execution>
-              <execution>
-                <id>report</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>report</goal>
                 </goals>
               </execution>
             </executions>
