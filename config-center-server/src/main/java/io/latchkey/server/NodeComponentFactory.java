@@ -4,14 +4,15 @@ import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
 import io.latchkey.server.common.MemoryBudget;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.NamespacePolicyRule;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.ReleaseStore;
-import io.latchkey.server.config.RevisionRule;
-import io.latchkey.server.config.UncheckedValueRule;
-import io.latchkey.server.config.UndoRetention;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.history.RevisionRule;
+import io.latchkey.server.config.history.UndoRetention;
+import io.latchkey.server.config.namespace.NamespacePolicyRule;
+import io.latchkey.server.config.release.ReleaseStore;
+import io.latchkey.server.config.validation.UncheckedValueRule;
 import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.http.support.AdminKey;
@@ -90,7 +91,7 @@ final class NodeComponentFactory {
     private final ServerConfig config;
     private final ResolvedSettings settings;
     final MemoryBudget memory;
-    final PendingStores pending = new PendingStores(new GrayRecords(), new RolloutRecords());
+    final PendingStores pending = new PendingStores(new DraftRecords(), new GrayRecords(), new RolloutRecords());
 
     NodeComponentFactory(ServerConfig config, MemoryBudget memory) {
         this.config = config;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.backup.BackupRestore;
-import io.latchkey.server.config.Release;
+import io.latchkey.server.config.release.Release;
 import io.latchkey.zab.core.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@ package io.latchkey.server;
 
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.common.MemoryBudget;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerStatus;
 import io.latchkey.server.peer.VertxPeerTransport;

@@ -2,9 +2,10 @@ package io.latchkey.bench.micro;
 
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.server.replica.QuotaRule;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
@@ -46,7 +47,7 @@ public class JudgementBenchmark extends MicroBenchmark {
             new ClientPortAuthorizer(),
             new QuotaRule(true),
             new RevisionRule(HistoryLimits.DEFAULT),
-            new AuditWriteRule(new PendingStores(), AuditTrail.NEWEST_RETAINED, Map.of())));
+            new AuditWriteRule(new PendingStores(new DraftRecords()), AuditTrail.NEWEST_RETAINED, Map.of())));
     private final Submission[] writes = new Submission[CLIENTS];
     private DataTree tree = DataTree.empty();
     private int next;

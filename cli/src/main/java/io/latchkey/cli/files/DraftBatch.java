@@ -12,7 +12,7 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.UnsupportedMethodException;
-import io.latchkey.server.config.DraftWrite;
+import io.latchkey.server.config.draft.DraftWrite;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;

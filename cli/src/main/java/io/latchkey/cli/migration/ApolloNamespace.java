@@ -3,7 +3,7 @@ package io.latchkey.cli.migration;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ValueFormat;
+import io.latchkey.server.config.format.ValueFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.latchkey.server.audit;
 
-import io.latchkey.server.config.NamespaceMetadataWrite;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.namespace.NamespaceMetadataWrite;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.RequestOrigin;

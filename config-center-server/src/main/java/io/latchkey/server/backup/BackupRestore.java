@@ -1,10 +1,10 @@
 package io.latchkey.server.backup;
 
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.ReleaseStore;
-import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.history.RevisionRule;
+import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.tree.DataTree;

@@ -1,8 +1,8 @@
 package io.latchkey.server.change;
 
-import io.latchkey.server.config.Authority;
-import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.write.Authority;
+import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.zab.tree.Caller;
 
 /**

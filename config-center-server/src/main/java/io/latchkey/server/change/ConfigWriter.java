@@ -1,16 +1,16 @@
 package io.latchkey.server.change;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.ChangeEffects;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.config.Effect;
 import io.latchkey.server.config.KeyedMessage;
-import io.latchkey.server.config.PendingChange;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.ValidationIssue;
-import io.latchkey.server.config.ValueValidator;
+import io.latchkey.server.config.effect.ChangeEffects;
+import io.latchkey.server.config.effect.Effect;
+import io.latchkey.server.config.effect.PendingChange;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.format.ValidationIssue;
+import io.latchkey.server.config.validation.ValueValidator;
 import io.latchkey.server.replica.LocalTreeView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -1,12 +1,12 @@
 package io.latchkey.server.change;
 
-import io.latchkey.server.config.ChangeEffects;
-import io.latchkey.server.config.Draft;
-import io.latchkey.server.config.DraftApprovals;
-import io.latchkey.server.config.DraftStore;
-import io.latchkey.server.config.Effect;
 import io.latchkey.server.config.KeyedMessage;
-import io.latchkey.server.config.PendingChange;
+import io.latchkey.server.config.draft.Draft;
+import io.latchkey.server.config.draft.DraftApprovals;
+import io.latchkey.server.config.draft.DraftStore;
+import io.latchkey.server.config.effect.ChangeEffects;
+import io.latchkey.server.config.effect.Effect;
+import io.latchkey.server.config.effect.PendingChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

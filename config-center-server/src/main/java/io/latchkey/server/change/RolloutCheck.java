@@ -1,8 +1,8 @@
 package io.latchkey.server.change;
 
-import io.latchkey.server.config.ChangeEffects;
-import io.latchkey.server.config.Effect;
-import io.latchkey.server.config.PendingChange;
+import io.latchkey.server.config.effect.ChangeEffects;
+import io.latchkey.server.config.effect.Effect;
+import io.latchkey.server.config.effect.PendingChange;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package io.latchkey.server.change;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.ChangeEffects;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.PendingChange;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.effect.ChangeEffects;
+import io.latchkey.server.config.effect.PendingChange;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.runtime.WriteClassifier;
 import io.latchkey.zab.runtime.WritePriority;

@@ -82,7 +82,7 @@ public record ConfigTree(DataTree tree) {
     }
 
     /** Returns the ACL for revisions: readable by the value's readers and writable only by the server. */
-    static List<Acl> readers(List<Acl> ofValue) {
+    public static List<Acl> readers(List<Acl> ofValue) {
         return ofValue.stream()
                 .filter(entry -> (entry.perms() & Acl.READ) != 0)
                 .map(entry -> new Acl(Acl.READ, entry.id()))
@@ -96,7 +96,7 @@ public record ConfigTree(DataTree tree) {
     }
 
     /** Synthesizes a revision from the znode's metadata, for a value written by a server that kept no history. */
-    static Revision syntheticRevision(ZNode node) {
+    public static Revision syntheticRevision(ZNode node) {
         Stat stat = node.stat();
         return new Revision(0, ChangeType.PUT, "", "", stat.mtime(), stat.mzxid(), 0);
     }
@@ -110,7 +110,7 @@ public record ConfigTree(DataTree tree) {
     /** Returns the version of the latest revision, or 0 if there has been none. */
     public int version(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
-        return history == null ? 0 : HistoryUpdate.versionOf(history);
+        return history == null ? 0 : HistoryLayout.versionOf(history);
     }
 
     /** Returns the version of the live value, or 0 if there is none or it was not recorded. */
@@ -151,8 +151,8 @@ public record ConfigTree(DataTree tree) {
             return List.of();
         }
         List<Revision> revisions = new ArrayList<>(history.childCount());
-        int newest = HistoryUpdate.versionOf(history);
-        for (int version = newest; version >= HistoryUpdate.oldest(newest, history.childCount()); version--) {
+        int newest = HistoryLayout.versionOf(history);
+        for (int version = newest; version >= HistoryLayout.oldest(newest, history.childCount()); version--) {
             ZNode node = history.child(Integer.toString(version));
             if (node != null && node.data() != null) {
                 revisions.add(Revision.decode(node.data()));
@@ -192,7 +192,7 @@ public record ConfigTree(DataTree tree) {
     /** Returns the oldest retained version, which exceeds {@link #version} if there is none. */
     public int oldestVersion(ConfigKey key) {
         ZNode history = tree.node(key.historyPath());
-        return history == null ? 1 : HistoryUpdate.oldest(HistoryUpdate.versionOf(history), history.childCount());
+        return history == null ? 1 : HistoryLayout.oldest(HistoryLayout.versionOf(history), history.childCount());
     }
 
     /** Returns the zxid up to which deletions may be missing from the namespace's history, or 0 if it is complete. */

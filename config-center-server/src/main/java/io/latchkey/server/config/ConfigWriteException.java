@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.config.format.ValidationIssue;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -25,7 +26,7 @@ public final class ConfigWriteException extends RuntimeException {
         this(reason, message, 0, List.of(), List.of(), key -> false);
     }
 
-    ConfigWriteException(ConfigFailureReason reason, KeyedMessage message, int currentVersion) {
+    public ConfigWriteException(ConfigFailureReason reason, KeyedMessage message, int currentVersion) {
         this(reason, message, currentVersion, List.of(), List.of(), key -> false);
     }
 
@@ -83,7 +84,7 @@ public final class ConfigWriteException extends RuntimeException {
         return new ConfigWriteException(reason, message, currentVersion, conflicts, findings, keys);
     }
 
-    KeyedMessage keyedMessage() {
+    public KeyedMessage keyedMessage() {
         return message;
     }
 

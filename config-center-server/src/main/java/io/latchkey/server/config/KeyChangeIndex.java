@@ -89,7 +89,7 @@ public final class KeyChangeIndex {
 
     /** Returns the zxid up to which deletions may be missing from the history. */
     static long prunedUpTo(ConfigTree center, String namespace) {
-        ZNode line = center.tree().node(HistoryUpdate.deletedPath(namespace));
+        ZNode line = center.tree().node(HistoryLayout.deletedPath(namespace));
         byte[] zxid = line == null ? null : line.data();
         long evicted = zxid == null ? 0 : Long.parseLong(new String(zxid, StandardCharsets.US_ASCII));
         return Math.max(evicted, PurgeWatermark.of(center.tree(), namespace));

@@ -38,7 +38,7 @@ public final class KeyIndex {
     }
 
     /** Returns all keys of a namespace, for one-time use. */
-    static List<String> all(ConfigTree center, String namespace) {
+    public static List<String> all(ConfigTree center, String namespace) {
         ZNode node = center.namespaceNode(namespace);
         return node == null ? List.of() : Arrays.asList(sort(node));
     }

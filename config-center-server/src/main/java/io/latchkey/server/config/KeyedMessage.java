@@ -18,7 +18,7 @@ public final class KeyedMessage {
     }
 
     /** Text that reveals the name, the version or part of the value of a key. */
-    record Mention(String key, String text) {}
+    public record Mention(String key, String text) {}
 
     /**
      * Lists up to {@code max} visible mentions.
@@ -67,7 +67,7 @@ public final class KeyedMessage {
     }
 
     /** Appends a comma-separated list of at most {@code max} keys. */
-    KeyedMessage keys(List<Mention> mentions, int max) {
+    public KeyedMessage keys(List<Mention> mentions, int max) {
         return list(mentions, ", ", max, "keys that you cannot read");
     }
 
@@ -75,7 +75,7 @@ public final class KeyedMessage {
         return append(new KeyedMessage(List.of(new Part(mentions, separator, max, substitute))));
     }
 
-    KeyedMessage append(KeyedMessage other) {
+    public KeyedMessage append(KeyedMessage other) {
         return new KeyedMessage(
                 Stream.concat(parts.stream(), other.parts.stream()).toList());
     }

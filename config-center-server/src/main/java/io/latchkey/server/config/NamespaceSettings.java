@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param revisions the number of revisions to retain per key, or 0 for the server default
  * @param revisionDays the days for which a superseded revision is retained, or 0 for no limit
  * @param nodes the maximum number of keys and folders, or 0 for no limit
- * @param bytes the maximum length of all stored values, see {@link NamespaceQuota}; 0 for the default limit
+ * @param bytes the maximum length of all stored values, see {@link io.latchkey.server.config.namespace.NamespaceQuota}; 0 for the default limit
  * @param auditReads whether reads of values are audited
  */
 public record NamespaceSettings(
@@ -61,7 +61,7 @@ public record NamespaceSettings(
         return of(tree.node(path(namespace)));
     }
 
-    static NamespaceSettings of(@Nullable ZNode node) {
+    public static NamespaceSettings of(@Nullable ZNode node) {
         byte[] data = node == null ? null : node.data();
         return data == null ? DEFAULT : decode(data);
     }
@@ -99,7 +99,7 @@ public record NamespaceSettings(
         return review.needed() && review.overlays();
     }
 
-    NamespaceSettings with(ReviewSettings otherReview, RolloutSettings otherRollouts) {
+    public NamespaceSettings with(ReviewSettings otherReview, RolloutSettings otherRollouts) {
         return new NamespaceSettings(
                 description,
                 color,
@@ -115,7 +115,7 @@ public record NamespaceSettings(
     }
 
     /** Returns whether the settings must outlive their namespace, because re-creating it would bypass a requirement. */
-    boolean outliveNamespace() {
+    public boolean outliveNamespace() {
         return review.needed() || rollouts.required();
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * deleted, so any namespace that was created after a purge may lack earlier deletions. Clients that were disconnected
  * since then reload it, instead of keeping the deleted keys.
  */
-final class PurgeWatermark {
+public final class PurgeWatermark {
     /** Its data is the zxids before the first and the latest purge, separated by a space. */
     private static final String PATH = ReservedPath.DELETED_KEYS;
 
@@ -25,7 +25,7 @@ final class PurgeWatermark {
     }
 
     /** Returns the request that records a purge of this tree. */
-    static Request advance(DataTree tree) {
+    public static Request advance(DataTree tree) {
         String[] zxids = zxids(tree);
         byte[] data = ((zxids == null ? Long.toString(tree.zxid()) : zxids[0]) + " " + tree.zxid())
                 .getBytes(StandardCharsets.US_ASCII);

@@ -40,7 +40,7 @@ public record Revision(
     }
 
     /** Encodes the revision; see {@link JsonHeaderCodec}. */
-    byte[] encode(byte @Nullable [] value) {
+    public byte[] encode(byte @Nullable [] value) {
         JsonObject head = new JsonObject()
                 .put("v", FORMAT)
                 .put("version", version)
@@ -59,7 +59,7 @@ public record Revision(
     }
 
     /** @throws IllegalArgumentException if the revision has a newer format */
-    static Revision decode(byte[] data) {
+    public static Revision decode(byte[] data) {
         JsonObject head = JsonHeaderCodec.header(data);
         int format = head.getInteger("v", 0);
         if (format != FORMAT) {

@@ -36,7 +36,7 @@ public final class TraceContext {
     }
 
     /** Returns the caller's trace, or an empty string. */
-    static String of(Caller caller) {
+    public static String of(Caller caller) {
         return Objects.requireNonNullElse(RequestMetadata.of(caller).trace(), "");
     }
 }

@@ -1,7 +1,6 @@
 /**
- * The configuration center, built on the tree: namespaces, keys, revisions, multi-key releases, drafts and their
- * review, and value formats. Write rules run on the leader's engine thread; plans and reads run on any thread.
- * Documents are parsed on worker threads, never on the engine thread.
+ * The data model of the configuration center: namespaces, keys and revisions, and their layout in the tree. Readable
+ * from any thread. The subpackages contain the features that change it.
  */
 @NullMarked
 package io.latchkey.server.config;

@@ -1,6 +1,6 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.server.config.PointInTimeView;
+import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;

@@ -1,11 +1,11 @@
 package io.latchkey.server.delivery;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.ChangeAttribution;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.ReleaseStore;
+import io.latchkey.server.config.history.ChangeAttribution;
+import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;

@@ -1,8 +1,8 @@
 package io.latchkey.server.delivery;
 
-import io.latchkey.server.config.PendingChange;
-import io.latchkey.server.config.PendingChange.Step;
-import io.latchkey.server.config.PendingStore;
+import io.latchkey.server.config.effect.PendingChange;
+import io.latchkey.server.config.effect.PendingChange.Step;
+import io.latchkey.server.config.effect.PendingStore;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.latchkey.server.rollout;
 
-import io.latchkey.server.config.Approval;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;

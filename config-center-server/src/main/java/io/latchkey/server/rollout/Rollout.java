@@ -1,7 +1,7 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.tree.Submission.Note;
 import java.time.Instant;

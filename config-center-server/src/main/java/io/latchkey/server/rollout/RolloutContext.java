@@ -2,10 +2,10 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.EndedRollout;
-import io.latchkey.server.config.NamespaceReset;
-import io.latchkey.server.config.Provenance;
 import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.effect.EndedRollout;
+import io.latchkey.server.config.write.NamespaceReset;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.rollout.RolloutEvent.Transition;

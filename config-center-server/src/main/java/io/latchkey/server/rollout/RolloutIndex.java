@@ -1,7 +1,7 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.monitoring.MetricsReport;
 import io.latchkey.server.security.authz.AccessPolicy;

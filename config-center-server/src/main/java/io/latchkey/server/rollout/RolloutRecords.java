@@ -1,12 +1,12 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.EndedRollout;
-import io.latchkey.server.config.NamespaceReset;
-import io.latchkey.server.config.PendingChange;
-import io.latchkey.server.config.PendingChange.Step;
-import io.latchkey.server.config.PendingStore;
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.effect.EndedRollout;
+import io.latchkey.server.config.effect.PendingChange;
+import io.latchkey.server.config.effect.PendingChange.Step;
+import io.latchkey.server.config.effect.PendingStore;
+import io.latchkey.server.config.write.NamespaceReset;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;

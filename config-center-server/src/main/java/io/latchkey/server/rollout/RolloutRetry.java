@@ -2,13 +2,13 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyConflict;
-import io.latchkey.server.config.KeyWrite;
-import io.latchkey.server.config.Provenance;
-import io.latchkey.server.config.WriteCondition;
-import io.latchkey.server.config.WritePlan;
+import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.KeyWrite;
+import io.latchkey.server.config.write.Provenance;
+import io.latchkey.server.config.write.WriteCondition;
+import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.zab.tree.Submission.Note;
 import java.util.Collection;

@@ -3,10 +3,10 @@ package io.latchkey.server.rollout;
 import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.KeyWrite;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.KeyWrite;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.config.ConfigRoutes;
 import io.latchkey.server.http.config.ConfigWriteService;
 import io.latchkey.server.http.config.ReleaseBody;

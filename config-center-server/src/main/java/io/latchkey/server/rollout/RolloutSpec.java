@@ -1,6 +1,6 @@
 package io.latchkey.server.rollout;
 
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.write.Provenance;
 import java.util.List;
 
 /**

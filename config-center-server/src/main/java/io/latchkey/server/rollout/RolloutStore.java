@@ -4,7 +4,7 @@ import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.config.Provenance;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.http.support.ApiJson;

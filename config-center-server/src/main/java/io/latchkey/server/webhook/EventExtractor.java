@@ -2,12 +2,12 @@ package io.latchkey.server.webhook;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.Draft;
-import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.Release;
-import io.latchkey.server.config.ReleaseRule;
+import io.latchkey.server.config.draft.Draft;
+import io.latchkey.server.config.draft.DraftStore;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.release.Release;
 import io.latchkey.server.delivery.GrayEvent;
 import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.server.delivery.GrayReleaseStore;

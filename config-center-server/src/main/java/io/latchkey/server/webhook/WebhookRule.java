@@ -1,7 +1,7 @@
 package io.latchkey.server.webhook;
 
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;

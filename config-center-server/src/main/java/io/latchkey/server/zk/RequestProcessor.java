@@ -3,7 +3,7 @@ package io.latchkey.server.zk;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.audit.AuditEventRecorder;
-import io.latchkey.server.config.ClientWriteValidator;
+import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.ReadScopeCache;

@@ -5,7 +5,7 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.Reservation;
 import io.latchkey.server.common.WallClock;
-import io.latchkey.server.config.ClientWriteValidator;
+import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;

@@ -3,7 +3,8 @@ package io.latchkey.server.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
@@ -37,8 +38,8 @@ class AuditWriteRuleTest {
     private static final int KEPT = 3;
     private static final Caller ED = new RequestAttribution("ed", "192.0.2.7", RequestAttribution.HTTP).caller();
 
-    private final Leader leader =
-            new Leader(new ClientPortAuthorizer(), new AuditWriteRule(new PendingStores(), KEPT, Map.of()));
+    private final Leader leader = new Leader(
+            new ClientPortAuthorizer(), new AuditWriteRule(new PendingStores(new DraftRecords()), KEPT, Map.of()));
 
     private static void createUser(Leader leader, String name, String role) {
         leader.in(0).as(new RequestAttribution("ann", "192.0.2.1", RequestAttribution.HTTP).caller());
@@ -100,7 +101,7 @@ class AuditWriteRuleTest {
     @Tag("access-61")
     void config_changes_do_not_evict_administration_records() {
         Leader busy = new Leader(new AuditWriteRule(
-                new PendingStores(),
+                new PendingStores(new DraftRecords()),
                 AuditTrail.NEWEST_RETAINED,
                 Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 3)));
         for (String name : List.of("ann", "ben", "cid")) {
@@ -129,7 +130,8 @@ class AuditWriteRuleTest {
     @Test
     @Tag("access-61")
     void large_release_yields_few_records_that_list_all_keys() {
-        Leader large = new Leader(new AuditWriteRule(new PendingStores(), AuditTrail.NEWEST_RETAINED, Map.of()));
+        Leader large = new Leader(
+                new AuditWriteRule(new PendingStores(new DraftRecords()), AuditTrail.NEWEST_RETAINED, Map.of()));
         createUser(large, "ann", Role.ADMIN);
         publish(large, "/config", "/config/orders");
         String[] keys = IntStream.range(0, 1_000)
@@ -178,7 +180,7 @@ class AuditWriteRuleTest {
     @Test
     void retention_stays_bounded_when_old_and_new_releases_alternate_as_leader() {
         Leader now = new Leader(new AuditWriteRule(
-                new PendingStores(),
+                new PendingStores(new DraftRecords()),
                 KEPT,
                 Map.of(AuditRetentionClass.ADMINISTRATION, 2, AuditRetentionClass.CHANGES, 1)));
         for (String name : List.of("ann", "ben", "cid", "dan")) {

@@ -3,7 +3,8 @@ package io.latchkey.server.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.leader.DataLimit;
@@ -28,7 +29,8 @@ class WritePrioritiesTest {
     private final Preparer preparer = new Preparer(List.of());
     private DataTree tree = DataTree.empty();
     private long max = Long.MAX_VALUE;
-    private final DataLimit limit = new DataLimit(() -> max, new WritePriorities(new PendingStores()));
+    private final DataLimit limit =
+            new DataLimit(() -> max, new WritePriorities(new PendingStores(new DraftRecords())));
 
     @BeforeEach
     void fill() {

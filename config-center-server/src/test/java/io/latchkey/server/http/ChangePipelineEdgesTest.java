@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.common.MemoryBudget;
-import io.latchkey.server.config.FormatSettings;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.NamespacePolicyRule;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.UncheckedValueRule;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.namespace.NamespacePolicyRule;
+import io.latchkey.server.config.validation.FormatSettings;
+import io.latchkey.server.config.validation.UncheckedValueRule;
 import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
@@ -44,7 +45,7 @@ class ChangePipelineEdgesTest {
             HistoryLimits.DEFAULT,
             new NamespacePolicyRule(
                     tree -> capacity.bytesMax(members.of(tree)),
-                    new PendingStores(new GrayRecords(), new RolloutRecords())),
+                    new PendingStores(new DraftRecords(), new GrayRecords(), new RolloutRecords())),
             new UncheckedValueRule());
     private final StandaloneHttpServer server =
             new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine, members, capacity);

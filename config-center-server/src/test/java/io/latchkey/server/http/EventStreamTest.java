@@ -4,7 +4,7 @@ import static io.latchkey.server.http.HttpTestServer.bytes;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.HistoryLimits;
+import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.common.MemoryBudget;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.NamespacePolicyRule;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.namespace.NamespacePolicyRule;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.replica.QuotaRule;
@@ -36,7 +37,8 @@ class NamespaceQuotaTest {
     private final ScriptedEngine engine = new ScriptedEngine(
             HistoryLimits.DEFAULT,
             new QuotaRule(true),
-            new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), new PendingStores()));
+            new NamespacePolicyRule(
+                    tree -> capacity.bytesMax(members.of(tree)), new PendingStores(new DraftRecords())));
     private final StandaloneHttpServer server =
             new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine, members, capacity);
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.HistoryLimits;
+import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;

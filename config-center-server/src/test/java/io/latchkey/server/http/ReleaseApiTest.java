@@ -3,7 +3,7 @@ package io.latchkey.server.http;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.HistoryLimits;
+import io.latchkey.server.config.history.HistoryLimits;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;

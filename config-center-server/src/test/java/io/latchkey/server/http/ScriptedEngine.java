@@ -1,9 +1,9 @@
 package io.latchkey.server.http;
 
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.ReleaseStore;
-import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.history.RevisionRule;
+import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;

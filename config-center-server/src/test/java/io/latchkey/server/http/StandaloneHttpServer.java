@@ -1,11 +1,12 @@
 package io.latchkey.server.http;
 
+import io.latchkey.server.change.WriteSimulator;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.WriteSimulator;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.http.support.HttpConfig;
@@ -47,7 +48,8 @@ final class StandaloneHttpServer extends HttpTestClient {
     /** The limit of in-flight lock requests, low enough for a test to exceed. */
     static final int WAITS_MAX = 8;
 
-    private static final PendingStores PENDING = new PendingStores(new GrayRecords(), new RolloutRecords());
+    private static final PendingStores PENDING =
+            new PendingStores(new DraftRecords(), new GrayRecords(), new RolloutRecords());
 
     /** The dependencies of the port. */
     final HttpDependencies dependencies;

@@ -2,7 +2,7 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.ValidationQueue;
+import io.latchkey.server.config.validation.ValidationQueue;
 import io.vertx.core.VertxOptions;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;

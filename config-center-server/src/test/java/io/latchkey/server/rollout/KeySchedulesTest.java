@@ -5,8 +5,8 @@ import static io.latchkey.server.rollout.SimulatedRollout.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.KeyWrite;
-import io.latchkey.server.config.WriteCondition;
+import io.latchkey.server.config.write.KeyWrite;
+import io.latchkey.server.config.write.WriteCondition;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -6,8 +6,8 @@ import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.NamespaceSettingsWrite;
 import io.latchkey.server.config.RolloutSettings;
+import io.latchkey.server.config.namespace.NamespaceSettingsWrite;
 import io.latchkey.server.rollout.RolloutEvent.Cause;
 import org.junit.jupiter.api.Test;
 

@@ -7,8 +7,8 @@ import static io.latchkey.server.rollout.SimulatedRollout.OLD;
 import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.Provenance;
-import io.latchkey.server.config.WritePlan;
+import io.latchkey.server.config.write.Provenance;
+import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.rollout.RolloutEvent.Cause;

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.rollout.RolloutEvents;
 import io.latchkey.zab.tree.Acl;
@@ -32,7 +33,7 @@ class WebhookQueueTest {
     private final Preparer preparer = new Preparer(List.of(
             new RevisionRule(HistoryLimits.DEFAULT),
             new ReleaseRule(10),
-            new WebhookRule(new PendingStores(), new RolloutEvents())));
+            new WebhookRule(new PendingStores(new DraftRecords()), new RolloutEvents())));
     private final Webhook webhook = webhook("ci", WebhookFormat.STANDARD, WebhookCredentials.NONE);
     private DataTree tree = DataTree.empty();
 

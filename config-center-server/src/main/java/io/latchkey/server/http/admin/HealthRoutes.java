@@ -2,7 +2,7 @@ package io.latchkey.server.http.admin;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
-import io.latchkey.server.config.NamespaceQuota;
+import io.latchkey.server.config.namespace.NamespaceQuota;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.Endpoint;

@@ -6,7 +6,7 @@ import io.latchkey.server.backup.Backup;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.server.config.NamespaceQuota;
+import io.latchkey.server.config.namespace.NamespaceQuota;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AuthenticatedCaller;

@@ -7,11 +7,11 @@ import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.CheckLevel;
-import io.latchkey.server.config.ClientWriteValidator;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.format.CheckLevel;
+import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.http.config.ConfigWriteService;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;

@@ -2,12 +2,12 @@ package io.latchkey.server.http.config;
 
 import io.latchkey.server.change.ConfigChange;
 import io.latchkey.server.change.ConfigWriter;
-import io.latchkey.server.config.Approval;
-import io.latchkey.server.config.CheckLevel;
-import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.Provenance;
 import io.latchkey.server.config.TraceContext;
-import io.latchkey.server.config.ValidationIssue;
+import io.latchkey.server.config.format.CheckLevel;
+import io.latchkey.server.config.format.ValidationIssue;
+import io.latchkey.server.config.release.Approval;
+import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;

@@ -1,9 +1,9 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.Draft;
-import io.latchkey.server.config.DraftStore;
 import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.draft.Draft;
+import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigReader;

@@ -1,8 +1,8 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.change.ConfigWriter;
-import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.DraftWrite;
+import io.latchkey.server.config.draft.DraftWrite;
+import io.latchkey.server.config.write.ConfigWrite;
 import io.vertx.core.json.JsonObject;
 
 /** Handles the plans that drafts and namespace settings carry, which specify rollout steps or a publication time. */

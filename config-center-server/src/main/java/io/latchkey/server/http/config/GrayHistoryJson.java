@@ -1,6 +1,6 @@
 package io.latchkey.server.http.config;
 
-import io.latchkey.server.config.PointInTimeView;
+import io.latchkey.server.config.release.PointInTimeView;
 import io.latchkey.server.delivery.GrayEvent;
 import io.latchkey.server.delivery.GrayHistory;
 import io.latchkey.server.delivery.GraySummary;

@@ -2,15 +2,15 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.change.Preflight;
+import io.latchkey.server.change.WriteSimulator.Simulation;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.config.KeyWrite;
-import io.latchkey.server.config.PointInTime;
-import io.latchkey.server.config.Preflight;
-import io.latchkey.server.config.Provenance;
-import io.latchkey.server.config.ReleaseWrite;
-import io.latchkey.server.config.WriteCondition;
-import io.latchkey.server.config.WriteSimulator.Simulation;
+import io.latchkey.server.config.release.PointInTime;
+import io.latchkey.server.config.write.KeyWrite;
+import io.latchkey.server.config.write.Provenance;
+import io.latchkey.server.config.write.ReleaseWrite;
+import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;

@@ -1,12 +1,12 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.DraftVersion;
-import io.latchkey.server.config.DraftWrite;
-import io.latchkey.server.config.KeyWrite;
-import io.latchkey.server.config.ReleaseWrite;
-import io.latchkey.server.config.WriteCondition;
+import io.latchkey.server.config.draft.DraftVersion;
+import io.latchkey.server.config.draft.DraftWrite;
+import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.KeyWrite;
+import io.latchkey.server.config.write.ReleaseWrite;
+import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ProblemException;

@@ -1,8 +1,8 @@
 package io.latchkey.server.http.config;
 
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.KeyScan;
-import io.latchkey.server.config.KeySearch;
+import io.latchkey.server.config.search.KeyScan;
+import io.latchkey.server.config.search.KeySearch;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;

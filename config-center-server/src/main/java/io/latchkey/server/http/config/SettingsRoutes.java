@@ -2,16 +2,16 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.PUT;
 
-import io.latchkey.server.config.CheckLevel;
 import io.latchkey.server.config.ConfigTree;
-import io.latchkey.server.config.ConfigWrite;
-import io.latchkey.server.config.FormatSettings;
-import io.latchkey.server.config.FormatSettingsWrite;
-import io.latchkey.server.config.JsonSchemaLinter;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.NamespaceSettingsWrite;
 import io.latchkey.server.config.RolloutSettings;
-import io.latchkey.server.config.ValueFormat;
+import io.latchkey.server.config.format.CheckLevel;
+import io.latchkey.server.config.format.JsonSchemaLinter;
+import io.latchkey.server.config.format.ValueFormat;
+import io.latchkey.server.config.namespace.NamespaceSettingsWrite;
+import io.latchkey.server.config.validation.FormatSettings;
+import io.latchkey.server.config.validation.FormatSettingsWrite;
+import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;

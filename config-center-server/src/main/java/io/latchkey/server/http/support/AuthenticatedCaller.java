@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.server.config.Authority;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.write.Authority;
 import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;

@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.server.config.EndedRollout;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.effect.EndedRollout;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,10 +1,10 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.change.WriteSimulator;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.ServerClock;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.WriteSimulator;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.LockMonitor;

@@ -2,9 +2,9 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.common.WorkerPool;
-import io.latchkey.server.config.ConfigWrite;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.monitoring.ClusterView;

@@ -1,7 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.config.ConfigWriteException;
-import io.latchkey.server.config.ValidationIssue;
+import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.replica.NotServingException;
 import io.latchkey.server.replica.OverloadedException;

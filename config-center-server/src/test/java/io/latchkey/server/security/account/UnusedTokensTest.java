@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
@@ -29,7 +30,8 @@ class UnusedTokensTest {
     private static final long DAY = 20_000;
 
     private final Leader leader = new Leader(
-            new ClientPortAuthorizer(), new AuditWriteRule(new PendingStores(), AuditTrail.NEWEST_RETAINED, Map.of()));
+            new ClientPortAuthorizer(),
+            new AuditWriteRule(new PendingStores(new DraftRecords()), AuditTrail.NEWEST_RETAINED, Map.of()));
 
     private void change(AccessChange.Plan plan) {
         List<Request> ops = AccessChange.plan(leader.tree(), plan);

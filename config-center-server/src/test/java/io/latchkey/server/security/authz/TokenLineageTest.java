@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
-import io.latchkey.server.config.PendingStores;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.server.security.account.AccessChangeException;
 import io.latchkey.server.security.account.CredentialReaper;
@@ -28,7 +29,8 @@ class TokenLineageTest {
     private static final CredentialReaper.Limits NEVER = new CredentialReaper.Limits(0, 0);
 
     private final Leader leader = new Leader(
-            new ClientPortAuthorizer(), new AuditWriteRule(new PendingStores(), AuditTrail.NEWEST_RETAINED, Map.of()));
+            new ClientPortAuthorizer(),
+            new AuditWriteRule(new PendingStores(new DraftRecords()), AuditTrail.NEWEST_RETAINED, Map.of()));
 
     @BeforeEach
     void createUsers() {

@@ -1,7 +1,7 @@
 package io.latchkey.compat.common;
 
 import io.latchkey.server.config.KeyChange;
-import io.latchkey.server.config.SyntaxValidator;
+import io.latchkey.server.config.format.SyntaxValidator;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;

@@ -1,6 +1,6 @@
 package io.latchkey.compat.common;
 
-import io.latchkey.server.config.SyntaxValidator;
+import io.latchkey.server.config.format.SyntaxValidator;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigInteger;

@@ -42,24 +42,24 @@ class PlantedMistakesTest {
                         "!now.isWithin(was) ? Step.CONTINUED"),
                 mistake(
                         "a replaced draft reuses its version",
-                        "config/DraftVersions",
+                        "config/draft/DraftVersions",
                         "table(tree).getInteger(bucket(key), 0)",
                         "0"),
                 mistake(
                         "an edit keeps the approval",
-                        "config/DraftStore",
+                        "config/draft/DraftStore",
                         "!json.getString(\"draft\", \"\").equals(Long.toString(draft.mzxid()))",
                         "data == null"),
                 mistake(
                         "an override needs no permission",
                         "change/CheckedPlan",
                         "change.authority().require(Action.ADMINISTER,",
-                        "io.latchkey.server.config.Authority.SERVER.require(Action.ADMINISTER,"),
+                        "io.latchkey.server.config.write.Authority.SERVER.require(Action.ADMINISTER,"),
                 mistake(
                         "a rollout from drafts forgets its approvers",
                         "rollout/RolloutDrafts",
                         "DraftApprovals.of(center.tree(), drafts)",
-                        "io.latchkey.server.config.Approval.NONE"),
+                        "io.latchkey.server.config.release.Approval.NONE"),
                 mistake(
                         "a schedule is published as the server",
                         "rollout/Rollout",
@@ -77,7 +77,7 @@ class PlantedMistakesTest {
                         "CheckLevel.WARN"),
                 mistake(
                         "the client port does not validate",
-                        "config/ClientWriteValidator",
+                        "config/validation/ClientWriteValidator",
                         "settings.check() == CheckLevel.EVERYWHERE",
                         "settings.check() == null"),
                 mistake(
@@ -87,7 +87,7 @@ class PlantedMistakesTest {
                         "release.kind() == Release.ReleaseType.OVERRIDE"),
                 mistake(
                         "a deletion leaves the schedules to the leader's next round",
-                        "config/NamespaceMetadataWrite",
+                        "config/namespace/NamespaceMetadataWrite",
                         "return NamespaceReset.DELETED;",
                         "return null;"),
                 mistake(
@@ -102,7 +102,7 @@ class PlantedMistakesTest {
                         "false"),
                 mistake(
                         "znode writes bypass a required rollout",
-                        "config/NamespacePolicyRule",
+                        "config/namespace/NamespacePolicyRule",
                         "requiresRollout(before, namespace) ? rejectWithoutRollout(path, namespace) : null",
                         "null"),
                 mistake(
@@ -116,7 +116,7 @@ class PlantedMistakesTest {
                         "rollout/RolloutWrite",
                         "new KeySchedules(store, before).isPreceded()",
                         "false"),
-                mistake("a purge leaves the releases", "config/NamespacePurge", "ReservedPath.RELEASES,", ""),
+                mistake("a purge leaves the releases", "config/history/NamespacePurge", "ReservedPath.RELEASES,", ""),
                 new Mistake(
                         "a Nacos write is attributed to the server",
                         new SourceEdit(

@@ -1,11 +1,12 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.server.change.WritePriorities;
-import io.latchkey.server.config.HistoryLimits;
-import io.latchkey.server.config.PendingStores;
-import io.latchkey.server.config.ReleaseRule;
-import io.latchkey.server.config.ReleaseStore;
-import io.latchkey.server.config.RevisionRule;
+import io.latchkey.server.config.draft.DraftRecords;
+import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.HistoryLimits;
+import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.history.RevisionRule;
+import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.core.QuorumConfig;
@@ -89,7 +90,7 @@ final class SimEngine implements ZabServer {
                 node.wallClock()::nowMs,
                 new TxnSizeLimit(TXN_BYTES_MAX, members -> 0),
                 members -> sim.limits().dataBytesMax(),
-                new WritePriorities(new PendingStores()));
+                new WritePriorities(new PendingStores(new DraftRecords())));
         lastNumber = sim.clients().newStartId();
         replica = new Replica(config, zab, tree, primary, inbox, links.peerLinks(), lastNumber, (was, now) -> {});
         timeouts = new SessionTimeouts(sim, zab);

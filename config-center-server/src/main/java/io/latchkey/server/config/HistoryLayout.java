@@ -1,0 +1,35 @@
+package io.latchkey.server.config;
+
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.ZNode;
+
+/**
+ * How the history of a key is stored in the tree.
+ *
+ * <p>The history znode's data is the latest revision without its value, so it can be found without a search. Each
+ * revision sets that data once, so a key's version is the history znode's version plus 1, and checking one checks both.
+ * The retained revisions are contiguous and end with the latest, so their count determines the oldest.
+ *
+ * <p>The histories of deleted keys are retained for a while and evicted in order of deletion. Each deletion adds a
+ * numbered entry under {@code /latchkey/deleted/NAMESPACE}. An entry applies only if the key has not been re-created.
+ */
+public final class HistoryLayout {
+    /** The parent of each namespace's queue of deleted keys. */
+    public static final String DELETED = ReservedPath.DELETED_KEYS;
+
+    private HistoryLayout() {}
+
+    /** Returns the version of the key with this history znode. */
+    public static int versionOf(ZNode history) {
+        return history.stat().version() + 1;
+    }
+
+    /** Returns the oldest retained version, given {@code kept} versions ending with {@code newest}. */
+    public static int oldest(int newest, int kept) {
+        return newest - kept + 1;
+    }
+
+    public static String deletedPath(String namespace) {
+        return DELETED + "/" + namespace;
+    }
+}

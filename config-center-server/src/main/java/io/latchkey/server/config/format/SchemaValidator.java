@@ -1,0 +1,185 @@
+package io.latchkey.server.config.format;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.json.schema.OutputUnit;
+import io.vertx.json.schema.SchemaException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/**
+ * Validates the values of one request against their JSON Schemas, within one {@link CpuBudget}. It blocks, so it must not
+ * run on an event loop. One thread at a time.
+ */
+public final class SchemaValidator {
+    /** The maximum number of values in a document, counting every use, because a YAML alias can expand to many. */
+    private static final int VALUES_MAX = 200_000;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** An error at one of these keywords only reports that a subschema has an error. */
+    private static final Set<String> WRAPPER_KEYWORDS =
+            Set.of("properties", "additionalProperties", "patternProperties", "items", "prefixItems", "allOf", "$ref");
+
+    private final CpuBudget budget;
+    private final IdentityHashMap<JsonObject, BoundedValidator> validators = new IdentityHashMap<>();
+    private int values;
+
+    public SchemaValidator() {
+        this(CpuBudget.PER_REQUEST);
+    }
+
+    SchemaValidator(Duration cpuTime) {
+        budget = new CpuBudget(cpuTime);
+    }
+
+    /**
+     * Returns null if the value is valid. XML and plain text are not validated.
+     *
+     * @param value must be well-formed
+     */
+    public @Nullable SyntaxFault fault(JsonObject schema, ValueFormat format, byte[] value) {
+        String text = SyntaxValidator.text(value);
+        if (text == null || format == ValueFormat.XML || format == ValueFormat.TEXT || format == ValueFormat.ANY) {
+            return null;
+        }
+        values = 0;
+        budget.start();
+        try {
+            budget.check();
+            for (Object document : documents(format, text)) {
+                SyntaxFault fault = fault(schema, json(document));
+                if (fault != null) {
+                    return fault;
+                }
+            }
+            return null;
+        } catch (IOException | YamlEngineException e) {
+            return whole("cannot be validated against the schema: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        } catch (SchemaException | PatternSyntaxException e) {
+            return whole("invalid schema: " + e.getMessage());
+        } catch (TooManyValuesException e) {
+            return whole("the document must not contain more than " + VALUES_MAX + " values after alias expansion");
+        } catch (CpuBudget.ExceededException e) {
+            return whole(String.valueOf(e.getMessage()));
+        } catch (StackOverflowError e) {
+            return whole("validation recursed too deeply; check the schema for a circular $ref, or for a pattern that"
+                    + " repeats a group over a long text");
+        } finally {
+            budget.stop();
+        }
+    }
+
+    private static SyntaxFault whole(String reason) {
+        return new SyntaxFault(0, 0, "", reason);
+    }
+
+    private @Nullable SyntaxFault fault(JsonObject schema, @Nullable Object document) {
+        List<OutputUnit> errors = validators
+                .computeIfAbsent(schema, source -> new BoundedValidator(normalizeExclusiveLimits(source), budget))
+                .errors(document);
+        if (errors == null) {
+            return null;
+        } else if (errors.isEmpty()) {
+            return whole("the document does not match the schema");
+        }
+        OutputUnit error = errors.stream()
+                .filter(one -> !WRAPPER_KEYWORDS.contains(last(one.getKeywordLocation())))
+                .findFirst()
+                .orElse(errors.get(errors.size() - 1));
+        String path = error.getInstanceLocation().replaceFirst("^#/?", "");
+        return new SyntaxFault(0, 0, path, String.valueOf(error.getError()));
+    }
+
+    /**
+     * Converts the draft 4 form, which has the limit in {@code maximum} and marks it as exclusive with {@code true}.
+     */
+    private static JsonObject normalizeExclusiveLimits(JsonObject schema) {
+        JsonObject plain = new JsonObject();
+        schema.forEach(member -> plain.put(member.getKey(), normalizeExclusiveLimits(member.getValue())));
+        for (String limit : List.of("maximum", "minimum")) {
+            String exclusive = "exclusive" + Character.toUpperCase(limit.charAt(0)) + limit.substring(1);
+            if (plain.getValue(limit) instanceof Number number && plain.getValue(exclusive) instanceof Boolean is) {
+                plain.remove(exclusive);
+                if (is) {
+                    plain.remove(limit);
+                    plain.put(exclusive, number);
+                }
+            }
+        }
+        return plain;
+    }
+
+    private static @Nullable Object normalizeExclusiveLimits(@Nullable Object value) {
+        if (value instanceof JsonArray list) {
+            JsonArray plain = new JsonArray();
+            list.forEach(one -> plain.add(normalizeExclusiveLimits(one)));
+            return plain;
+        }
+        return value instanceof JsonObject schema ? normalizeExclusiveLimits(schema) : value;
+    }
+
+    private static String last(String location) {
+        return location.substring(location.lastIndexOf('/') + 1);
+    }
+
+    private static Iterable<?> documents(ValueFormat format, String text) throws IOException {
+        return switch (format) {
+            case YAML ->
+                new Load(LoadSettings.builder()
+                                .setCodePointLimit(Integer.MAX_VALUE)
+                                .setSchema(new Yaml11AmbiguityCheck()) // Parse as applications do, including <<
+                                // merges.
+                                .build())
+                        .loadAllFromString(text);
+            case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));
+            case PROPERTIES -> {
+                Properties properties = new Properties();
+                properties.load(new StringReader(text));
+                yield List.of(properties);
+            }
+            default -> Collections.singletonList(JSON.readValue(text, Object.class));
+        };
+    }
+
+    /** Converts a parsed document to Vert.x JSON types. */
+    private @Nullable Object json(@Nullable Object value) {
+        if (++values > VALUES_MAX) {
+            throw new TooManyValuesException();
+        } else if (value instanceof Map<?, ?> map) {
+            Map<String, @Nullable Object> members = new TreeMap<>();
+            map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
+            return new JsonObject(members);
+        } else if (value instanceof Iterable<?> list) {
+            List<@Nullable Object> elements = new ArrayList<>();
+            list.forEach(element -> elements.add(json(element)));
+            return new JsonArray(elements);
+        }
+        return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
+    }
+
+    /** Aborts the traversal of a document. */
+    private static final class TooManyValuesException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooManyValuesException() {
+            super(null, null, false, false);
+        }
+    }
+}

@@ -1,0 +1,354 @@
+package io.latchkey.server.config.format;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.DocumentStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.MappingStartEvent;
+import org.snakeyaml.engine.v2.events.NodeEvent;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
+import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.resolver.CoreScalarResolver;
+import org.snakeyaml.engine.v2.resolver.ScalarResolver;
+
+/**
+ * Checks that a value is well-formed in a format. Time and memory are bounded by the input size, regardless of content.
+ */
+public final class SyntaxValidator {
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private SyntaxValidator() {}
+
+    /** Returns null if the value is well-formed. */
+    public static @Nullable SyntaxFault fault(ValueFormat format, byte[] value) {
+        if (format == ValueFormat.ANY) {
+            return null;
+        } else if (format == ValueFormat.XML) {
+            return XmlSyntax.fault(value); // XML may declare its own encoding.
+        }
+        String text = text(value);
+        if (text == null) {
+            return notUtf8(value);
+        }
+        return switch (format) {
+            case PROPERTIES -> PropertiesSyntax.fault(text);
+            case YAML -> YamlSyntax.fault(text);
+            case JSON -> JsonSyntax.fault(text);
+            case TOML -> TomlSyntax.fault(text);
+            default -> null;
+        };
+    }
+
+    /** Decodes UTF-8 and strips a byte-order mark. Returns null if the bytes are not valid UTF-8. */
+    public static @Nullable String text(byte[] value) {
+        String text = utf8(value);
+        return text != null && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+    }
+
+    /** Returns null if the bytes are not valid UTF-8. */
+    public static @Nullable String utf8(byte[] value) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(value))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            return null;
+        }
+    }
+
+    private static SyntaxFault notUtf8(byte[] value) {
+        int mark = value.length < 2 ? 0 : ((value[0] & 0xff) << 8) | (value[1] & 0xff);
+        if (mark == 0xfeff || mark == 0xfffe) {
+            return SyntaxFault.at(1, 1, "the text is UTF-16; save it as UTF-8");
+        }
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(value);
+        CharBuffer out = CharBuffer.allocate(value.length);
+        CoderResult unused = decoder.decode(in, out, true);
+        String sound = out.flip().toString();
+        return SyntaxFault.at(
+                sound,
+                sound.length(),
+                "invalid UTF-8 byte 0x%02x; save the text as UTF-8".formatted(value[in.position()] & 0xff));
+    }
+
+    /** Java's parser accepts almost anything. It rejects a malformed {@code \\u} escape, but without a location. */
+    private static final class PropertiesSyntax {
+        /** Matches an escape. {@code \\u} must be followed by four hexadecimal digits. */
+        private static final Pattern ESCAPE = Pattern.compile("\\\\(?:u([0-9a-fA-F]{4})?|.)", Pattern.DOTALL);
+
+        private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t\\f]*[#!].*$");
+
+        private PropertiesSyntax() {}
+
+        static @Nullable SyntaxFault fault(String text) {
+            try {
+                new Properties().load(new StringReader(text));
+                return null;
+            } catch (IllegalArgumentException e) {
+                return SyntaxFault.at(text, place(text), "\\u must be followed by four hexadecimal digits");
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot read the text from memory", e);
+            }
+        }
+
+        private static int place(String text) {
+            // Blank out comments, preserving positions.
+            String code = COMMENT.matcher(text)
+                    .replaceAll(comment -> " ".repeat(comment.group().length()));
+            Matcher escape = ESCAPE.matcher(code);
+            while (escape.find()) {
+                if (code.startsWith("u", escape.start() + 1) && escape.group(1) == null) {
+                    return escape.start();
+                }
+            }
+            return 0;
+        }
+    }
+
+    /**
+     * Checks that XML is well-formed. A DOCTYPE is allowed, because many Java configuration files have one, but no
+     * external resource is read and no entity is expanded.
+     */
+    private static final class XmlSyntax {
+        private static final int DEPTH_MAX = 1_000;
+        private static final Pattern PLACE =
+                Pattern.compile("(?s)^ParseError at \\[row,col]:\\[\\d+,\\d+]\\s*Message: ");
+
+        private XmlSyntax() {}
+
+        static @Nullable SyntaxFault fault(byte[] value) {
+            XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+            factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+            factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+            factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
+            try {
+                XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(value));
+                int depth = 0;
+                while (xml.hasNext()) {
+                    int event = xml.next();
+                    depth += event == XMLStreamReader.START_ELEMENT ? 1 : event == XMLStreamReader.END_ELEMENT ? -1 : 0;
+                    if (depth > DEPTH_MAX) {
+                        return SyntaxFault.at(
+                                xml.getLocation().getLineNumber(),
+                                xml.getLocation().getColumnNumber(),
+                                "elements must not be nested more than " + DEPTH_MAX + " levels deep");
+                    }
+                }
+                return null;
+            } catch (XMLStreamException e) {
+                String reason = PLACE.matcher(String.valueOf(e.getMessage())).replaceFirst("");
+                return e.getLocation() == null
+                        ? SyntaxFault.at(1, 1, reason)
+                        : SyntaxFault.at(
+                                e.getLocation().getLineNumber(), e.getLocation().getColumnNumber(), reason);
+            }
+        }
+    }
+
+    /** Checks one or more YAML documents. Only parser events are examined, so aliases are never expanded. */
+    private static final class YamlSyntax {
+        private static final int DEPTH_MAX = 200;
+        private static final String MERGE = "<<";
+        private static final ScalarResolver SCALARS = new CoreScalarResolver(false);
+
+        private final Deque<Level> levels = new ArrayDeque<>();
+        private final Set<Anchor> anchors = new HashSet<>();
+
+        /** An open sequence or mapping. */
+        private static final class Level {
+            final Set<String> names = new HashSet<>();
+            final boolean mapping;
+            boolean nameIsNext = true;
+
+            Level(boolean mapping) {
+                this.mapping = mapping;
+            }
+        }
+
+        private YamlSyntax() {}
+
+        static @Nullable SyntaxFault fault(String text) {
+            LoadSettings settings =
+                    LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
+            YamlSyntax syntax = new YamlSyntax();
+            try {
+                for (Event event : new Parse(settings).parseString(text)) {
+                    String problem = syntax.problem(event);
+                    if (problem != null) {
+                        return at(event.getStartMark(), problem);
+                    }
+                }
+                return null;
+            } catch (MarkedYamlEngineException e) {
+                return at(e.getProblemMark(), e.getProblem());
+            } catch (ReaderException e) {
+                return SyntaxFault.at(
+                        text,
+                        text.offsetByCodePoints(0, Math.min(e.getPosition(), text.codePointCount(0, text.length()))),
+                        "the character U+%04X is not allowed".formatted(e.getCodePoint()));
+            }
+        }
+
+        private static SyntaxFault at(Optional<Mark> mark, String reason) {
+            return mark.map(place -> SyntaxFault.at(place.getLine() + 1, place.getColumn() + 1, reason))
+                    .orElseGet(() -> SyntaxFault.at(1, 1, reason));
+        }
+
+        private @Nullable String problem(Event event) {
+            if (event instanceof DocumentStartEvent) {
+                anchors.clear();
+            } else if (event instanceof CollectionEndEvent) {
+                levels.pop();
+            } else if (event instanceof NodeEvent node) {
+                if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
+                    return "undefined anchor &" + alias.getAlias().getValue();
+                }
+                String twice = onNodeStart(node);
+                if (!(node instanceof AliasEvent)) {
+                    node.getAnchor().ifPresent(anchors::add);
+                }
+                if (node instanceof CollectionStartEvent) {
+                    levels.push(new Level(node instanceof MappingStartEvent));
+                }
+                return levels.size() > DEPTH_MAX
+                        ? "the document must not be nested more than " + DEPTH_MAX + " levels deep"
+                        : twice;
+            }
+            return null;
+        }
+
+        /** Handles the start of a key or value. */
+        private @Nullable String onNodeStart(NodeEvent node) {
+            Level level = levels.peek();
+            if (level == null || !level.mapping) {
+                return null;
+            }
+            boolean name = level.nameIsNext;
+            level.nameIsNext = !name;
+            if (name && node instanceof ScalarEvent scalar && !scalar.getValue().equals(MERGE)) {
+                // 1 and "1" are different keys, but pool and "pool" are the same.
+                boolean text = !scalar.isPlain()
+                        || SCALARS.resolve(scalar.getValue(), true).equals(Tag.STR);
+                return level.names.add((text ? "\"" : "") + scalar.getValue())
+                        ? null
+                        : "duplicate key '" + scalar.getValue() + "'";
+            }
+            return null;
+        }
+    }
+
+    /** Checks TOML 1.0. */
+    static final class TomlSyntax {
+        static final ObjectReader TOML = new TomlMapper().reader();
+        private static final int MESSAGE_LENGTH_MAX = 200;
+
+        private TomlSyntax() {}
+
+        static @Nullable SyntaxFault fault(String text) {
+            try {
+                TOML.readTree(text);
+                return null;
+            } catch (JsonProcessingException e) {
+                SyntaxFault fault = JsonSyntax.fault(e);
+                String reason = fault.message(); // The message may quote a number with a million digits.
+                return reason.length() <= MESSAGE_LENGTH_MAX
+                        ? fault
+                        : SyntaxFault.at(fault.line(), fault.column(), reason.substring(0, MESSAGE_LENGTH_MAX) + "...");
+            }
+        }
+    }
+
+    /** Checks a single JSON value without duplicate keys. */
+    private static final class JsonSyntax {
+        private static final JsonFactory JSON = JsonFactory.builder()
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+
+        /** Matches the parts of a message that describe the parser rather than the document. */
+        private static final Pattern PARSER_DETAILS =
+                Pattern.compile(" \\(start marker at .*|: enable `.*|, from `[^`]*`", Pattern.DOTALL);
+
+        private JsonSyntax() {}
+
+        static @Nullable SyntaxFault fault(String text) {
+            try (JsonParser json = JSON.createParser(text)) {
+                return fault(json, text);
+            } catch (IOException e) {
+                throw new UncheckedIOException("cannot read the text from memory", e);
+            }
+        }
+
+        private static @Nullable SyntaxFault fault(JsonParser json, String text) throws IOException {
+            try {
+                int depth = 0;
+                boolean ended = false;
+                for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
+                    if (ended) {
+                        return at(json.currentTokenLocation(), "unexpected content after the end of the document");
+                    }
+                    depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
+                    ended = depth == 0;
+                }
+                return ended ? null : SyntaxFault.at(text, text.length(), "expected a JSON value");
+            } catch (StreamConstraintsException e) {
+                return at(json.currentLocation(), fault(e).message()); // The exception has no location.
+            } catch (JsonProcessingException e) {
+                return fault(e);
+            }
+        }
+
+        /** Converts a Jackson error, including those of its parsers for other formats. */
+        static SyntaxFault fault(JsonProcessingException e) {
+            JsonLocation place = e.getLocation();
+            String said = e.getOriginalMessage();
+            String reason = said.contains("non-standard) comment")
+                    ? "comments are not allowed in JSON"
+                    : PARSER_DETAILS.matcher(said).replaceAll("");
+            return place == null ? SyntaxFault.at(1, 1, reason) : at(place, reason);
+        }
+
+        private static SyntaxFault at(JsonLocation place, String reason) {
+            return SyntaxFault.at(place.getLineNr(), place.getColumnNr(), reason);
+        }
+    }
+}

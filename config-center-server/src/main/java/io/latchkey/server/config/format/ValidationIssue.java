@@ -1,0 +1,32 @@
+package io.latchkey.server.config.format;
+
+import io.vertx.core.json.JsonObject;
+
+/**
+ * A value that does not match its declared format.
+ *
+ * @param doubtful whether the value is valid but probably not what was intended
+ */
+public record ValidationIssue(String key, ValueFormat format, SyntaxFault fault, boolean doubtful) {
+    /** Describes the issue in one sentence. */
+    public String describe() {
+        if (doubtful) {
+            return "'" + key + "', " + fault.location() + ": " + fault.message();
+        }
+        boolean schema = fault.line() == 0;
+        return "'" + key + "' "
+                + (schema ? "does not match its schema: " : "is not valid " + format.displayName() + ": ")
+                + fault.location() + ": " + fault.message();
+    }
+
+    /** Returns the JSON form, in which {@code line} is 0 for a schema violation. */
+    public JsonObject json() {
+        return new JsonObject()
+                .put("key", key)
+                .put("format", format.externalName())
+                .put("line", fault.line())
+                .put("column", fault.column())
+                .put("path", fault.path())
+                .put("message", describe());
+    }
+}

@@ -1,0 +1,5 @@
+/** Syntax and JSON Schema checks of one value, in bounded time and memory. Independent of the tree. */
+@NullMarked
+package io.latchkey.server.config.format;
+
+import org.jspecify.annotations.NullMarked;

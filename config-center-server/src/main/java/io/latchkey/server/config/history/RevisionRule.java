@@ -1,0 +1,77 @@
+package io.latchkey.server.config.history;
+
+import io.latchkey.server.config.ChangeType;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.Revision;
+import io.latchkey.server.config.TraceContext;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Submission.Note;
+import io.latchkey.zab.tree.Txn;
+import io.latchkey.zab.tree.WriteRule;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.Context;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records a revision for every change to a configuration value, in the same transaction. This covers the HTTP API,
+ * plain ZooKeeper clients, and ephemeral znodes deleted when a session ends. A znode without data is a folder, not a
+ * key, so creating or deleting it records no revision.
+ */
+public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) implements WriteRule {
+    public RevisionRule(HistoryLimits limits) {
+        this(limits, UndoRetention.NEVER);
+    }
+
+    @Override
+    public List<Txn> additionalTxns(DataTree before, Txn op, Context context) {
+        if (op instanceof Txn.Create create) {
+            ConfigKey key = create.data() == null ? null : ConfigKey.fromPath(create.path());
+            return key == null ? List.of() : record(before, key, create.data(), create.acl(), 0, context);
+        }
+        byte[] value = op instanceof Txn.SetData set ? set.data() : null;
+        String path = op instanceof Txn.SetData set ? set.path() : op instanceof Txn.Delete delete ? delete.path() : "";
+        ConfigKey key = ConfigKey.fromPath(path);
+        ZNode was = key == null ? null : before.node(path);
+        // Rewriting the same value records no revision, because it would evict useful history.
+        return key == null || was == null || Arrays.equals(was.data(), value)
+                ? List.of()
+                : record(
+                        before,
+                        key,
+                        value,
+                        was.acl(),
+                        value == null ? was.stat().ephemeralOwner() : 0,
+                        context);
+    }
+
+    /**
+     * @param value null if the key was deleted
+     * @param endedOwner the session whose end may have deleted it, otherwise 0
+     */
+    private List<Txn> record(
+            DataTree before, ConfigKey key, byte @Nullable [] value, List<Acl> acl, long endedOwner, Context context) {
+        HistoryUpdate edit = new HistoryUpdate(before, key, limits.with(NamespaceSettings.of(before, key.namespace())));
+        Note note = context.note();
+        int restores = value == null || note == null ? 0 : Math.max(0, note.restores());
+        edit.add(
+                new Revision(
+                        edit.nextVersion,
+                        value == null ? ChangeType.DELETE : restores > 0 ? ChangeType.ROLLBACK : ChangeType.PUT,
+                        ChangeAttribution.author(context, endedOwner),
+                        ChangeAttribution.comment(context),
+                        context.timeMs(),
+                        context.zxid(),
+                        restores,
+                        TraceContext.of(context.caller())),
+                value,
+                acl);
+        if (value == null) {
+            edit.recordDeletion(undoRetention);
+        }
+        return edit.txns();
+    }
+}

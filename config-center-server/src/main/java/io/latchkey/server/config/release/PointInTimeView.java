@@ -1,0 +1,216 @@
+package io.latchkey.server.config.release;
+
+import io.latchkey.protocol.HistoryKeyEncoder;
+import io.latchkey.server.config.ConfigFailureReason;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.config.KeyedMessage;
+import io.latchkey.server.config.Revision;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A namespace at a point in time, reconstructed from its revisions, including those that predate releases. It never
+ * guesses: a state that the history no longer covers is rejected. Thread-safe.
+ */
+public final class PointInTimeView {
+    private final ConfigTree center;
+    private final String namespace;
+    private final long zxid;
+    private final long timeMs;
+    /** Whether keys may have existed at that time whose history has been evicted. */
+    private final boolean historyIncomplete;
+
+    private PointInTimeView(ConfigTree center, String namespace, long zxid, long timeMs, long surelyPast) {
+        this.center = center;
+        this.namespace = namespace;
+        this.zxid = zxid;
+        this.timeMs = timeMs;
+        this.historyIncomplete = surelyPast < center.prunedUpTo(namespace);
+    }
+
+    /** @throws ConfigWriteException if the moment is in the future or can no longer be resolved */
+    public static PointInTimeView of(ConfigTree center, String namespace, PointInTime moment) {
+        ReleaseStore releases = ReleaseStore.of(center.tree(), namespace);
+        if (moment instanceof PointInTime.AtZxid at) {
+            if (at.zxid() > center.tree().zxid()) {
+                throw new ConfigWriteException(
+                        ConfigFailureReason.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
+            }
+            return new PointInTimeView(center, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
+        } else if (moment instanceof PointInTime.AtTime at) {
+            Release last = releases.get(releases.at(at.timeMs()));
+            ZNode history = center.tree().node(ConfigKey.historyPath(namespace));
+            long begun = history != null && history.ctime() <= at.timeMs() ? history.czxid() : 0;
+            return new PointInTimeView(
+                    center, namespace, Long.MAX_VALUE, at.timeMs(), last == null ? begun : last.zxid());
+        }
+        Release release = find(releases, namespace, ((PointInTime.AtRelease) moment).number());
+        return new PointInTimeView(center, namespace, release.zxid(), Long.MAX_VALUE, release.zxid());
+    }
+
+    /** @throws ConfigWriteException if the release never existed or is no longer retained */
+    public static Release find(ReleaseStore releases, String namespace, int number) {
+        Release release = releases.get(number);
+        if (release != null) {
+            return release;
+        } else if (number < 1 || number > releases.newest()) {
+            throw new ConfigWriteException(
+                    ConfigFailureReason.NO_SUCH_VERSION,
+                    "release " + number + " of namespace '" + namespace + "' does not exist; the latest is "
+                            + releases.newest());
+        }
+        throw new ConfigWriteException(
+                ConfigFailureReason.HISTORY_GONE,
+                "release " + number + " of namespace '" + namespace + "' is no longer retained; the oldest is "
+                        + releases.oldest());
+    }
+
+    /**
+     * Returns a key as it was at that time.
+     *
+     * @return null if it did not exist
+     * @throws ConfigWriteException if its state is no longer known
+     */
+    public @Nullable ConfigKeyEntry get(ConfigKey key) {
+        int version = versionOf(key);
+        if (version == NOW) {
+            return center.get(key);
+        }
+        KeyChange stored = version == ABSENT ? null : center.revision(key, version);
+        byte[] value = stored == null ? null : stored.value();
+        return stored == null || value == null ? null : new ConfigKeyEntry(key, value, stored.revision());
+    }
+
+    /**
+     * Returns the sorted keys that existed at that time.
+     *
+     * @throws ConfigWriteException if they are no longer known
+     */
+    public List<String> keys() {
+        return keys((key, rejection) -> {
+            throw rejection;
+        });
+    }
+
+    /**
+     * Returns the sorted keys that are known to have existed at that time.
+     *
+     * @param lost receives each key whose state is no longer known, with the reason
+     * @throws ConfigWriteException if there may have been other keys
+     */
+    public List<String> keys(BiConsumer<String, ConfigWriteException> lost) {
+        if (historyIncomplete) {
+            throw historyEvicted(KeyedMessage.of("the retained deletions"));
+        }
+        List<String> keys = new ArrayList<>();
+        for (String key : allKnownKeys()) {
+            ConfigKey at = new ConfigKey(namespace, key);
+            int version;
+            try {
+                version = versionOf(at);
+            } catch (ConfigWriteException e) {
+                lost.accept(key, e);
+                continue;
+            }
+            Revision revision = version == ABSENT || version == NOW ? null : center.revisionMetadata(at, version);
+            if (version == NOW || (revision != null && revision.hasValue())) {
+                keys.add(key);
+            }
+        }
+        keys.sort(null);
+        return keys;
+    }
+
+    /**
+     * Returns all current and former keys. Long names of deleted keys are not retained; see {@link
+     * HistoryKeyEncoder#keyOf}.
+     */
+    private Set<String> allKnownKeys() {
+        Set<String> known = new HashSet<>(KeyIndex.all(center, namespace));
+        ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
+        for (String name : histories == null ? List.<String>of() : histories.childNames()) {
+            String key = HistoryKeyEncoder.keyOf(name);
+            if (key != null) {
+                known.add(key);
+            }
+        }
+        return known;
+    }
+
+    /** Returns whether the transaction with this zxid and timestamp had been committed at that point. */
+    public boolean includes(long txnZxid, long txnTimeMs) {
+        return txnZxid <= zxid && txnTimeMs <= timeMs;
+    }
+
+    private static final int ABSENT = -1;
+    /** Marks a key whose current value has no revision and already existed at that time. */
+    private static final int NOW = -2;
+
+    /** Returns the key's latest version at that time. */
+    private int versionOf(ConfigKey key) {
+        ZNode history = center.tree().node(key.historyPath());
+        if (history == null) {
+            return unrecorded(key);
+        }
+        int oldest = center.oldestVersion(key);
+        int from = oldest;
+        int to = center.version(key) + 1;
+        while (from < to) {
+            int middle = (from + to) >>> 1;
+            if (isPast(key, history, middle)) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
+        }
+        if (from > oldest) {
+            return from - 1;
+        } else if (oldest != 1 || historyIncomplete) {
+            throw historyEvicted(KeyedMessage.EMPTY.about(
+                    key.key(),
+                    "version " + oldest + " of key '" + key.key() + "'",
+                    "a later version of a key that you cannot read"));
+        }
+        return ABSENT;
+    }
+
+    private boolean isPast(ConfigKey key, ZNode history, int version) {
+        if (version == 0) { // Its znode was created after the value.
+            Revision revision = center.revisionMetadata(key, 0);
+            return revision != null && revision.zxid() <= zxid && revision.timeMs() <= timeMs;
+        }
+        ZNode revision = history.child(Integer.toString(version));
+        return revision != null && revision.czxid() <= zxid && revision.ctime() <= timeMs;
+    }
+
+    private int unrecorded(ConfigKey key) {
+        ZNode node = center.tree().node(key.path());
+        if (node == null || node.data() == null) {
+            if (historyIncomplete) {
+                throw historyEvicted(KeyedMessage.of("the retained deletions"));
+            }
+            return ABSENT;
+        } else if (node.mzxid() <= zxid && node.mtime() <= timeMs) {
+            return NOW;
+        }
+        throw historyEvicted(KeyedMessage.of("the current value of ").key(key.key()));
+    }
+
+    private ConfigWriteException historyEvicted(KeyedMessage since) {
+        return new ConfigWriteException(
+                ConfigFailureReason.HISTORY_GONE,
+                KeyedMessage.of("the history of namespace '" + namespace
+                                + "' does not cover that point in time; it starts with ")
+                        .append(since));
+    }
+}

@@ -1,0 +1,59 @@
+package io.latchkey.server.config.search;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigKeyEntry;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyIndex;
+import io.latchkey.zab.tree.ZNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scans the keys of all namespaces in order. Stops early on a timeout or a full page, and returns a cursor.
+ *
+ * @param allowed tests whether a key may be read
+ * @param deadlineReached tests whether to stop
+ */
+public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> allowed, BooleanSupplier deadlineReached) {
+    private static final int PAGE_KEYS = 1_000;
+
+    /** @param next the namespace and key after which to resume, or null if the scan is complete */
+    public record Page(
+            List<KeySearch.Match> found, @Nullable String next) {}
+
+    /** @param after the {@code next} of the previous page, or empty to start */
+    public Page find(KeySearch search, int limit, String after) {
+        List<KeySearch.Match> found = new ArrayList<>();
+        int slash = after.indexOf('/');
+        String first = slash < 0 ? after : after.substring(0, slash);
+        boolean begun = false;
+        for (String namespace : center.namespaces()) {
+            int order = namespace.compareTo(first);
+            ZNode node = order < 0 ? null : center.namespaceNode(namespace);
+            String last = order == 0 && slash >= 0 ? after.substring(slash + 1) : "";
+            boolean more = true;
+            while (more && node != null) {
+                KeyIndex.Page page = keys.page(node, last, PAGE_KEYS);
+                for (String name : page.keys()) {
+                    // Examine at least one key, so that paging always makes progress.
+                    if (found.size() == limit || (begun && deadlineReached.getAsBoolean())) {
+                        return new Page(found, namespace + "/" + last);
+                    }
+                    begun = true;
+                    last = name;
+                    ConfigKey key = new ConfigKey(namespace, name);
+                    ConfigKeyEntry entry = allowed.test(key) ? center.get(key) : null;
+                    KeySearch.Match match = entry == null ? null : search.match(entry);
+                    if (match != null) {
+                        found.add(match);
+                    }
+                }
+                more = page.more();
+            }
+        }
+        return new Page(found, null);
+    }
+}

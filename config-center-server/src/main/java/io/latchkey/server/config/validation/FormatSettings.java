@@ -1,0 +1,143 @@
+package io.latchkey.server.config.validation;
+
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.JsonHeaderCodec;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.format.CheckLevel;
+import io.latchkey.server.config.format.ValueFormat;
+import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The declared formats of a namespace's keys, where names do not imply them, and the policy for invalid values. Stored
+ * as two lines of JSON, because the leader's rule needs only the first and schemas can be long.
+ *
+ * @param formats formats by key; a trailing {@code *} matches by prefix, and the longest match wins
+ * @param schemas schemas by key, matched in the same way
+ */
+public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats, Map<String, JsonObject> schemas) {
+    static final FormatSettings NONE = new FormatSettings(CheckLevel.WARN, Map.of(), Map.of());
+
+    private static final String ALL = "*";
+    private static final int VERSION = 1;
+
+    public FormatSettings {
+        formats = Map.copyOf(formats);
+        schemas = Map.copyOf(schemas);
+    }
+
+    public static String path(String namespace) {
+        return NamespaceSettings.path(namespace) + "/formats";
+    }
+
+    public static FormatSettings of(DataTree tree, String namespace) {
+        byte[] data = data(tree, namespace);
+        if (data == null) {
+            return NONE;
+        }
+        FormatSettings head = parseHeader(data);
+        Map<String, JsonObject> schemas = new TreeMap<>();
+        byte[] value = JsonHeaderCodec.value(data);
+        JsonObject second = value == null ? new JsonObject() : new JsonObject(Buffer.buffer(value));
+        second.fieldNames().forEach(keys -> schemas.put(keys, second.getJsonObject(keys)));
+        return new FormatSettings(head.check, head.formats, schemas);
+    }
+
+    /** Reads the settings without schemas, for the engine thread. */
+    static FormatSettings withoutSchemas(DataTree tree, String namespace) {
+        byte[] data = data(tree, namespace);
+        return data == null ? NONE : parseHeader(data);
+    }
+
+    /** Returns whether the namespace has schemas, which can make validation slow even for short values. */
+    static boolean hasSchemas(DataTree tree, String namespace) {
+        byte[] data = data(tree, namespace);
+        byte[] second = data == null ? null : JsonHeaderCodec.value(data);
+        return second != null && second.length > "{}".length();
+    }
+
+    public static ValueFormat formatOf(DataTree tree, ConfigKey key) {
+        return withoutSchemas(tree, key.namespace()).format(key.key());
+    }
+
+    /** Returns the zxid of the last change to the namespace's formats, or 0 if it has none. */
+    public static long changedAt(DataTree tree, String namespace) {
+        ZNode node = tree.node(path(namespace));
+        return node == null ? 0 : node.mzxid();
+    }
+
+    private static byte @Nullable [] data(DataTree tree, String namespace) {
+        ZNode node = tree.node(path(namespace));
+        return node == null ? null : node.data();
+    }
+
+    /** Parses the first line, ignoring additions from later releases. */
+    private static FormatSettings parseHeader(byte[] data) {
+        JsonObject json = JsonHeaderCodec.header(data);
+        Map<String, ValueFormat> formats = new TreeMap<>();
+        JsonObject named = json.getJsonObject("formats", new JsonObject());
+        for (String keys : named.fieldNames()) {
+            ValueFormat format = ValueFormat.fromName(named.getString(keys));
+            formats.put(keys, format == null ? ValueFormat.ANY : format);
+        }
+        CheckLevel check = CheckLevel.fromName(json.getString("check", ""));
+        return new FormatSettings(check == null ? CheckLevel.WARN : check, formats, Map.of());
+    }
+
+    byte[] encode() {
+        JsonObject named = new JsonObject();
+        new TreeMap<>(formats).forEach((keys, format) -> named.put(keys, format.externalName()));
+        JsonObject second = new JsonObject();
+        new TreeMap<>(schemas).forEach(second::put);
+        JsonObject head = new JsonObject()
+                .put("v", VERSION)
+                .put("check", check.externalName())
+                .put("formats", named);
+        return JsonHeaderCodec.encode(head, second.toBuffer().getBytes());
+    }
+
+    /** Returns the key's format, either declared or implied by its name. */
+    ValueFormat format(String key) {
+        ValueFormat set = longest(formats, key);
+        return set == null ? ValueFormat.ofKey(key) : set;
+    }
+
+    /** Returns whether the key's format is declared or implied by its name. */
+    boolean hasKnownFormat(String key) {
+        return longest(formats, key) != null || ValueFormat.ofKey(key) != ValueFormat.ANY;
+    }
+
+    int count() {
+        return formats.size() + schemas.size();
+    }
+
+    FormatSettings with(String key, ValueFormat format) {
+        Map<String, ValueFormat> more = new TreeMap<>(formats);
+        more.put(key, format);
+        return new FormatSettings(check, more, schemas);
+    }
+
+    @Nullable
+    JsonObject schema(String key) {
+        return longest(schemas, key);
+    }
+
+    private static <T> @Nullable T longest(Map<String, T> byKeys, String key) {
+        T found = byKeys.get(key);
+        int length = -1;
+        for (Map.Entry<String, T> entry :
+                found == null ? byKeys.entrySet() : Map.<String, T>of().entrySet()) {
+            String keys = entry.getKey();
+            if (keys.endsWith(ALL) && keys.length() > length && key.startsWith(keys.substring(0, keys.length() - 1))) {
+                found = entry.getValue();
+                length = keys.length();
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,69 @@
+package io.latchkey.server.config.draft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.write.Provenance;
+import io.latchkey.zab.tree.Acl;
+import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Leader;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class DraftWriteTest {
+    private final Leader leader = new Leader();
+
+    private void save(String key, int bytes) {
+        Draft draft =
+                new Draft(new ConfigKey("app", key), new byte[bytes], 0, "ann", "ann", "", "", 0, 0, 0, List.of());
+        List<Request> ops = new DraftWrite.Save(draft, -1, true)
+                .plan(new ConfigTree(leader.tree()), Provenance.SERVER)
+                .requests();
+        assertThat(leader.submit(new Submission(0, 0, Caller.SERVER, null, new Request.Multi(ops)))
+                        .error())
+                .isEqualTo(ErrorCode.OK);
+    }
+
+    @Test
+    void drafts_are_limited_in_count_and_total_size() {
+        leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
+        save("first", 1);
+        List<Request> most = new ArrayList<>();
+        for (int i = 1; i < DraftWrite.DRAFTS_MAX; i++) {
+            most.add(new Request.Create("/latchkey/drafts/app/" + i, new byte[1], Acl.OPEN, CreateMode.PERSISTENT));
+        }
+        leader.submit(Submission.ofServer(new Request.Multi(most)));
+        assertThatThrownBy(() -> save("one more", 1))
+                .isInstanceOf(ConfigWriteException.class)
+                .hasMessageContaining("more than 1000 drafts");
+        save("first", 1_000);
+        assertThatThrownBy(() -> save("first", (int) DraftWrite.BYTES_MAX)).isInstanceOf(ConfigWriteException.class);
+    }
+
+    @Test
+    void approval_stored_by_an_earlier_release_is_valid_until_the_draft_changes() {
+        leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
+        save("key", 1);
+        byte[] stored =
+                ("{\"v\":1,\"by\":\"ben\",\"draft\":\"" + draft("key").id() + "\"}").getBytes(StandardCharsets.UTF_8);
+        String path = DraftStore.approvalPath(new ConfigKey("app", "key"));
+        leader.submit(Submission.ofServer(new Request.Create(path, stored, Acl.OPEN, CreateMode.PERSISTENT)));
+        assertThat(draft("key").approvers()).containsExactly("ben");
+        save("key", 2);
+        assertThat(draft("key").approvers()).isEmpty();
+    }
+
+    private Draft draft(String key) {
+        return Objects.requireNonNull(new DraftStore(leader.tree(), "app").get(new ConfigKey("app", key)));
+    }
+}
