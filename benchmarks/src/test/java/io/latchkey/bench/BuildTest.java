@@ -66,7 +66,7 @@ class BuildTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> Build.of("HEAD", repository, cache))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("failed with exit code 1");
+                    .hasMessageContaining("exit code 1");
         }
     }
 
@@ -74,8 +74,9 @@ class BuildTest {
     void an_unknown_revision_or_an_unbuilt_directory_is_an_error() throws Exception {
         commit();
 
-        assertThatThrownBy(() -> Build.of("--output=file", repository, cache)).hasMessageContaining("must be a commit");
+        assertThatThrownBy(() -> Build.of("--output=file", repository, cache))
+                .hasMessageContainingAll("--output=file", "commit");
         assertThatThrownBy(() -> Build.of(repository.toString(), repository, cache))
-                .hasMessageContaining("does not contain latchkey.jar");
+                .hasMessageContaining("latchkey.jar");
     }
 }

@@ -91,7 +91,7 @@ class EtcdDeliveryTest {
         try (LoadGenerator load = open(FanOut.CompletionMode.EACH_HAS_IT)) {
             assertThatThrownBy(() -> load.run(0, 0.1, () -> 0))
                     .isInstanceOf(IOException.class)
-                    .hasMessage("etcd ended a call with status 14");
+                    .hasMessageContaining("status 14");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.latchkey.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.latchkey.server.ProcessContext;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -38,6 +40,12 @@ public record CliRun(int exitCode, String out, String err) {
                         .setErr(new PrintWriter(err, true)),
                 arguments);
         return new CliRun(exitCode, out.toString(), err.toString());
+    }
+
+    /** Asserts the exit code of a failed command, and that its standard error contains the given values. */
+    public static void assertFails(CliRun run, int exitCode, String... values) {
+        assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
+        assertThat(run.err()).contains(values);
     }
 
     /** Returns the root command line with the given standard input. */

@@ -1,5 +1,6 @@
 package io.latchkey.cli;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,8 +116,7 @@ class CliTest {
         assertThat(CliRun.of("elect", "a", "--observe", "--", "true").exitCode())
                 .isEqualTo(ExitCode.USAGE);
         assertThat(CliRun.of("elect", "a", "--observe", "--rejoin").exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(CliRun.of("lock", "a//b", "--", "true").err())
-                .contains("invalid lock or election name 'a//b': a path must not contain //");
+        assertFails(CliRun.of("lock", "a//b", "--", "true"), ExitCode.USAGE, "'a//b'");
         assertThat(CliRun.of("elect", "🎉", "--observe").err()).contains("emoji");
         assertThat(CliRun.of("locks", "a", "--force-release").err()).contains("--reason");
         assertThat(CliRun.of("locks", "a", "--force-release", "--reason", "x").err())
@@ -129,9 +129,8 @@ class CliTest {
         for (String api : List.of("ftp://x", "https:/x:8080")) {
             assertThat(CliRun.of("get", "a/b", "--api", api).err()).contains("invalid HTTP API URL");
         }
-        assertThat(CliRun.of("members", "set", "1=a:1,2=b:1").err()).contains("with spaces, not commas");
-        assertThat(CliRun.of("rollback", "a/b", "0").err())
-                .isEqualTo("latchkey rollback: VERSION must be at least 1, but is 0; see latchkey history a/b\n");
+        assertFails(CliRun.of("members", "set", "1=a:1,2=b:1"), ExitCode.USAGE, "commas");
+        assertFails(CliRun.of("rollback", "a/b", "0"), ExitCode.FAILED, "VERSION", "latchkey history a/b");
         assertThat(CliRun.of("watch", "a", "--count", "0").exitCode()).isEqualTo(ExitCode.USAGE);
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.cli;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -138,7 +139,7 @@ class CredentialOptionsTest {
         responseBody = "{\"users\": []}";
         CliRun run = run("users", "add", "ben", "--role", "viewer");
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("pass the new password with --password-file FILE");
+        assertThat(run.err()).contains("--password-file FILE");
         assertThat(sent).containsOnly(new ClientCredentials("ann", "my own password").header());
     }
 
@@ -169,7 +170,7 @@ class CredentialOptionsTest {
                 .isZero();
         assertThat(sent).containsExactly("Bearer lk_a_b");
         Path wide = Files.write(dir.resolve("wide"), "\uFEFFlk_a_b\r\n".getBytes(StandardCharsets.UTF_16LE));
-        assertThat(run("ls", "--token-file", wide.toString()).err()).endsWith("wide: the file is not valid UTF-8\n");
+        assertFails(run("ls", "--token-file", wide.toString()), ExitCode.FAILED, wide.toString(), "UTF-8");
         CliRun words = run("ls", "--token-file", file("words", "lk_ä_b"));
         assertThat(words.err()).hasLineCount(1).contains("must contain only the token");
         assertThat(words.err()).doesNotContain("lk_");

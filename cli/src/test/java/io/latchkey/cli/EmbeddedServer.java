@@ -10,6 +10,7 @@ import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,6 +77,13 @@ public final class EmbeddedServer implements AutoCloseable {
         CliRun run = run(arguments);
         assertThat(run.exitCode()).as(run.err()).isZero();
         return run.out();
+    }
+
+    /** Returns the state of a rollout, such as {@code aborted}. */
+    public String rolloutState(String namespace, int number) {
+        CliRun status = run("rollout", "status", namespace, Integer.toString(number), "-o", "json");
+        assertThat(status.out()).as(status.err()).isNotEmpty();
+        return new JsonObject(status.out()).getString("state");
     }
 
     @Override

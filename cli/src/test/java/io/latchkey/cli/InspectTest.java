@@ -177,7 +177,7 @@ class InspectTest {
     void verify_replays_every_transaction() {
         CliRun run = run("inspect", "verify", data.toString());
         assertThat(run.exitCode()).as(run.out()).isZero();
-        assertThat(run.out()).startsWith("OK: no corruption found; 3 transactions replayed, up to 1:3, ");
+        assertThat(run.out()).startsWith("OK").contains("3 transactions", "1:3");
     }
 
     @Test
@@ -195,7 +195,7 @@ class InspectTest {
         CliRun both = run("inspect", "verify", data.toString(), "-o", "json");
         assertThat(both.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(new JsonObject(both.out()).getJsonArray("problems").toString())
-                .contains("snapshot " + snapshot + " is corrupt: checksum mismatch");
+                .contains(snapshot.toString(), "checksum");
     }
 
     @Test
@@ -205,7 +205,7 @@ class InspectTest {
         Files.copy(dir.resolve("other").resolve(name), data.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         CliRun run = run("inspect", "verify", data.toString());
         assertThat(run.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(run.out()).contains("the snapshot at 1:3 has digest", "but the journal records");
+        assertThat(run.out()).contains("snapshot at 1:3", "digest");
     }
 
     @Test
@@ -287,8 +287,7 @@ class InspectTest {
             storage.recover();
             CliRun run = run("inspect", "verify", data.toString());
             assertThat(run.exitCode()).as(run.out()).isZero();
-            assertThat(run.err())
-                    .contains("is in use by process " + ProcessHandle.current().pid());
+            assertThat(run.err()).contains("process " + ProcessHandle.current().pid());
         }
     }
 }

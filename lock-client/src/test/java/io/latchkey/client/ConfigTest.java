@@ -110,7 +110,8 @@ class ConfigTest {
         assertConflict(client.publish("cas/key", "three", version));
         assertThatThrownBy(() -> get(client.publish("cas/absent", "x", 3)))
                 .rootCause()
-                .hasMessage("key cas/absent: expected version 3, but it does not exist");
+                .isInstanceOf(ConfigConflictException.class)
+                .hasMessageContainingAll("cas/absent", "version 3", "not exist");
         get(client.publish("cas/folder/key", "x"));
         get(client.publish("cas/folder", "a folder may become a key", -1));
         assertConflict(client.publish("cas/folder", "but once only", -1));
@@ -143,8 +144,10 @@ class ConfigTest {
         assertThat(view.getString("empty", "x")).isEmpty();
         assertThatThrownBy(() -> view.getInt("long", 0))
                 .isInstanceOf(ConfigFormatException.class)
-                .hasMessage("key typed/long: '1234567890123' is not a 32-bit integer");
-        assertThatThrownBy(() -> view.getBoolean("day", false)).hasMessageContaining("true or false");
+                .hasMessageContainingAll("typed/long", "'1234567890123'");
+        assertThatThrownBy(() -> view.getBoolean("day", false))
+                .isInstanceOf(ConfigFormatException.class)
+                .hasMessageContaining("typed/day");
         assertThatThrownBy(() -> view.get("day", Duration.class, Duration.ZERO)).hasMessageContaining("250ms");
     }
 
@@ -163,7 +166,8 @@ class ConfigTest {
         assertThat(view.getSize("cache", ByteSize.of("1MB")).bytes()).isEqualTo(10 << 20);
         assertThat(view.getEnum("day", DayOfWeek.MONDAY)).isEqualTo(DayOfWeek.FRIDAY);
         assertThatThrownBy(() -> view.getList("hosts", Integer.class, List.of()))
-                .hasMessage("key getters/hosts: 'a, b' is not a list of Integer");
+                .isInstanceOf(ConfigFormatException.class)
+                .hasMessageContainingAll("getters/hosts", "'a, b'");
         assertThatThrownBy(() -> view.getSize("day", ByteSize.of("1MB"))).hasMessageContaining("10MB");
     }
 
@@ -218,9 +222,11 @@ class ConfigTest {
         get(client.publish("filled/host", "${url}"));
         until("the circle is seen", () -> !view.refused().isEmpty());
         until("both are refused", () -> view.refused().keySet().equals(Set.of("host", "url")));
-        assertThat(view.refused().get("url")).endsWith("circular placeholders: url -> host -> url");
+        assertThat(view.refused().get("url")).endsWith("url -> host -> url");
         assertThat(url.get()).isEqualTo("http://a:81");
-        assertThatThrownBy(() -> view.get("url")).hasMessageStartingWith("key filled/url has circular placeholders");
+        assertThatThrownBy(() -> view.get("url"))
+                .isInstanceOf(ConfigFormatException.class)
+                .hasMessageContainingAll("filled/url", "circular");
 
         get(client.remove("filled/host"));
         until("it is gone", () -> view.refused().keySet().equals(Set.of("url")));
@@ -248,7 +254,7 @@ class ConfigTest {
 
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 40"));
         until("the error is told", () -> view.refused().containsKey("app.yaml"));
-        assertThat(view.refused().get("app.yaml")).startsWith("has a syntax error at line 2");
+        assertThat(view.refused().get("app.yaml")).contains("syntax", "line 2");
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: many}"));
         until(

@@ -546,7 +546,9 @@ class ElectionTest extends ClientTestBase {
         assertThat(listener.next()).isEqualTo("elected");
         client.close();
         until("it has failed", () -> joined.state() == LeaderElection.State.FAILED);
-        assertThat(joined.failure().orElseThrow()).hasMessageContaining("the client has been closed");
+        assertThat(joined.failure().orElseThrow())
+                .isInstanceOf(LockUnavailableException.class)
+                .hasMessageContaining("closed");
     }
 
     @Test

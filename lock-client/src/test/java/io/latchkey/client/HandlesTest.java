@@ -162,16 +162,17 @@ class HandlesTest extends ClientTestBase {
         ConfigClient config = ConfigClient.sharing(client);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> client.lock("/locks/orders"))
-                .withMessage("'/locks/orders' must not start with /, because it is a name relative to /locks");
+                .withMessageContaining("'/locks/orders'")
+                .withMessageEndingWith("/locks");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> client.counter("/hits"))
-                .withMessageContaining("a name relative to /locks/_counters");
+                .withMessageContainingAll("'/hits'", "/locks/_counters");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> config.view("/orders"))
-                .withMessageContaining("a name relative to /config");
+                .withMessageContainingAll("'/orders'", "/config");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> config.publish("/orders/pool.max", "30"))
-                .withMessageContaining("a name relative to /config");
+                .withMessageContainingAll("'/orders/pool.max'", "/config");
     }
 
     @Test

@@ -34,7 +34,7 @@ class LostOwnershipTest extends ClientTestBase {
         long startNanos = System.nanoTime();
         assertThatThrownBy(() -> client.lock("door").tryAcquire(Duration.ofMillis(700)))
                 .isInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("timed out while disconnected");
+                .hasMessageContaining("disconnected");
         long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         assertThat(elapsedMillis).isBetween(700L, TOO_LONG_MILLIS);
     }

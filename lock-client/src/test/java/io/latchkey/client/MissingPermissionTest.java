@@ -40,6 +40,6 @@ class MissingPermissionTest extends ClientTestBase {
     }
 
     private static void assertPermissionDenied(ThrowingCallable call) {
-        assertThatThrownBy(call).hasMessageEndingWith(": the server returned NO_AUTH (permission denied)");
+        assertThatThrownBy(call).hasMessageContaining("NO_AUTH");
     }
 }

@@ -195,7 +195,7 @@ class MultiLockTest extends ClientTestBase {
         LockClient client = bench.direct();
         assertThatThrownBy(() -> client.all("a", "b", "a"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("duplicate lock name a");
+                .hasMessageContaining("duplicate");
         assertThatThrownBy(client::all).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> client.all("a", "/b")).isInstanceOf(IllegalArgumentException.class);
         List<String> names = new ArrayList<>();

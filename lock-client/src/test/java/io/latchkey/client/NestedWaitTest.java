@@ -30,7 +30,7 @@ class NestedWaitTest extends ClientTestBase {
         assertThatThrownBy(result::get)
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("this thread already holds the lock")
+                .hasMessageContaining("already holds")
                 .hasMessageContaining("NestedWaitTest.java");
     }
 

@@ -72,7 +72,7 @@ class OutageRetryTest extends ClientTestBase {
         clock.jump(Duration.ofHours(2)); // both the session and the wait time out
         assertThatThrownBy(() -> get(waiting))
                 .hasCauseInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("this process was paused for 7200");
+                .hasMessageContainingAll("paused", "7200");
         assertThat(held.isValid()).isTrue();
     }
 }

@@ -19,7 +19,7 @@ class TryWithoutConnectionTest extends ClientTestBase {
         // the request timeout is an hour
         assertThatThrownBy(() -> client.lock("door").tryAcquire())
                 .isInstanceOf(LockUnavailableException.class)
-                .hasMessageContaining("timed out while disconnected")
+                .hasMessageContaining("disconnected")
                 .hasStackTraceContaining("TryWithoutConnectionTest"); // the caller's stack, not the library thread's
         bench.proxy.heal();
     }

@@ -1,5 +1,6 @@
 package io.latchkey.cli.cluster;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,9 +85,10 @@ class ServicesCommandTest {
                         CreateMode.EPHEMERAL_SEQUENTIAL);
             }
             assertThat(server.runOk("locks", "/job")).containsPattern("leader +b .*\\Rcandidate +a ");
-            assertThat(server.run("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes")
-                            .err())
-                    .contains("is a Curator LeaderLatch");
+            assertFails(
+                    server.run("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes"),
+                    ExitCode.USAGE,
+                    "LeaderLatch");
         }
     }
 }

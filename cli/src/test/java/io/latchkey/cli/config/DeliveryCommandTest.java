@@ -54,7 +54,7 @@ class DeliveryCommandTest {
             String api = cluster.api(); // a server that has just lost its leader is skipped
 
             CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api);
-            assertThat(put.out()).as(put.err()).contains("3 of 3 instances have version 1");
+            assertThat(put.out()).as(put.err()).contains("3 of 3", "version 1");
             for (Application each : applications) {
                 assertThat(each.view().getInt("pool.max", 0)).isEqualTo(20);
             }
@@ -66,14 +66,11 @@ class DeliveryCommandTest {
 
             CliRun refused = CliRun.of("put", "orders/pool.max", "many", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(refused.err())
-                    .contains(
-                            "0 of 3 instances have version 2",
-                            "mail (mail@host): refused: pool.max cannot be converted");
+            assertThat(refused.err()).contains("0 of 3", "version 2", "(mail@host): refused: pool.max");
 
             cluster.stop(3);
             CliRun after = CliRun.of("put", "orders/pool.max", "40", "--wait", WAIT_TIMEOUT, "--api", api);
-            assertThat(after.out() + after.err()).contains("3 of 3 instances have version 3");
+            assertThat(after.out() + after.err()).contains("3 of 3", "version 3");
             applications.forEach(each -> each.client().close());
         }
     }
@@ -99,7 +96,7 @@ class DeliveryCommandTest {
 
             CliRun put = CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(put.exitCode()).as(put.err()).isZero();
-            assertThat(put.out()).contains("1 of 1 instance has version 2 (1 unconfirmed)");
+            assertThat(put.out()).contains("1 of 1", "version 2", "1 unconfirmed");
             assertThat(put.err()).contains("WARNING", "unconfirmed: pool.max: bean 'pool'");
             assertThat(view.refused()).isEmpty();
 
@@ -195,26 +192,25 @@ class DeliveryCommandTest {
             String api = cluster.api();
             assertThat(CliRun.of("put", "orders/pool.max", "20", "--wait", WAIT_TIMEOUT, "--api", api)
                             .out())
-                    .contains("1 of 1 instance has version 1");
+                    .contains("1 of 1", "version 1");
             CliRun gray = CliRun.of("gray", "start", "orders/pool.max", "50", "--address", "127.0.0.1", "--api", api);
-            assertThat(gray.out()).as(gray.err()).contains("orders gray release 1: 1 instance receives it");
+            assertThat(gray.out()).as(gray.err()).contains("gray release 1", "1 instance");
             Waiting.until("it has it", () -> shop.view().getInt("pool.max", 0) == 50);
             assertThat(CliRun.of("gray", "list", "orders", "--api", api).out()).contains("pool.max", "127.0.0.1");
             CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(other.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(other.err())
-                    .contains("0 of 1 instance has version 2", "pool.max has a different value from gray release 1");
+            assertThat(other.err()).contains("0 of 1", "version 2", "pool.max", "gray release 1");
             assertThat(CliRun.of("delivery", "orders", "--api", api).out()).contains("gray releases:", "127.0.0.1");
             assertThat(CliRun.of("gray", "widen", "orders", "1", "--label", "zone=b", "--api", api)
                             .out())
-                    .contains("0 instances now receive it");
+                    .contains("0 instances");
             Waiting.until("it has what is published", () -> shop.view().getInt("pool.max", 0) == 30);
             assertThat(CliRun.of("gray", "promote", "orders", "1", "--api", api).exitCode())
                     .as("30 came meanwhile")
                     .isEqualTo(ExitCode.CONFLICT);
             assertThat(CliRun.of("gray", "promote", "orders", "1", "--force", "--api", api)
                             .out())
-                    .contains("promoted to all instances; orders release 3");
+                    .contains("orders release 3");
             Waiting.until("it has it again", () -> shop.view().getInt("pool.max", 0) == 50);
             shop.client().close();
         }

@@ -37,6 +37,6 @@ class EncryptCommandTest {
         Files.writeString(key, "c2hvcnQ=");
         CliRun failed = CliRun.withInput("x", "encrypt", "--key-file", key.toString());
         assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(failed.err()).contains("cannot read a key from " + key + ": key 1 has 5 bytes");
+        assertThat(failed.err()).contains(key.toString(), "5 bytes");
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
@@ -21,10 +22,10 @@ class FormatCommandsTest {
                 Files.writeString(dir.resolve("app.yaml"), "a: 1\n b: 2").toString();
         try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
             CliRun rejected = server.run("put", "orders/app.yaml", "--file", broken);
-            assertThat(rejected.err()).contains("'app.yaml' is not valid YAML: line 2, column 3", "--force");
+            assertFails(rejected, ExitCode.FAILED, "'app.yaml'", "line 2", "column 3", "--force");
             assertThat(server.run("put", "orders/app.yaml", "--file", broken, "--force")
                             .err())
-                    .contains("WARNING: 'app.yaml' is not valid YAML");
+                    .contains("WARNING: 'app.yaml'", "YAML");
 
             Path schema = Files.writeString(dir.resolve("schema.json"), "\uFEFF{\"required\": [\"max\"]}");
             assertThat(server.runOk("formats", "orders")).isEqualTo("check: warn\n");

@@ -146,7 +146,8 @@ class GitRolloutTest {
                     () -> messages.stream().anyMatch(text -> text.contains("rolled back")));
 
             commit("orders", "2");
-            assertThat(run(ExitCode.OK, commands.get(2))).contains("completed: published to all instances");
+            run(ExitCode.OK, commands.get(2));
+            assertThat(server.rolloutState("orders", 2)).isEqualTo("completed");
             assertThat(server.runOk("get", "orders/max")).isEqualTo("2\n");
         } finally {
             chat.stop(0);
@@ -164,8 +165,9 @@ class GitRolloutTest {
                         "--check",
                         "echo $ROLLOUT_NAMESPACE $ROLLOUT_STEP $ROLLOUT_CANARIES; exit 3"))
                 .contains("check: gated 2 web-", "the check exited with 3");
-        assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout", "retry", "gated")).contains("waiting at a manual gate");
-        assertThat(apply(ExitCode.OK, "--check", "true")).contains("it already makes these changes", "completed");
+        assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout", "retry", "gated")).contains("manual gate");
+        apply(ExitCode.OK, "--check", "true");
+        assertThat(server.rolloutState("gated", 2)).isEqualTo("completed");
     }
 
     @Test
@@ -181,7 +183,8 @@ class GitRolloutTest {
         assertThat(run(ExitCode.OK, "diff", "git", checkout.resolve("git").toString()))
                 .contains("git rollout 2 is ");
         assertThat(apply(ExitCode.OK, "--dry-run")).contains("it would be aborted");
-        assertThat(apply(ExitCode.OK)).contains("git rollout 2 aborted");
+        apply(ExitCode.OK);
+        assertThat(server.rolloutState("git", 2)).isEqualTo("aborted");
         run(ExitCode.ROLLOUT_ENDED, "rollout", "status", "git");
     }
 
@@ -193,9 +196,8 @@ class GitRolloutTest {
         commit("replan", "2");
         assertThat(apply(ExitCode.OK, "--detach")).contains("replan rollout 1 is scheduled for the same keys");
 
-        assertThat(apply(ExitCode.CONFLICT, "--hold", "1s"))
-                .contains("the hold must be")
-                .doesNotContain("rollout 2 aborted");
+        assertThat(apply(ExitCode.CONFLICT, "--hold", "1s")).contains("hold must");
+        assertThat(server.rolloutState("replan", 2)).isIn("running", "paused");
         assertThat(apply(ExitCode.ROLLOUT_PAUSED, "--steps", "1,gate", "--check", "false"))
                 .contains("rollout 2 aborted", "steps 1,gate,all");
     }

@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
@@ -64,7 +65,7 @@ class RecursiveRmTest {
         assertThat(keys("shop")).isEqualTo("db db/url db/user dbx rate ");
 
         String output = server.runOk("rm", "shop/db/", "-r", "--yes", "-m", "moved");
-        assertThat(output).contains("shop release 6, 2 keys changed");
+        assertThat(output).contains("shop release 6", "2 keys");
         assertThat(keys("shop")).isEqualTo("db dbx rate ");
         undo(output);
         String withItsOwnValue = server.runOk("rm", "shop/db", "-r", "--yes");
@@ -125,16 +126,16 @@ class RecursiveRmTest {
                 .setErr(new PrintWriter(err, true))
                 .execute("rm", "race", "--recursive", "--api", server.api());
         assertThat(exitCode).as(err.toString()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(err.toString()).contains("'b' (now version 2)", "nothing was changed");
+        assertThat(err.toString()).contains("'b'", "version 2");
         assertThat(keys("race")).isEqualTo("a b ");
     }
 
     @Test
     void invalid_option_combinations_and_missing_targets_are_rejected() {
         server.runOk("put", "odd/a", "1");
-        assertThat(server.run("rm", "odd/a", "--dry-run").err()).contains("--dry-run requires --recursive");
-        assertThat(server.run("rm", "odd/a", "-r", "--if-version", "1").err())
-                .contains("--if-version cannot be combined");
+        assertFails(server.run("rm", "odd/a", "--dry-run"), ExitCode.USAGE, "--dry-run", "--recursive");
+        assertFails(
+                server.run("rm", "odd/a", "-r", "--if-version", "1"), ExitCode.USAGE, "--if-version", "--recursive");
         assertThat(server.run("rm", "odd/b/", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(server.run("rm", "none", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(server.run("rollback", "odd/a", "--with-settings").exitCode())

@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -88,8 +89,8 @@ class ReleaseCommandsTest {
         runOk("put", "orders/app.yaml", "pool: 30");
         CliRun conflict = run("rollback", "orders", "--release", "2");
         assertThat(conflict.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(conflict.err()).contains("'app.yaml' (now version 3)");
-        assertThat(runOk("rollback", "orders", "--release", "2", "--force")).contains("release 4, 1 key changed");
+        assertThat(conflict.err()).contains("'app.yaml'", "version 3");
+        assertThat(runOk("rollback", "orders", "--release", "2", "--force")).contains("release 4", "1 key");
         assertThat(runOk("rollback", "orders", "--to-release", "3")).contains("release 5");
         assertThat(runOk("get", "orders/app.yaml")).isEqualTo("pool: 30\n");
         JsonNode listed = new ObjectMapper().readTree(runOk("releases", "orders", "-o", "json"));
@@ -115,12 +116,12 @@ class ReleaseCommandsTest {
         assertThat(runOk("drafts", "list", "shop")).contains("rate", "more", "new.txt");
         assertThat(runOk("drafts", "diff", "shop", "rate"))
                 .isEqualTo("--- rate version 1\n+++ rate draft 1\n@@ -1,1 +1,1 @@\n-1\n+2\n");
-        assertThat(run("drafts", "approve", "shop", "rate").err()).contains("must have the form KEY=N");
+        assertFails(run("drafts", "approve", "shop", "rate"), ExitCode.USAGE, "'rate'", "KEY=N");
         assertThat(run("drafts", "approve", "shop", "rate=1").err()).contains("signed-in user");
         runOk("put", "shop/rate", "3");
         CliRun outdated = run("drafts", "publish", "shop");
         assertThat(outdated.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(outdated.err()).contains("'rate' (now version 2)");
+        assertThat(outdated.err()).contains("'rate'", "version 2");
         runOk("drafts", "discard", "shop/rate");
         assertThat(runOk("drafts", "publish", "shop", "-m", "go")).isEqualTo("shop release 3, 1 key changed\n");
         runOk("drafts", "save", "shop/rate", "9", "--percent", "5", "--label", "zone=a");
@@ -135,7 +136,7 @@ class ReleaseCommandsTest {
         assertThat(run("search", "nothing-has-this").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(runOk("namespace", "shop", "--revisions", "5", "--description", "ours"))
                 .contains("revisions", "5", "ours");
-        assertThat(run("namespace", "shop", "--review", "true").err()).contains("create users and sign in first");
+        assertFails(run("namespace", "shop", "--review", "true"), ExitCode.CONFLICT, "authentication");
     }
 
     @Test
@@ -147,7 +148,7 @@ class ReleaseCommandsTest {
         runOk("put", "bank/rate", "5", "--author", "ben", "-m", "incident");
         CliRun conflict = run("gray", "promote", "bank", "1");
         assertThat(conflict.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(conflict.err()).contains("'rate' (now version 2)", "force the promotion");
+        assertThat(conflict.err()).contains("'rate'", "version 2", "force");
         assertThat(conflict.out())
                 .isEqualTo("--- rate version 2 by ben incident\n+++ rate gray release 1\n@@ -1,1 +1,1 @@\n-5\n+50\n");
         assertThat(runOk("get", "bank/rate")).isEqualTo("5\n");

@@ -44,13 +44,13 @@ class RolloutCommandTest {
         run(ExitCode.ROLLOUT_PAUSED, "rollout status shop --follow");
         run(ExitCode.OK, "rollout resume shop");
         assertThat(run(ExitCode.OK, "rollout status shop --follow"))
-                .contains("completed: published to all instances as release 2")
+                .contains("completed", "release 2")
                 .doesNotContain("healthy");
         assertThat(server.runOk("get", "shop/min")).isEqualTo("1\n");
 
         run(ExitCode.OK, "rollout start shop/max --delete --detach");
         run(ExitCode.OK, "rollout abort shop -m mistake --author ann");
-        assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status shop")).contains("aborted: requested by ann: mistake");
+        assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status shop")).contains("aborted", "ann: mistake");
         assertThat(run(ExitCode.OK, "rollout list shop")).containsPattern("(?s)2 +aborted.*1 +completed");
     }
 
@@ -58,7 +58,8 @@ class RolloutCommandTest {
     void scheduled_release_is_reported_as_cancelled_after_its_key_changes() {
         server.runOk("put", "later/max", "1");
         run(ExitCode.CONFLICT, "put later/max 2 --at 1h --if-version 7");
-        assertThat(run(ExitCode.OK, "put later/max 2 --at 1h")).contains("later rollout 1 scheduled");
+        run(ExitCode.OK, "put later/max 2 --at 1h");
+        assertThat(server.rolloutState("later", 1)).isEqualTo("scheduled");
         assertThat(server.runOk("get", "later/max")).isEqualTo("1\n");
         server.runOk("put", "later/max", "3");
         assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status later --follow")).contains("cancelled: max changed");
@@ -73,10 +74,12 @@ class RolloutCommandTest {
         assertThat(run(ExitCode.OK, "rollout status many")).contains("many rollout 1 scheduled");
 
         run(ExitCode.OK, "rollout start many/c 2 --detach");
-        assertThat(run(ExitCode.OK, "rollout abort many")).contains("many rollout 3 aborted");
+        run(ExitCode.OK, "rollout abort many");
+        assertThat(server.rolloutState("many", 3)).isEqualTo("aborted");
         run(ExitCode.OK, "rollout abort many 2");
         assertThat(run(ExitCode.OK, "rollout status many")).contains("many rollout 1 scheduled");
-        assertThat(run(ExitCode.OK, "rollout abort many")).contains("many rollout 1 aborted");
+        run(ExitCode.OK, "rollout abort many");
+        assertThat(server.rolloutState("many", 1)).isEqualTo("aborted");
         assertThat(run(ExitCode.ROLLOUT_ENDED, "rollout status many")).contains("many rollout 3 aborted");
     }
 
@@ -173,7 +176,7 @@ class RolloutCommandTest {
                 .contains("steps 2,all, hold 1h");
 
         assertThat(run(ExitCode.CONFLICT, line + " --no-rollout")).contains("requires a rollout");
-        assertThat(run(ExitCode.CONFLICT, line + " --hold 1m")).contains("the hold must be at least");
+        assertThat(run(ExitCode.CONFLICT, line + " --hold 1m")).contains("hold must");
         assertThat(run(ExitCode.ROLLOUT_PAUSED, line)).contains("(steps 2,all, hold 1h)");
         assertThat(server.runOk("get", namespace + "/max")).isEqualTo("1\n");
         assertThat(run(ExitCode.OK, line + " --override -m outage")).contains("rollout 1 is superseded");
@@ -181,12 +184,12 @@ class RolloutCommandTest {
 
     @Test
     void invalid_options_are_usage_errors() {
-        assertThat(run(ExitCode.USAGE, "put a/b 1 --check true")).contains("requires a plan with a gate");
+        assertThat(run(ExitCode.USAGE, "put a/b 1 --check true")).contains("--check", "gate");
         assertThat(run(ExitCode.USAGE, "put a/b 1 --no-rollout --hold 5s")).contains("cannot be combined");
         assertThat(run(ExitCode.USAGE, "put a/b 1 --at 2027-01-05T02:00")).contains("UTC offset");
         assertThat(run(ExitCode.USAGE, "put a/b 1 --at 1h --wait 5s")).contains("--wait");
         assertThat(run(ExitCode.USAGE, "drafts save a/b 1 --hold 5s")).contains("--steps");
         assertThat(run(ExitCode.USAGE, "drafts save a/b 1 --exclude batch")).contains("--steps");
-        assertThat(run(ExitCode.USAGE, "rollout start a/b")).contains("standard input is empty");
+        assertThat(run(ExitCode.USAGE, "rollout start a/b")).contains("standard input");
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.cli.data;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,11 +36,6 @@ class BackupKeysTest {
         String file = dir.resolve(name).toString();
         server.runOk("backup", file);
         return file;
-    }
-
-    private static void assertFails(CliRun run, int exitCode, String... messages) {
-        assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
-        assertThat(run.err()).contains(messages);
     }
 
     @Test
@@ -85,7 +81,7 @@ class BackupKeysTest {
         assertThat(server.runOk("get", "shop/pool")).isEqualTo("30\n");
 
         assertThat(server.runOk("restore", file, "--only", "shop/pool", "-m", "too much"))
-                .contains("shop release 5, 1 key changed", "latchkey rollback shop --release 5\n");
+                .contains("shop release 5", "1 key", "latchkey rollback shop --release 5\n");
         assertThat(server.runOk("get", "shop/pool")).isEqualTo("20\n");
         assertThat(server.runOk("get", "shop/pool.size")).isEqualTo("2\n");
         assertThat(server.runOk("releases", "shop")).contains("too much");

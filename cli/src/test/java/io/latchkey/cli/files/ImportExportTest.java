@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,11 +43,6 @@ class ImportExportTest {
         return directory;
     }
 
-    private static void assertFails(CliRun run, int exitCode, String... messages) {
-        assertThat(run.exitCode()).as(run.err()).isEqualTo(exitCode);
-        assertThat(run.err()).contains(messages);
-    }
-
     @Test
     void export_and_import_round_trip_byte_for_byte() throws Exception {
         server.runOk("put", "out/app.yaml", "\uFEFFa: 1\r\n");
@@ -55,7 +51,7 @@ class ImportExportTest {
         server.runOk("put", "out/empty", "");
         Path directory = dir.resolve("exported");
         Path zip = dir.resolve("exported.zip");
-        assertThat(server.runOk("export", "out", directory.toString())).contains("4 keys of out", "4 changed");
+        assertThat(server.runOk("export", "out", directory.toString())).contains("4 keys", "4 changed");
         assertThat(Files.readString(directory.resolve("app.yaml"))).isEqualTo("\uFEFFa: 1\r\n");
         assertThat(Files.readString(directory.resolve("db/.value"))).isEqualTo("a folder too");
         assertThat(server.runOk("export", "out", directory.toString())).contains("0 changed");
@@ -89,7 +85,7 @@ class ImportExportTest {
         }
         Path zip = dir.resolve("odd.zip");
         server.runOk("export", "odd", zip.toString());
-        assertThat(server.runOk("import", "odd2", zip.toString())).contains("8 items read, odd2 has 8 keys\n");
+        assertThat(server.runOk("import", "odd2", zip.toString())).contains("8 items", "8 keys\n");
         assertThat(server.runOk("diff", "odd", "odd2")).isEmpty();
         assertThat(server.runOk("import", "odd2", zip.toString(), "-o", "json"))
                 .startsWith("[")
@@ -109,7 +105,7 @@ class ImportExportTest {
                 "line 2");
         assertFails(server.run("import", "stray", directory.resolve("stray").toString()), ExitCode.FAILED, "a.txt");
         Files.writeString(directory.resolve("stray/a.txt"), lfs);
-        assertFails(server.run("apply", "-f", directory.toString()), ExitCode.FAILED, "a.txt is a Git LFS pointer");
+        assertFails(server.run("apply", "-f", directory.toString()), ExitCode.FAILED, "a.txt", "Git LFS");
         assertFails(
                 server.run(
                         "put", "stray", "-f", directory.resolve("stray/a.txt").toString()),
@@ -173,7 +169,7 @@ class ImportExportTest {
         assertThat(server.runOk(apply)).contains("red: nothing to change", "blue: nothing to change");
 
         files("git", Map.of("blue/limits.json", "{\"max\": 1}", "red/app.yaml", "a: ["));
-        assertFails(server.run(apply), ExitCode.FAILED, "red: 'app.yaml' is not valid YAML: line 1");
+        assertFails(server.run(apply), ExitCode.FAILED, "red: 'app.yaml'", "YAML", "line 1");
         assertThat(server.runOk("get", "blue/limits.json"))
                 .as("all are tried before the first")
                 .isEqualTo("{}\n");

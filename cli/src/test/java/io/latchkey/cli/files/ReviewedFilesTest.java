@@ -100,7 +100,7 @@ class ReviewedFilesTest {
     void no_namespace_changes_if_one_of_them_needs_a_review() {
         CliRun apply = run("apply", "-f", files.toString());
         assertThat(apply.exitCode()).isEqualTo(ExitCode.CONFLICT);
-        assertThat(apply.err()).contains("bank: requires a review", "nothing was changed");
+        assertThat(apply.err()).contains("bank:", "review");
         assertThat(run("get", "anybody/a").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -71,8 +72,7 @@ class SyncCommandTest {
             CliRun second = server.run("sync", "web", conf.toString(), "--once");
             assertThat(second.exitCode()).isEqualTo(ExitCode.FAILED);
             assertThat(second.err())
-                    .contains("in use by another 'latchkey sync' (process "
-                            + ProcessHandle.current().pid() + " since ");
+                    .contains("process " + ProcessHandle.current().pid());
 
             Path two = Files.writeString(dir.resolve("site.conf"), "two");
             Path added = Files.writeString(dir.resolve("new.conf"), "new");
@@ -126,8 +126,7 @@ class SyncCommandTest {
                             .exitCode())
                     .isEqualTo(ExitCode.NOT_FOUND);
             server.runOk("put", "other/a", "1");
-            assertThat(server.run("sync", "other", conf.toString(), "--once").err())
-                    .contains("is synchronized with web");
+            assertFails(server.run("sync", "other", conf.toString(), "--once"), ExitCode.FAILED, "with web");
             server.runOk("put", "web/a", "3");
             for (String exec : List.of("exit 7", "exit 8", "exit 0", "exit 9")) {
                 int expected = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
@@ -228,10 +227,10 @@ class SyncCommandTest {
                     "it is an instance", () -> server.runOk("delivery", "web").contains("1 applied"));
 
             CliRun invalid = server.run("put", "web/site.conf", "invalid", "--wait", "300s");
-            assertThat(invalid.err()).contains("sync (web-1): refused: site.conf the --check command exited with 1");
+            assertFails(invalid, ExitCode.FAILED, "(web-1): refused: site.conf", "--check");
             assertThat(file).hasContent("one");
             CliRun fatal = server.run("put", "web/site.conf", "fatal", "--wait", "300s");
-            assertThat(fatal.err()).contains("refused: site.conf the --exec command exited with 1");
+            assertFails(fatal, ExitCode.FAILED, "refused: site.conf", "--exec");
             assertThat(server.runOk("put", "web/site.conf", "two", "--wait", "300s", "--strict"))
                     .contains("1 of 1 instance");
             assertThat(file).hasContent("two");

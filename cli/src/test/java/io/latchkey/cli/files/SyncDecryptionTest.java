@@ -75,7 +75,7 @@ class SyncDecryptionTest {
             server.runOk("put", "web/password", undecryptable);
             CliRun rejected = server.run(once);
             assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
-            assertThat(rejected.err()).contains("key 'password' cannot be decrypted");
+            assertThat(rejected.err()).contains("'password'", "decrypted");
             assertThat(file).content().isEqualTo("tiger1");
         }
     }

@@ -94,7 +94,7 @@ class BoundConfigTest {
         try (ConfigView empty = service.view("empty").ready(Waiting.DEADLINE)) {
             assertThatThrownBy(() -> empty.bind("db", Required.class))
                     .isInstanceOf(ConfigFormatException.class)
-                    .hasMessage("cannot bind empty/db to Required: db.url is missing and has no default");
+                    .hasMessageContainingAll("empty/db", "db.url", "missing");
         }
     }
 

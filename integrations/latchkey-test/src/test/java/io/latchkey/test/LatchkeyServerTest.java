@@ -69,18 +69,21 @@ class LatchkeyServerTest {
     void invalid_builder_settings_are_rejected() {
         assertThatThrownBy(() -> LatchkeyServer.builder().servers(2).start())
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the number of servers must be 1 or 3, but is 2");
+                .hasMessageContainingAll("servers", "2");
         assertThatThrownBy(() -> LatchkeyServer.builder()
                         .sessionTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(1))
                         .start())
-                .hasMessageContaining("must not exceed the maximum");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("PT2S", "PT1S");
         assertThatThrownBy(() ->
                         LatchkeyServer.builder().tick(Duration.ofSeconds(2)).start())
-                .hasMessageContaining("the tick must be between 1 ms and 1 s");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("tick", "PT2S");
         assertThatThrownBy(() -> LatchkeyServer.builder()
                         .clientTimeout(Duration.ofMillis(100))
                         .start())
-                .hasMessageContaining("must be between");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("PT0.1S");
     }
 
     @Test

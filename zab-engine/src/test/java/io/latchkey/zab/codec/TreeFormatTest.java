@@ -264,8 +264,7 @@ class TreeFormatTest {
         bytes[6] = 3;
         assertThatThrownBy(() -> read(bytes))
                 .isInstanceOf(FormatException.class)
-                .hasMessageContaining(
-                        "written by a later version of Latchkey: format 3, but this version supports up to 2");
+                .hasMessageContainingAll("format 3", "up to 2");
     }
 
     @Test

@@ -111,21 +111,28 @@ class OutboxTest {
     void unknown_or_out_of_order_tickets_violate_an_invariant() {
         assertThatThrownBy(() -> out.sendAfter(1, 2, new Ping(1, 0)))
                 .isInstanceOf(InvariantViolationError.class)
-                .hasMessage("a deferred message waits for a requested write");
+                .hasMessageContaining("requested write");
         append(1);
         append(2);
         out.sendAfter(2, 2, new Ping(1, 0));
         assertThatThrownBy(() -> out.sendAfter(1, 2, new Ping(1, 0)))
-                .hasMessage("deferred messages are sent in ticket order");
-        assertThatThrownBy(() -> out.onDurable(3)).hasMessage("writes become durable in ticket order, each once");
+                .isInstanceOf(InvariantViolationError.class)
+                .hasMessageContaining("ticket order");
+        assertThatThrownBy(() -> out.onDurable(3))
+                .isInstanceOf(InvariantViolationError.class)
+                .hasMessageContaining("durable");
     }
 
     @Test
     void epoch_is_accepted_once_and_only_the_accepted_epoch_is_entered() {
         Epochs epochs = new Epochs(out, 3, 2, 0);
-        assertThatThrownBy(() -> epochs.promise(3)).hasMessage("an epoch is accepted only once");
+        assertThatThrownBy(() -> epochs.promise(3))
+                .isInstanceOf(InvariantViolationError.class)
+                .hasMessageContaining("once");
         epochs.promise(4);
-        assertThatThrownBy(() -> epochs.enter(3)).hasMessage("the epoch being entered is the last accepted epoch");
+        assertThatThrownBy(() -> epochs.enter(3))
+                .isInstanceOf(InvariantViolationError.class)
+                .hasMessageContaining("last accepted");
         assertThat(epochs.enter(4)).isEqualTo(epochs.ticket()).isEqualTo(2);
         assertThat(epochs.current()).isEqualTo(4);
     }

@@ -67,18 +67,23 @@ class QuorumTest {
         assertThat(joint.settled().ids()).containsExactly(1, 2, 3);
         assertThatThrownBy(() -> joint.jointWith(three.members()))
                 .isInstanceOf(InvariantViolationError.class)
-                .hasMessage("only one membership change is in progress");
+                .hasMessageContaining("membership change");
     }
 
     @Test
     void empty_out_of_range_and_duplicate_server_ids_are_rejected() {
         assertThatThrownBy(QuorumConfig::majorityOf)
-                .hasMessage("a cluster must have at least one voter with a positive weight");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("voter");
         assertThatThrownBy(() -> QuorumConfig.majorityOf(1, 0))
-                .hasMessage("server ID must be between 1 and 254, but is 0");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("server ID", "0");
         assertThatThrownBy(() -> QuorumConfig.majorityOf(255))
-                .hasMessage("server ID must be between 1 and 254, but is 255");
-        assertThatThrownBy(() -> QuorumConfig.majorityOf(3, 1, 3)).hasMessage("duplicate server ID 3");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("server ID", "255");
+        assertThatThrownBy(() -> QuorumConfig.majorityOf(3, 1, 3))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("duplicate", "3");
     }
 
     @Test
@@ -153,18 +158,25 @@ class QuorumTest {
 
     @Test
     void invalid_zab_config_values_are_rejected() {
-        assertThatThrownBy(() -> ZabConfig.of(0, three)).hasMessageContaining("server ID must be between");
+        assertThatThrownBy(() -> ZabConfig.of(0, three))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("server ID");
         assertThatThrownBy(() -> new ZabConfig(7, three, 0, 2, 2, 2, 0, 0, 1, 0))
-                .hasMessage("electionQuietTicks is 0, but must be at least 1");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("electionQuietTicks");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, -1, 0, 1, 0))
-                .hasMessageContaining("historyKeep is -1");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("historyKeep");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, 0, 0))
-                .hasMessageContaining("epochTxnsMax is 0");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("epochTxnsMax");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, Zxid.COUNTER_MAX + 1, 0))
                 .hasMessageContaining("between 1 and 4294967295");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, 256, Zxid.LATE_START))
-                .hasMessage("epochTxnsMax is 256, but must be between 1 and 255");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("epochTxnsMax", "255");
         assertThatThrownBy(() -> new ZabConfig(7, three, 1, 2, 2, 2, 0, 0, 1, 7))
-                .hasMessage("epochStart is 7, but must be 0 or 4294967040");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("epochStart");
     }
 }

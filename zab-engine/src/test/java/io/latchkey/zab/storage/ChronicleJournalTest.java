@@ -221,7 +221,7 @@ class ChronicleJournalTest {
             append(storage.journal(), 111, 200, Disk.RECORD_BYTES_MAX);
             assertThatIOException()
                     .isThrownBy(() -> append(storage.journal(), 201, 201, ChronicleJournal.TXN_BYTES_MAX + 1))
-                    .withMessageContaining("record limit of 67108864 bytes");
+                    .withMessageContaining("67108864");
         }
         assertHolds(Disk.stateOf(dir), 1, 200);
     }

@@ -47,7 +47,8 @@ class DataDirTest {
                         .withMessageContaining("use a different directory");
             }
             // The rejected attempt must not release the first server's lock.
-            assertThat(openInAnotherProcess(config.dataDir())).contains("in use by process");
+            assertThat(openInAnotherProcess(config.dataDir()))
+                    .contains("process " + ProcessHandle.current().pid());
             first.recover();
         }
         DiskStorage.open(config).close();

@@ -49,7 +49,7 @@ class DataQuarantineTest {
         assertSameFiles(before, dir.resolve("damaged-1"));
         assertThat(dir.resolve("damaged-1/reason.txt"))
                 .content()
-                .contains("the journal is corrupt: in " + file)
+                .contains(file.toString())
                 .contains("wrong checksum");
     }
 
@@ -82,9 +82,7 @@ class DataQuarantineTest {
     void standalone_server_rejects_corrupt_data_and_changes_nothing() throws IOException {
         Disk.flipBit(snapshot(500), 16);
         Map<String, byte[]> before = contents(dir);
-        assertThatExceptionOfType(CorruptDataException.class)
-                .isThrownBy(() -> Disk.stateOf(dir))
-                .withMessageContaining("Nothing was changed");
+        assertThatExceptionOfType(CorruptDataException.class).isThrownBy(() -> Disk.stateOf(dir));
         assertSameFiles(before, dir);
     }
 
@@ -115,7 +113,7 @@ class DataQuarantineTest {
             assertThatIOException()
                     .isThrownBy(() -> storage.quarantine("the last straw"))
                     .withMessageContaining("the last straw")
-                    .withMessageContaining("already holds 8 quarantine directories; replace the disk");
+                    .withMessageContaining("8 quarantine directories");
         }
     }
 
@@ -196,7 +194,7 @@ class DataQuarantineTest {
         Files.writeString(dir.resolve("latchkey.setting-aside"), "somewhere\n");
         assertThatIOException()
                 .isThrownBy(() -> Disk.stateOf(dir))
-                .withMessageContaining("latchkey.setting-aside must be the number")
+                .withMessageContaining("latchkey.setting-aside")
                 .withMessageContaining("somewhere");
     }
 

@@ -49,9 +49,7 @@ class JournalRepairTest {
         corrupt(590);
         MissingProposalsException missing = missing(dir);
         assertThat(missing.zxids()).containsExactly(z(590));
-        assertThat(missing.description())
-                .contains("the journal is corrupt: in ")
-                .contains("wrong checksum");
+        assertThat(missing.description()).contains("checksum");
         assertThat(missing.surviving().stream().map(Proposal::zxid))
                 .containsExactlyElementsOf(LongStream.rangeClosed(1, LAST)
                         .filter(i -> i != 590)

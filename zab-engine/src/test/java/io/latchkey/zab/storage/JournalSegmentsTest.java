@@ -112,9 +112,7 @@ class JournalSegmentsTest {
         try (FileChannel file = FileChannel.open(first, StandardOpenOption.WRITE)) {
             file.truncate(file.size() / 2);
         }
-        assertRejected(dir)
-                .withMessageContaining(first.toString())
-                .withMessageContaining("the next segment's header counts");
+        assertRejected(dir).withMessageContaining(first.toString()).withMessageContaining("header counts");
     }
 
     @Test

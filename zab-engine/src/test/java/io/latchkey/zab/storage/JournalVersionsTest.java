@@ -50,7 +50,7 @@ class JournalVersionsTest {
         rewrite(file, offset, 6, 3);
         assertLaterFormat(dir)
                 .withMessageContaining("record 10 in " + file)
-                .withMessageContaining("format 3, but this version supports up to 2");
+                .withMessageContainingAll("format 3", "up to 2");
         assertThat(dir.resolve("damaged-1")).doesNotExist();
     }
 

@@ -118,10 +118,9 @@ class SnapshotDirTest {
         snapshots.write(z(1), out -> out.write(7));
         Path file = Directories.list(dir).get(0);
         sealAs(file, 3);
-        assertThatIOException()
+        assertThatExceptionOfType(UnsupportedFormatException.class)
                 .isThrownBy(() -> snapshots.check(z(1)))
-                .isNotInstanceOf(CorruptDataException.class)
-                .withMessageContaining(file + " was written by a later version of Latchkey: format 3");
+                .withMessageContainingAll(file.toString(), "format 3");
     }
 
     @Test

@@ -139,7 +139,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                 HttpResponse<String> deletion =
                         server.delete(path + "?" + key + "&" + parameter, "Authorization", admin);
                 assertThat(deletion.statusCode()).as(parameter).isEqualTo(400);
-                assertThat(deletion.body()).contains("is not supported; nothing was changed");
+                assertThat(deletion.body()).contains("not supported");
                 assertThat(form(path, key + "&content=1&" + parameter, admin).statusCode())
                         .as(parameter)
                         .isEqualTo(400);

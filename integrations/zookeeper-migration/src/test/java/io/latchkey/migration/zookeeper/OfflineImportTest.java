@@ -148,7 +148,7 @@ class OfflineImportTest {
             assertThat(outcome.notices()).singleElement().asString().contains(newest + ": the file is truncated");
             TreeComparison.check(history.tree(), imported(1));
             Files.delete(dir.resolve("zk1/version-2/snapshot.0"));
-            assertThatThrownBy(() -> importOf(1)).hasMessageContaining("already exists and will not be overwritten");
+            assertThatThrownBy(() -> importOf(1)).hasMessageContaining("already exists");
         }
     }
 

@@ -55,7 +55,9 @@ class DocumentParserTest {
         for (int i = 1; i < 9; i++) {
             laughs.append("a%d: &a%d [%s]\n".formatted(i, i, ("*a" + (i - 1) + ", ").repeat(10)));
         }
-        assertThatThrownBy(() -> texts("a.yaml", laughs.toString())).hasMessageContaining("more than 1000000 values");
+        assertThatThrownBy(() -> texts("a.yaml", laughs.toString()))
+                .isInstanceOf(ValueConversionException.class)
+                .hasMessageContaining("1000000");
     }
 
     @Test

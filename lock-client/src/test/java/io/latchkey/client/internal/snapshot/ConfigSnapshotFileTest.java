@@ -72,7 +72,7 @@ class ConfigSnapshotFileTest {
         assertThat(other.file()).isNotEqualTo(another.file());
         other.write(List.of(key("a", "1")));
         Files.copy(other.file(), another.file());
-        assertThatThrownBy(another::read).hasMessageContaining("contains the keys of /config/xxx");
+        assertThatThrownBy(another::read).isInstanceOf(IOException.class).hasMessageContaining("/config/xxx");
     }
 
     @Test

@@ -217,9 +217,7 @@ class AccessCommandsIT {
                 assertThat(result.output()).contains("held orders/17");
             } else {
                 assertThat(result.exitCode()).as(result.output()).isEqualTo(6);
-                assertThat(result.output())
-                        .contains("your roles do not permit this")
-                        .doesNotContain("held");
+                assertThat(result.output()).contains("your roles").doesNotContain("held");
             }
         }
     }
@@ -233,7 +231,7 @@ class AccessCommandsIT {
         Path storePassword = Files.writeString(dir.resolve("store-password"), STORE_PASSWORD + "\n");
         assertThat(run(withServer("put", "orders/a", "1", "--cert", store, "--cert-password-file", storePassword)))
                 .startsWith("1 ")
-                .contains("no rule of server (locker) allows: write config:orders/a");
+                .contains("server (locker)", "write config:orders/a");
         Path key = pem(
                 "server.key",
                 "PRIVATE KEY",

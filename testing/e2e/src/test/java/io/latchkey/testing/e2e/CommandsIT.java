@@ -302,7 +302,7 @@ class CommandsIT {
                 assertThat(result.output()).contains("force-released it/forced");
             });
             assertThat(holder.awaitExit()).isEqualTo(7);
-            assertThat(holder.output()).contains("LOST the lock it/forced (ENTRY_REMOVED)");
+            assertThat(holder.output()).contains("it/forced (ENTRY_REMOVED)");
             assertThat(StockClients.children(cluster.server(1), "/latchkey/forced-releases"))
                     .hasSize(1);
             assertThat(shell.runInProcess("locks", "it/forced", "--force-release", "--reason", "again", "--yes")

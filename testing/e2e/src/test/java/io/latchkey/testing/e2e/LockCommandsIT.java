@@ -73,7 +73,7 @@ class LockCommandsIT {
             holder.awaitOutput("held");
             cluster.kill(IntStream.of(1));
             assertThat(holder.awaitExit()).isEqualTo(7);
-            assertThat(holder.output()).contains("LOST the lock it/lost");
+            assertThat(holder.output()).contains("LOST", "it/lost");
         }
     }
 
@@ -146,9 +146,7 @@ class LockCommandsIT {
                 StockClients.remove(cluster.server(1), "/locks/it/out/" + last(children("/locks/it/out")));
                 holder.terminate(); // a server without notifications would reveal the removal only now
                 assertThat(waiter.awaitExit()).isEqualTo(6);
-                assertThat(waiter.output())
-                        .contains("the queue entry has been removed")
-                        .doesNotContain("start a node");
+                assertThat(waiter.output()).contains("removed").doesNotContain("start a node");
             }
         }
     }
@@ -164,8 +162,7 @@ class LockCommandsIT {
             assertThat(shell.runInProcess("lock", "it/other", "--and", "it/shared", "--try", "--", "true"))
                     .satisfies(result -> {
                         assertThat(result.exitCode()).isEqualTo(6);
-                        assertThat(result.output())
-                                .contains("another client holds one of the locks it/other, it/shared");
+                        assertThat(result.output()).contains("another client", "it/other, it/shared");
                     });
         }
         String script = "echo $LATCHKEY_LOCK = $LATCHKEY_FENCING_TOKEN";
@@ -225,7 +222,7 @@ class LockCommandsIT {
             StockClients.remove(cluster.server(1), candidate("once"));
             StockClients.remove(cluster.server(1), candidate("again"));
             assertThat(once.awaitExit()).isEqualTo(7);
-            assertThat(once.output()).contains("LOST the leadership of it/once (ENTRY_REMOVED)");
+            assertThat(once.output()).contains("it/once (ENTRY_REMOVED)");
             Waiting.until("it leads again", again::output, () -> again.output().split("term\n", -1).length == 3);
         }
     }

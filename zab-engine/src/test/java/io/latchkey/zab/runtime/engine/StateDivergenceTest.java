@@ -8,6 +8,7 @@ import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.StateDivergenceException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
+import io.latchkey.zab.storage.CorruptDataException;
 import io.latchkey.zab.storage.MemoryStorage;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
@@ -109,7 +110,9 @@ class StateDivergenceTest {
         storage.disk.snapshots().write(last, out -> TreeFormat.write(divergentTree(last), out));
         storage.disk.close();
         try (SingleServer single = new SingleServer(SingleServer.CONFIG, storage)) {
-            assertThatThrownBy(single::start).hasMessageContaining("but the journal expects");
+            assertThatThrownBy(single::start)
+                    .hasRootCauseInstanceOf(CorruptDataException.class)
+                    .hasMessageContaining("digest");
             assertThat(storage.disk.snapshots().list()).containsExactly(last);
         }
     }

@@ -295,10 +295,13 @@ class PeerCodecTest {
     @Test
     void unexpected_frames_are_rejected() {
         assertThatThrownBy(() -> read(List.of(PeerCodec.proposed(new Proposal(1, TXN)))))
-                .hasMessageContaining("outside a follower session");
+                .isInstanceOf(FormatException.class)
+                .hasMessageContaining("follower session");
         byte[] response = PeerCodec.fetchProposalsResponse(new PeerFrame.FetchProposalsResponse(9, true, List.of()));
         assertThatThrownBy(() -> read(List.of(response))).hasMessageContaining("unsolicited");
-        assertThatThrownBy(() -> read(List.of(PeerCodec.chunk(TXN)))).hasMessageContaining("without a snapshot");
+        assertThatThrownBy(() -> read(List.of(PeerCodec.chunk(TXN))))
+                .isInstanceOf(FormatException.class)
+                .hasMessageContaining("chunk");
     }
 
     @Test

@@ -27,7 +27,7 @@ class PeerRepairTest {
     void response_that_arrives_before_await_is_not_missed() {
         Proposal copy = new Proposal(LOST, new byte[] {1, 2, 3});
         peerRepair.onLinkUp(PEER, LINK, PeerTransport.REPAIR_VERSION);
-        assertThat(peerRepair.waitsFor()).contains("is fetching proposal 1:11");
+        assertThat(peerRepair.waitsFor()).contains("fetching", "1:11");
         peerRepair.onFrame(
                 PEER,
                 LINK,

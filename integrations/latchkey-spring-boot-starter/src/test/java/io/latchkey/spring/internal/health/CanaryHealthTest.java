@@ -160,16 +160,16 @@ class CanaryHealthTest {
             assertThat(redeliver(gray, 1)).doesNotContain("unhealthy");
 
             shop.fault = "out";
-            assertThat(redeliver(gray, 2)).contains("unhealthy: health indicator 'checkout' is OUT_OF_SERVICE");
+            assertThat(redeliver(gray, 2)).contains("unhealthy: ", "'checkout'", "OUT_OF_SERVICE");
             shop.fault = "throw";
             assertThat(redeliver(gray, 3)).contains("'checkout' is DOWN");
             shop.fault = "reactive";
             assertThat(redeliver(gray, 4)).contains("'stream' is DOWN");
             shop.fault = "";
             AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
-            assertThat(redeliver(gray, 5)).contains("the readiness state is REFUSING_TRAFFIC");
+            assertThat(redeliver(gray, 5)).contains("readiness", "REFUSING_TRAFFIC");
             AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
-            assertThat(redeliver(gray, 6)).contains("the liveness state is BROKEN");
+            assertThat(redeliver(gray, 6)).contains("liveness", "BROKEN");
             shop.fault = "hang";
             assertThat(redeliver(gray, 7)).contains("'checkout' is unresponsive");
             shop.hang.complete(Health.up().build());
@@ -214,6 +214,6 @@ class CanaryHealthTest {
         String rollout = await(
                 "fatal/rollouts/1",
                 report -> !new JsonObject(report).getString("state").equals("running"));
-        assertThat(rollout).contains("rolled-back", "failed to start with java.lang.IllegalArgumentException");
+        assertThat(rollout).contains("rolled-back", "java.lang.IllegalArgumentException");
     }
 }

@@ -175,7 +175,7 @@ class LockedValidationTest {
             assertThat(context.getBean(Job.class).work()).isEqualTo("a");
         }
         assertThatThrownBy(() -> locks.context(interfaces, OutsideItsInterface.class))
-                .hasMessageContaining("no interface declares the method");
+                .hasMessageContaining("no interface");
     }
 
     @Test
@@ -183,7 +183,7 @@ class LockedValidationTest {
         assertThatThrownBy(() -> locks.context(
                         Map.of(),
                         context -> context.getBeanFactory().registerSingleton("raw", new OutsideItsInterface())))
-                .hasMessageContaining("bean 'raw' has no proxy");
+                .hasMessageContainingAll("'raw'", "no proxy");
     }
 
     static class Mistakes {
@@ -348,7 +348,9 @@ class LockedValidationTest {
             assertThat(names.of("https://a.example/"))
                     .isEqualTo("key/" + UUID.nameUUIDFromBytes("https://a.example/".getBytes(StandardCharsets.UTF_8)));
             for (Object unstable : List.of(new Object(), new Key("acme", new byte[1]), List.of(new Object()))) {
-                assertThatThrownBy(() -> names.of(unstable)).hasMessageContaining("must have a stable text form");
+                assertThatThrownBy(() -> names.of(unstable))
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("stable");
             }
         }
     }
@@ -357,7 +359,7 @@ class LockedValidationTest {
     void a_deferred_result_behind_a_general_return_type_is_rejected() {
         try (var context = names()) {
             assertThatThrownBy(() -> context.getBean(Names.class).call(Mono::never))
-                    .hasMessageContaining("@Locked cannot protect Names.call");
+                    .hasMessageContainingAll("@Locked", "Names.call");
             assertThat(locks.isFree("generic")).isTrue();
         }
     }

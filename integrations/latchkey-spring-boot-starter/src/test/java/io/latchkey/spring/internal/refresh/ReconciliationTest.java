@@ -192,7 +192,7 @@ class ReconciliationTest extends ApplicationFixture {
         assertThat(range.price).isEqualTo(new Money("EUR 3"));
         assertThat(delivery.of(Map.of("range.core", "9", "range.max", "8"))).contains(REFUSED, "range.core");
         assertThat(List.of(range.core, range.max)).containsExactly(5, 6);
-        assertThat(put("range.mxa", "1")).contains(REFUSED, "does not ignore unknown fields");
+        assertThat(put("range.mxa", "1")).contains(REFUSED, "unknown fields");
         assertThat(range.id).as("an unrelated random value").isEqualTo(id);
     }
 

@@ -259,7 +259,7 @@ class UnappliedValuesTest {
                     .contains("\"applied\":1");
             assertThat(logger.isTraceEnabled()).isTrue();
             assertThat(delivery.of(Map.of("logging.level.com.example.Levels", "loud")))
-                    .contains("is not a valid log level");
+                    .contains("\"refused\":1", "log level");
             assertThat(delivery.of(Map.of("logging.level.com.example.Levels", "off")))
                     .contains("\"applied\":1");
             assertThat(logger.isErrorEnabled()).isFalse();

@@ -207,7 +207,7 @@ class LiveImportTest {
         target.create("/only/ours", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         try (LiveImport copy = copy(false, false)) {
             assertThatThrownBy(copy::run)
-                    .hasMessageContaining("Latchkey already contains data (")
+                    .isInstanceOf(LiveImport.ImportRejectedException.class)
                     .hasMessageContaining("--resume");
         }
         try (LiveImport copy = copy(true, true)) {
@@ -279,7 +279,7 @@ class LiveImportTest {
     @Test
     void missing_chroot_path_fails_the_import() throws Exception {
         try (LiveImport copy = copy(ClientOptions.builder("127.0.0.1:" + stock.port() + "/none"), true, false)) {
-            assertThatThrownBy(copy::run).hasMessageContaining("the chroot path of the connect string does not exist");
+            assertThatThrownBy(copy::run).hasMessageContaining("chroot");
         }
     }
 
@@ -289,7 +289,7 @@ class LiveImportTest {
         enterPressed.set(true);
         try (LiveImport copy = copy(ClientOptions.builder("127.0.0.1:" + stock.port()), true, false)) {
             assertThatThrownBy(copy::run)
-                    .hasMessageContaining("ZooKeeper rejected /hidden (NO_AUTH)")
+                    .hasMessageContainingAll("ZooKeeper", "/hidden", "NO_AUTH")
                     .hasMessageContaining("--super-file");
         }
         source.delete("/hidden", -1);
