@@ -301,7 +301,9 @@ class NativeLockProtocolTest {
         }
         bench.proxy.heal();
         assertThat(get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
-        assertThatThrownBy(() -> get(waiting)).hasMessageContaining("has been removed");
+        assertThatThrownBy(() -> get(waiting))
+                .hasCauseInstanceOf(LockUnavailableException.class)
+                .hasMessageContaining("removed");
     }
 
     // ---- Servers without the native protocol

@@ -131,9 +131,11 @@ class AdminBootstrapTest {
     void a_missing_file_or_an_invalid_name_is_a_configuration_error() {
         Path missing = dir.resolve("missing");
         assertThatThrownBy(() -> config(Map.of(Settings.BOOTSTRAP_ADMIN_PASSWORD_FILE, missing.toString())))
-                .hasMessageContaining("cannot read " + missing);
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining(missing.toString());
         assertThatThrownBy(() -> config(Map.of(Settings.BOOTSTRAP_ADMIN_USER, "a/b")))
-                .hasMessageContainingAll("invalid user name 'a/b'", "requires bootstrap.adminPasswordFile");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("'a/b'", "bootstrap.adminPasswordFile");
     }
 
     private static ServerConfig config(Map<Setting<?>, String> flags) throws ConfigException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.zab.codec.QuorumFormat;
 import io.latchkey.zab.core.QuorumConfig;
+import io.latchkey.zab.storage.CorruptDataException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -208,7 +209,7 @@ class CorruptDiskTest {
         write(1);
         nodes.stop(1);
         corrupt(1, "/damaged");
-        assertThatThrownBy(() -> start(1)).hasMessageContaining("the journal is corrupt");
+        assertThatThrownBy(() -> start(1)).hasRootCauseInstanceOf(CorruptDataException.class);
         assertThat(data(1).resolve("damaged-1")).doesNotExist();
     }
 }

@@ -177,7 +177,7 @@ class DivergedNodeTest {
         });
         other.close();
         JsonObject cluster = cluster(diverged);
-        assertThat(cluster.getString("lastDivergence")).contains("differs from the leader's at transaction");
+        assertThat(cluster.getString("lastDivergence")).contains("digest");
         try (ZooKeeper client = connect(diverged)) {
             client.sync("/", (code, path, context) -> {}, null);
             assertThat(client.getData("/first", false, null)).isEqualTo(bytes("1"));

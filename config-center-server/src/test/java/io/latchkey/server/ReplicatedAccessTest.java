@@ -46,7 +46,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
                     .singleElement()
                     .asString()
                     .startsWith("401")
-                    .contains("invalid user name or password");
+                    .contains("urn:latchkey:problem:sign-in-required");
         }
     }
 

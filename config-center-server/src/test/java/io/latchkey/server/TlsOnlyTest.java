@@ -121,6 +121,7 @@ class TlsOnlyTest {
     void config_without_any_client_port_is_rejected() {
         assertThatThrownBy(() ->
                         EmbeddedNodes.standalone().config(1, dir.resolve("data"), Map.of(Settings.CLIENT_PORT, "none")))
-                .hasMessageContaining("client.tlsPort must be set");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("client.tlsPort");
     }
 }

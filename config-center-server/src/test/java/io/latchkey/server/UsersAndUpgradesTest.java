@@ -165,7 +165,7 @@ class UsersAndUpgradesTest {
                 .containsExactly(200, 403, 200, forToken, 401, 401);
         assertThat(get(nodes, id, "access/explain?who=ben&verb=lock&target=orders/17", ann)
                         .body())
-                .contains("role locker allows: lock lock:orders");
+                .contains("\"allowed\":true", "locker", "lock lock:orders");
         try (ZooKeeper client = nodes.connect(id)) {
             assertThatThrownBy(() -> client.getChildren("/config/orders", false))
                     .isInstanceOf(KeeperException.NoAuthException.class);

@@ -7,6 +7,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.KeyConflict;
 import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.server.config.write.Provenance;
@@ -79,8 +80,10 @@ class LegacyGrayReleasesTest {
         startLegacyGrayRelease();
         publish("5");
         assertThatThrownBy(() -> promote(false))
-                .isInstanceOf(ConfigWriteException.class)
-                .hasMessageContaining("'pool' (now version 2)");
+                .isInstanceOfSatisfying(
+                        ConfigWriteException.class,
+                        e -> assertThat(e.revealing(key -> true).conflicts())
+                                .containsExactly(new KeyConflict("pool", 2)));
         assertThat(live()).isEqualTo("5");
         promote(true);
         assertThat(live()).isEqualTo("50");

@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.support.Endpoint;
@@ -118,9 +119,7 @@ class AccessTest extends AuthenticatedServerTestBase {
         assertThat(get("/api/v1/namespaces/orders/keys/db/url", dan).statusCode())
                 .isEqualTo(200);
         HttpResponse<String> rejected = get("/api/v1/namespaces/orders/keys/pool.max", dan);
-        assertThat(rejected.statusCode()).isEqualTo(403);
-        assertThat(json(rejected).getString("detail"))
-                .isEqualTo("no rule of dan (of-dan) allows: read config:orders/pool.max");
+        assertProblem(rejected, 403, "not-allowed", "of-dan", "read config:orders/pool.max");
         assertThat(get("/api/v1/tree?path=/config/orders/db/url", dan).body()).contains("secret-url");
         assertThat(get("/api/v1/tree?path=/config/orders", dan).body())
                 .contains("db")
@@ -178,8 +177,7 @@ class AccessTest extends AuthenticatedServerTestBase {
                 .isEqualTo(204);
         assertThat(get("/api/v1/access/roles", admin).body()).isEqualTo(before);
         HttpResponse<String> again = call(HttpMethod.DELETE, anonymous, "", "Authorization", admin);
-        assertThat(again.statusCode()).isEqualTo(409);
-        assertThat(json(again).getString("detail")).contains("already has its default rules");
+        assertProblem(again, 409, "conflict", "default rules");
     }
 
     @Test
@@ -189,9 +187,7 @@ class AccessTest extends AuthenticatedServerTestBase {
                 call(HttpMethod.DELETE, USERS + "ann", "", "Authorization", admin),
                 put(USERS + "ann", new JsonObject().put("roles", new JsonArray()), admin),
                 put(USERS + "ann", new JsonObject().put("disabled", true), admin))) {
-            assertThat(rejected.statusCode()).isEqualTo(409);
-            assertThat(json(rejected).getString("detail"))
-                    .contains("at least one administrator with a password must remain");
+            assertProblem(rejected, 409, "conflict", "one administrator");
         }
     }
 
@@ -248,8 +244,7 @@ class AccessTest extends AuthenticatedServerTestBase {
                 .getLong("timeMs");
         assertThat(auditRecords("?key=trail&until=" + deletedMs)).contains("delete config:trail/db/url");
         assertThat(auditRecords("?key=trail&until=" + (deletedMs - 1))).doesNotContain("delete config:trail/db/url");
-        assertThat(get("/api/v1/access/audit?until=now", admin).body())
-                .contains("until must be a Unix time in milliseconds");
+        assertProblem(get("/api/v1/access/audit?until=now", admin), 400, "bad-request", "until");
     }
 
     @Test
@@ -267,8 +262,10 @@ class AccessTest extends AuthenticatedServerTestBase {
         assertThat(get("/api/v1/access/explain?who=ann&verb=read&target=orders", ivy)
                         .statusCode())
                 .isEqualTo(403);
-        assertThat(get("/api/v1/access/explain?who=nobody-here&verb=read&target=orders", admin)
-                        .body())
-                .contains("'nobody-here' is neither a user nor the ID of a valid access token");
+        assertProblem(
+                get("/api/v1/access/explain?who=nobody-here&verb=read&target=orders", admin),
+                404,
+                "not-found",
+                "'nobody-here'");
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
@@ -82,7 +83,7 @@ class AttentionApiTest extends RolloutApiTestBase {
                         "entries"))
                 .map(each -> each.getString("key"))
                 .containsExactly("pool.max");
-        rejected(send("orders/values", "'keys': []"), 400, "1 to 1000 keys");
-        rejected(send("orders/values", "'keys': ['a//b']"), 400, "invalid key");
+        assertProblem(send("orders/values", "'keys': []"), 400, "bad-request", "1 to 1000 keys");
+        assertProblem(send("orders/values", "'keys': ['a//b']"), 400, "bad-name", "'a//b'");
     }
 }

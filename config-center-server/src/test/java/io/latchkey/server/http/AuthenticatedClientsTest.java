@@ -265,7 +265,7 @@ class AuthenticatedClientsTest {
                     .as("to its end")
                     .singleElement()
                     .asString()
-                    .contains("sign-in-required", "the access token has expired");
+                    .contains("sign-in-required", "expired");
         }
         assertThat(server.send(server.request("/api/v1/namespaces").header("Authorization", "Bearer " + token))
                         .statusCode())

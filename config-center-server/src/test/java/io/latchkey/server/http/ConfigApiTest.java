@@ -2,6 +2,8 @@ package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.bytes;
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
+import static io.latchkey.server.http.ProblemAssertions.assertVersionMismatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.settings.Settings;
@@ -49,17 +51,6 @@ class ConfigApiTest {
         server.close();
     }
 
-    private static void assertProblem(HttpResponse<String> response, int status, String... words) {
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(response.headers().firstValue("Content-Type")).contains("application/problem+json");
-        JsonObject problem = json(response);
-        assertThat(problem.getInteger("status")).isEqualTo(status);
-        assertThat(problem.getString("type")).startsWith("urn:latchkey:problem:");
-        assertThat(problem.getString("title")).isNotBlank();
-        assertThat(List.of(words))
-                .allSatisfy(word -> assertThat(problem.getString("detail")).contains(word));
-    }
-
     private static String etag(HttpResponse<String> response) {
         return response.headers().firstValue("ETag").orElse("");
     }
@@ -102,31 +93,33 @@ class ConfigApiTest {
     @Test
     void if_match_and_if_none_match_are_checked_against_the_current_version() {
         String key = KEY + "conditional";
-        assertProblem(server.put(key, "x", "If-Match", "\"1\""), 412, "does not exist");
-        assertProblem(server.put(key, "x", "If-Match", "*"), 412, "does not exist");
+        assertVersionMismatch(server.put(key, "x", "If-Match", "\"1\""), 0);
+        assertVersionMismatch(server.put(key, "x", "If-Match", "*"), 0);
         assertThat(server.put(key, "1", "If-None-Match", "*").statusCode()).isEqualTo(201);
         HttpResponse<String> taken = server.put(key, "1", "If-None-Match", "*");
-        assertProblem(taken, 412, "is at version 1");
-        assertThat(json(taken).getInteger("version")).isEqualTo(1);
+        assertVersionMismatch(taken, 1);
         assertThat(etag(server.put(key, "2", "If-Match", "\"1\""))).isEqualTo("\"2\"");
         assertThat(etag(server.put(key, "3", "If-Match", "*"))).isEqualTo("\"3\"");
-        assertProblem(server.put(key, "4", "If-Match", "\"2\""), 412, "is at version 3");
-        assertProblem(server.delete(key, "If-Match", "\"2\""), 412, "is at version 3");
+        assertVersionMismatch(server.put(key, "4", "If-Match", "\"2\""), 3);
+        assertVersionMismatch(server.delete(key, "If-Match", "\"2\""), 3);
         HttpResponse<String> deleted = server.delete(key, "If-Match", "\"3\"");
         assertThat(deleted.statusCode()).isEqualTo(200);
         assertThat(json(deleted).getInteger("version")).isEqualTo(4);
         assertThat(json(deleted).getString("kind")).isEqualTo("DELETE");
-        assertProblem(server.delete(key, "If-Match", "\"4\""), 404, "key 'conditional' not found");
-        assertProblem(server.put(key, "x", "If-Match", "\"4\""), 412, "does not exist");
+        assertProblem(server.delete(key, "If-Match", "\"4\""), 404, "not-found", "key 'conditional'");
+        assertVersionMismatch(server.put(key, "x", "If-Match", "\"4\""), 0);
         assertThat(etag(server.put(key, "5", "If-None-Match", "*"))).isEqualTo("\"5\"");
     }
 
     @ParameterizedTest
     @CsvSource({"If-Match, 5", "If-Match, '\"1\", 2'", "If-None-Match, '\"5\"'"})
     void malformed_or_conflicting_precondition_headers_get_400(String header, String text) {
-        assertProblem(server.put(KEY + "formal", "x", header, text), 400, header);
+        assertProblem(server.put(KEY + "formal", "x", header, text), 400, "bad-request", header);
         assertProblem(
-                server.put(KEY + "formal", "x", "If-Match", "\"1\"", "If-None-Match", "*"), 400, "mutually exclusive");
+                server.put(KEY + "formal", "x", "If-Match", "\"1\"", "If-None-Match", "*"),
+                400,
+                "bad-request",
+                "mutually exclusive");
     }
 
     /** ETags such as another server or a proxy generates. */
@@ -134,7 +127,7 @@ class ConfigApiTest {
     @ValueSource(strings = {"\"abc\"", "\"\"", "\"1-gzip\"", "W/\"a,b\" , \"2\"", "\"12345678901\""})
     void foreign_etag_fails_the_precondition(String tag) {
         server.put(KEY + "tagged", "x");
-        assertProblem(server.put(KEY + "tagged", "y", "If-Match", tag), 412, "is at version 1");
+        assertVersionMismatch(server.put(KEY + "tagged", "y", "If-Match", tag), 1);
     }
 
     @Test
@@ -176,12 +169,12 @@ class ConfigApiTest {
         assertThat(json(server.get(NS + "lost/deleted?limit=1")).getJsonArray("keys"))
                 .hasSize(1);
 
-        assertProblem(server.get(keys + "db/url"), 404, "deleted in version 2", "rollback to version 1");
+        assertProblem(server.get(keys + "db/url"), 404, "not-found", "deleted in version 2", "rollback to version 1");
         assertThat(server.post(NS + "lost/rollback/db/url", new JsonObject().put("version", 1))
                         .statusCode())
                 .isEqualTo(201);
         assertThat(json(server.get(NS + "lost/deleted")).getJsonArray("keys")).hasSize(1);
-        assertProblem(server.get(NS + "none/deleted"), 404, "namespace 'none' not found");
+        assertProblem(server.get(NS + "none/deleted"), 404, "not-found", "namespace 'none'");
 
         server.delete(keys + "db/url");
         server.delete(keys + "kept");
@@ -195,15 +188,16 @@ class ConfigApiTest {
 
     @Test
     void missing_key_or_namespace_gets_404_with_its_name() {
-        assertProblem(server.get(KEY + "none"), 404, "key 'none' not found in namespace 'app'");
-        assertProblem(server.get(NS + "none/keys/x"), 404, "namespace 'none' not found");
-        assertProblem(server.get(NS + "none/keys"), 404, "namespace 'none' not found");
-        assertProblem(server.put(NS + "none/keys/x", "v", "If-Match", "\"1\""), 412, "does not exist");
-        assertProblem(server.get(NS + "none/keys"), 404, "namespace 'none' not found");
-        assertProblem(server.delete(KEY + "none"), 404, "key 'none' not found");
-        assertProblem(server.get(APP + "/history/none"), 404, "key 'none' not found");
-        assertProblem(server.delete(NS + "none"), 404, "namespace 'none' not found");
-        assertProblem(server.post(APP + "/rollback/none", new JsonObject().put("version", 1)), 404, "version 1");
+        assertProblem(server.get(KEY + "none"), 404, "not-found", "key 'none'", "'app'");
+        assertProblem(server.get(NS + "none/keys/x"), 404, "not-found", "namespace 'none'");
+        assertProblem(server.get(NS + "none/keys"), 404, "not-found", "namespace 'none'");
+        assertVersionMismatch(server.put(NS + "none/keys/x", "v", "If-Match", "\"1\""), 0);
+        assertProblem(server.get(NS + "none/keys"), 404, "not-found", "namespace 'none'");
+        assertProblem(server.delete(KEY + "none"), 404, "not-found", "key 'none'");
+        assertProblem(server.get(APP + "/history/none"), 404, "not-found", "key 'none'");
+        assertProblem(server.delete(NS + "none"), 404, "not-found", "namespace 'none'");
+        assertProblem(
+                server.post(APP + "/rollback/none", new JsonObject().put("version", 1)), 404, "not-found", "version 1");
     }
 
     @ParameterizedTest
@@ -275,14 +269,25 @@ class ConfigApiTest {
             HttpResponse<String> put = server.put(path, "");
             assertThat(put.statusCode()).as(path + put.body()).isIn(400, 404, 405);
         }
-        assertProblem(server.get(KEY + "x?consistency=strong"), 400, "local or linearizable");
-        assertProblem(server.get(KEY + "x?consistancy=local"), 400, "consistancy", "consistency");
-        assertProblem(server.get(APP + "/keys?limit=0"), 400, "limit", "1 to 1000");
-        assertProblem(server.get(APP + "/keys?limit=x"), 400, "limit");
-        assertProblem(server.get(APP + "/history/x?version=-1"), 400, "version");
-        assertProblem(server.put(KEY + "x", "v", "Latchkey-Author", "%zz"), 400, "Latchkey-Author", "percent-encoded");
-        assertProblem(server.put(KEY + "x", "v", "Latchkey-Author", "a".repeat(201)), 400, "author", "200");
-        assertProblem(server.put(KEY + "x", "v", "Latchkey-Comment", "a".repeat(2_001)), 400, "comment", "2000");
+        assertProblem(server.get(KEY + "x?consistency=strong"), 400, "bad-request", "local or linearizable");
+        assertProblem(server.get(KEY + "x?consistancy=local"), 400, "bad-request", "consistancy", "consistency");
+        assertProblem(server.get(APP + "/keys?limit=0"), 400, "bad-request", "limit", "1 to 1000");
+        assertProblem(server.get(APP + "/keys?limit=x"), 400, "bad-request", "limit");
+        assertProblem(server.get(APP + "/history/x?version=-1"), 400, "bad-request", "version");
+        assertProblem(
+                server.put(KEY + "x", "v", "Latchkey-Author", "%zz"),
+                400,
+                "bad-request",
+                "Latchkey-Author",
+                "percent-encoded");
+        assertProblem(
+                server.put(KEY + "x", "v", "Latchkey-Author", "a".repeat(201)), 400, "bad-request", "author", "200");
+        assertProblem(
+                server.put(KEY + "x", "v", "Latchkey-Comment", "a".repeat(2_001)),
+                400,
+                "bad-request",
+                "comment",
+                "2000");
     }
 
     private static List<String> keys(String namespace) {
@@ -328,14 +333,14 @@ class ConfigApiTest {
     void namespace_can_be_created_and_is_deleted_only_when_empty() {
         assertThat(server.put(NS + "temp", "").statusCode()).isEqualTo(201);
         assertThat(server.put(NS + "temp", "").statusCode()).isEqualTo(200);
-        assertProblem(server.put(NS + "temp", "", "If-None-Match", "*"), 412, "already exists");
+        assertProblem(server.put(NS + "temp", "", "If-None-Match", "*"), 412, "exists-already");
         assertThat(server.get(NS.substring(0, NS.length() - 1)).body()).contains("{\"name\":\"temp\",");
         server.publish("temp", "deep/er/key", "v");
-        assertProblem(server.delete(NS + "temp"), 409, "deep/er/key", "delete its keys first");
+        assertProblem(server.delete(NS + "temp"), 409, "conflict", "deep/er/key");
         server.delete(NS + "temp/keys/deep/er/key");
         assertThat(server.delete(NS + "temp").statusCode()).isEqualTo(204);
-        assertProblem(server.get(NS + "temp/keys"), 404, "not found");
-        assertProblem(server.delete(NS + "temp"), 404, "not found");
+        assertProblem(server.get(NS + "temp/keys"), 404, "not-found");
+        assertProblem(server.delete(NS + "temp"), 404, "not-found");
     }
 
     @Test
@@ -365,11 +370,11 @@ class ConfigApiTest {
         assertThat(revisions.getJsonObject(0).getInteger("version")).isEqualTo(3);
         JsonObject first = json(server.get(APP + "/history/" + key + "?version=1"));
         assertThat(first.getString("value")).isEqualTo("one");
-        assertProblem(server.get(APP + "/history/" + key + "?version=9"), 404, "version 9");
+        assertProblem(server.get(APP + "/history/" + key + "?version=9"), 404, "not-found", "version 9");
 
         JsonObject body =
                 new JsonObject().put("version", 1).put("author", "ann").put("comment", "back");
-        assertProblem(server.post(APP + "/rollback/" + key, body, "If-Match", "\"2\""), 412, "version 3");
+        assertVersionMismatch(server.post(APP + "/rollback/" + key, body, "If-Match", "\"2\""), 3);
         HttpResponse<String> restored = server.post(APP + "/rollback/" + key, body, "If-Match", "\"3\"");
         assertThat(restored.statusCode()).as(restored.body()).isEqualTo(200);
         JsonObject now = json(server.get(KEY + key));
@@ -380,7 +385,8 @@ class ConfigApiTest {
         assertThat(now.getString("author")).isEqualTo("ann");
 
         server.delete(KEY + key);
-        assertProblem(server.post(APP + "/rollback/" + key, new JsonObject().put("version", 5)), 409, "deletion");
+        assertProblem(
+                server.post(APP + "/rollback/" + key, new JsonObject().put("version", 5)), 409, "conflict", "deletion");
         JsonObject deletion = json(server.get(APP + "/history/" + key + "?version=5"));
         assertThat(deletion.getString("kind")).isEqualTo("DELETE");
         assertThat(deletion.getValue("value")).isNull();
@@ -392,16 +398,22 @@ class ConfigApiTest {
     @Test
     void invalid_rollback_body_is_rejected_with_the_reason() {
         String path = APP + "/rollback/x";
-        assertProblem(server.post(path, new JsonObject()), 400, "version");
-        assertProblem(server.post(path, new JsonObject().put("version", "1")), 400, "version");
-        assertProblem(server.post(path, new JsonObject().put("version", 0)), 400, "version");
-        assertProblem(server.post(path, new JsonObject().put("version", 1).put("author", 7)), 400, "author");
-        assertProblem(server.send(server.request(path).POST(BodyPublishers.ofString("{}"))), 415, "application/json");
+        assertProblem(server.post(path, new JsonObject()), 400, "bad-request", "version");
+        assertProblem(server.post(path, new JsonObject().put("version", "1")), 400, "bad-request", "version");
+        assertProblem(server.post(path, new JsonObject().put("version", 0)), 400, "bad-request", "version");
+        assertProblem(
+                server.post(path, new JsonObject().put("version", 1).put("author", 7)), 400, "bad-request", "author");
+        assertProblem(
+                server.send(server.request(path).POST(BodyPublishers.ofString("{}"))),
+                415,
+                "unsupported-media-type",
+                "application/json");
         assertProblem(
                 server.send(server.request(path)
                         .header("Content-Type", "application/json")
                         .POST(BodyPublishers.ofString("[1"))),
                 400,
+                "bad-request",
                 "JSON");
     }
 
@@ -410,16 +422,16 @@ class ConfigApiTest {
         server.publish("app", "both", "value");
         server.publish("app", "both/below", "v");
         assertThat(server.delete(KEY + "both").statusCode()).isEqualTo(200);
-        assertProblem(server.get(KEY + "both"), 404, "not found");
+        assertProblem(server.get(KEY + "both"), 404, "not-found");
         assertThat(json(server.get(KEY + "both/below")).getString("value")).isEqualTo("v");
-        assertProblem(server.put(KEY + "both", "x", "If-Match", "*"), 412, "does not exist");
+        assertVersionMismatch(server.put(KEY + "both", "x", "If-Match", "*"), 0);
         assertThat(etag(server.put(KEY + "both", "again", "If-None-Match", "*")))
                 .isEqualTo("\"3\"");
         // A directory that never had a value.
         server.publish("app", "pure/below", "v");
         assertThat(etag(server.put(KEY + "pure", "first", "If-None-Match", "*")))
                 .isEqualTo("\"1\"");
-        assertProblem(server.put(KEY + "pure", "x", "If-None-Match", "*"), 412, "version 1");
+        assertVersionMismatch(server.put(KEY + "pure", "x", "If-None-Match", "*"), 1);
     }
 
     @Test
@@ -440,17 +452,27 @@ class ConfigApiTest {
                         .header("Content-Type", "text/plain")
                         .PUT(BodyPublishers.ofByteArray(binary))),
                 400,
+                "bad-request",
                 "octet-stream");
     }
 
     @Test
     void unsupported_content_type_or_encoding_gets_415() {
         for (String type : List.of("application/x-www-form-urlencoded", "multipart/form-data; boundary=x")) {
-            assertProblem(server.put(KEY + "form", "a=b", "Content-Type", type), 415, "text/plain");
+            assertProblem(
+                    server.put(KEY + "form", "a=b", "Content-Type", type), 415, "unsupported-media-type", "text/plain");
         }
-        assertProblem(server.put(KEY + "form", "x", "Content-Type", "text/plain; charset=gbk"), 415, "UTF-8");
-        assertProblem(server.put(KEY + "form", "x", "Content-Encoding", "gzip"), 415, "Content-Encoding");
-        assertProblem(server.get(KEY + "form"), 404);
+        assertProblem(
+                server.put(KEY + "form", "x", "Content-Type", "text/plain; charset=gbk"),
+                415,
+                "unsupported-media-type",
+                "UTF-8");
+        assertProblem(
+                server.put(KEY + "form", "x", "Content-Encoding", "gzip"),
+                415,
+                "unsupported-media-type",
+                "Content-Encoding");
+        assertProblem(server.get(KEY + "form"), 404, "not-found");
         assertThat(server.put(KEY + "json", "{}", "Content-Type", "application/json")
                         .statusCode())
                 .isEqualTo(201);
@@ -463,10 +485,14 @@ class ConfigApiTest {
         String million = "ä".repeat(500_000);
         assertThat(server.put(KEY + "large", million).statusCode()).isEqualTo(201);
         assertThat(json(server.get(KEY + "large")).getString("value")).isEqualTo(million);
-        assertProblem(server.put(KEY + "large", million + "x"), 413, "1000000");
+        assertProblem(server.put(KEY + "large", million + "x"), 413, "too-large", "1000000");
         byte[] ten = new byte[10_000_000];
         Arrays.fill(ten, (byte) 'x');
-        assertProblem(server.send(server.request(KEY + "large").PUT(BodyPublishers.ofByteArray(ten))), 413, "1000000");
+        assertProblem(
+                server.send(server.request(KEY + "large").PUT(BodyPublishers.ofByteArray(ten))),
+                413,
+                "too-large",
+                "1000000");
         assertThat(json(server.get(KEY + "large")).getInteger("version")).isEqualTo(1);
     }
 
@@ -481,7 +507,7 @@ class ConfigApiTest {
         JsonObject fetched = json(server.get(KEY + "plain?consistency=linearizable"));
         assertThat(fetched.getString("value")).isEqualTo("zk again");
         assertThat(fetched.getInteger("version")).isEqualTo(3);
-        assertProblem(server.put(KEY + "plain", "x", "If-Match", "\"2\""), 412, "is at version 3");
+        assertVersionMismatch(server.put(KEY + "plain", "x", "If-Match", "\"2\""), 3);
     }
 
     @Test
@@ -494,10 +520,10 @@ class ConfigApiTest {
                 new Caller(List.of(), false),
                 null,
                 new Request.Create("/config/app/eph", bytes("x"), Acl.OPEN, CreateMode.EPHEMERAL)));
-        assertProblem(server.put(KEY + "eph/below", "x"), 409, "/config/app/eph", "ephemeral");
+        assertProblem(server.put(KEY + "eph/below", "x"), 409, "conflict", "/config/app/eph", "ephemeral");
         assertThat(json(server.get(KEY + "eph")).getString("author")).isEqualTo("session 0x99");
         server.submit(new Request.ExpireSession(0x99));
-        assertProblem(server.get(KEY + "eph?consistency=linearizable"), 404);
+        assertProblem(server.get(KEY + "eph?consistency=linearizable"), 404, "not-found");
         assertThat(json(server.get(APP + "/history/eph")).getJsonArray("revisions"))
                 .hasSize(2);
     }
@@ -515,7 +541,6 @@ class ConfigApiTest {
                 Acl.OPEN,
                 CreateMode.PERSISTENT));
         HttpResponse<String> rejected = server.put("/api/v1/namespaces/limited/keys/b", "1");
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(HttpTestServer.json(rejected).getString("detail")).contains("a quota under /zookeeper/quota");
+        assertProblem(rejected, 409, "conflict", "/zookeeper/quota");
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertChangedSince;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.http.HttpMethod;
@@ -71,7 +72,7 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
                 assertThat(response.body()).doesNotContain("hidden", "now version");
             }
         }
-        assertThat(post("errors/releases/2/undo", "{}", admin).body()).contains("'hidden' (now version 3)");
+        assertChangedSince(post("errors/releases/2/undo", "{}", admin), "hidden", 3);
     }
 
     @Test

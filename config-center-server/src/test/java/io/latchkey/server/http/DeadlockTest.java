@@ -141,7 +141,11 @@ class DeadlockTest {
             String waiting = awaitQueue("x", 2).get(1);
             assertThat(waiting).contains("-victim-lock-");
             server.submit(new Request.Delete("/locks/x/" + waiting, -1));
-            assertThatThrownBy(() -> waits.get(5, TimeUnit.MINUTES)).cause().hasMessageContaining("has been removed");
+            assertThatThrownBy(() -> waits.get(5, TimeUnit.MINUTES))
+                    .cause()
+                    .isInstanceOf(LockUnavailableException.class)
+                    .hasMessageContaining("removed")
+                    .hasMessageNotContaining("deadlock");
             held.ensureValid();
         }
     }

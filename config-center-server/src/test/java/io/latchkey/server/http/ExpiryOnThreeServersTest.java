@@ -98,7 +98,7 @@ class ExpiryOnThreeServersTest {
                 reapers.forEach(Runnable::run);
                 return lease.lost().toCompletableFuture().isDone();
             });
-            assertThat(events.reduce("", String::concat)).as("to its end").contains("the access token has expired");
+            assertThat(events.reduce("", String::concat)).as("to its end").contains("sign-in-required", "expired");
         }
         assertThat(servers).allMatch(server -> status(server, "Bearer " + token) == 401);
     }

@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -199,8 +200,7 @@ class ForcedReleaseTest {
         JsonObject requestBody = releaseRequest("e", "lock-0000000000", "x");
         for (HttpResponse<String> rejected : List.of(
                 server.post(ADDRESS, requestBody), server.post(ADDRESS, requestBody, "Latchkey-Author", "%20%09"))) {
-            assertThat(rejected.statusCode()).isEqualTo(400);
-            assertThat(json(rejected).getString("detail")).contains("send your name", "in the Latchkey-Author header");
+            assertProblem(rejected, 400, "bad-request", "Latchkey-Author");
         }
         assertThat(queue("e")).hasSize(1);
         assertThat(forceRelease(requestBody).statusCode()).isEqualTo(200);

@@ -68,8 +68,11 @@ class FormatApiTest {
     void malformed_value_is_stored_with_a_warning_by_default() {
         HttpResponse<String> written = put("old/keys/app.yaml", BROKEN);
         assertThat(written.statusCode()).isEqualTo(201);
-        assertThat(json(written).getJsonArray("warnings").getJsonObject(0).getString("message"))
-                .isEqualTo("'app.yaml' is not valid YAML: line 2, column 3: mapping values are not allowed here");
+        assertThat(json(written).getJsonArray("warnings").getJsonObject(0).getMap())
+                .containsEntry("key", "app.yaml")
+                .containsEntry("format", "yaml")
+                .containsEntry("line", 2)
+                .containsEntry("column", 3);
         assertThat(server.get(API + "old/keys/app.yaml?raw").body()).isEqualTo(BROKEN);
         assertThat(json(put("old/keys/app.yaml", "a: 1")).containsKey("warnings"))
                 .isFalse();

@@ -1,5 +1,6 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertChangedSince;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
@@ -101,8 +102,7 @@ class GrayTest {
 
             String promote = path("first", "/" + gray.getInteger("number") + "/promote");
             HttpResponse<String> rejected = server.post(promote, new JsonObject());
-            assertThat(rejected.statusCode()).as("11 came meanwhile").isEqualTo(409);
-            assertThat(rejected.body()).contains("changed-since", "'pool.max' (now version 2)", "force the promotion");
+            assertChangedSince(rejected, "pool.max", 2);
             JsonObject change = HttpTestServer.json(server.get(path("first", "/" + gray.getInteger("number"))))
                     .getJsonArray("changes")
                     .getJsonObject(1);

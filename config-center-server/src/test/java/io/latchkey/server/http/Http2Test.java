@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.bytes;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.support.HttpLimits;
@@ -116,8 +117,7 @@ class Http2Test {
                 EventStreamReader three = EventStreamReader.open(server, "app", "")) {
             assertThat(server.get("/livez").statusCode()).as("from the reserve").isEqualTo(200);
             HttpResponse<String> more = server.get("/api/v1/namespaces");
-            assertThat(more.statusCode()).isEqualTo(503);
-            assertThat(more.body()).contains("the limit of 3 concurrent requests is reached");
+            assertProblem(more, 503, "overloaded", "3 concurrent requests");
         }
         int status = 503;
         while (status == 503) { // until the server detects that the streams have ended

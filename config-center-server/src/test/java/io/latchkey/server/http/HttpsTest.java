@@ -1,5 +1,6 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.internal.session.SslContextFactory;
@@ -92,9 +93,8 @@ class HttpsTest {
                     .header("Content-Type", "application/json")
                     .POST(BodyPublishers.ofString("{}"))
                     .build();
-            assertThat(client.send(approve, BodyHandlers.ofString()).body())
-                    .as("whoever has its certificate would be two people")
-                    .contains("'robot' has no password, so it is a service account and cannot approve");
+            // Otherwise a user who has the certificate could approve their own draft.
+            assertProblem(client.send(approve, BodyHandlers.ofString()), 409, "conflict", "'robot'", "service account");
             String ann = new JsonObject()
                     .put("user", "ann")
                     .put("password", PASSWORD)

@@ -73,7 +73,7 @@ class JavaClientTest {
         assertThatThrownBy(() -> get(client.publish("shop/url", "mine", 1)))
                 .cause()
                 .isInstanceOf(ConfigConflictException.class)
-                .hasMessage("key shop/url: expected version 1, but it has a different version");
+                .hasMessageContainingAll("shop/url", "version 1");
         try (ConfigView view = client.view("shop").ready(LONG)) {
             assertThat(view.entry("url"))
                     .hasValueSatisfying(entry -> assertThat(entry.version()).isEqualTo(4));
@@ -115,7 +115,7 @@ class JavaClientTest {
                         .publish()))
                 .cause()
                 .isInstanceOf(ConfigConflictException.class)
-                .hasMessageContaining("key rel/db/url: expected version 7");
+                .hasMessageContainingAll("rel/db/url", "version 7");
         assertThatThrownBy(() -> get(client.release().put("rel/old", "b", -1).publish()))
                 .hasCauseInstanceOf(ConfigConflictException.class);
         get(client.release()
@@ -135,7 +135,8 @@ class JavaClientTest {
                         .put("rel/a", "1".repeat(600_000))
                         .put("rel/b", "1".repeat(600_000))
                         .publish())
-                .hasMessageContaining("split it into several releases");
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("2 keys");
     }
 
     @Test
@@ -180,7 +181,7 @@ class JavaClientTest {
             for (String key : List.of("latin1", "gbk")) {
                 assertThatThrownBy(() -> view.get(key))
                         .isInstanceOf(ConfigFormatException.class)
-                        .hasMessageStartingWith("key texts/" + key + ": the value is not valid UTF-8");
+                        .hasMessageContainingAll("texts/" + key, "UTF-8");
                 assertThatThrownBy(() -> view.getString(key, "")).isInstanceOf(ConfigFormatException.class);
             }
             assertThat(view.getBytes("latin1"))

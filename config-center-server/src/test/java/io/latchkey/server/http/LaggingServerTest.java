@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.MemoryBudget;
@@ -52,8 +53,7 @@ class LaggingServerTest {
             JsonObject older = new JsonObject().put("role", "FOLLOWING").put("serving", true);
             for (int i = 0; i < 2; i++) {
                 HttpResponse<String> early = createRoot(server);
-                assertThat(early.statusCode()).isEqualTo(409);
-                assertThat(json(early).getString("detail")).contains("start or upgrade server 2");
+                assertProblem(early, 409, "conflict", "server 2");
                 server.receiveStatus(2, older); // the first attempt had no status from server 2
             }
             server.receiveStatus(2, older.copy().put("users", true));

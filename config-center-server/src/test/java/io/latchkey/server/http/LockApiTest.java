@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.LeaderElection;
@@ -115,11 +116,6 @@ class LockApiTest {
         return held(response.orTimeout(5, TimeUnit.MINUTES).join());
     }
 
-    private static void assertRejected(HttpResponse<String> response, int status, String type) {
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(json(response).getString("type")).isEqualTo("urn:latchkey:problem:" + type);
-    }
-
     private static void awaitTree(Predicate<DataTree> condition) throws TimeoutException {
         Waiting.until("the tree is as it should become", () -> condition.test(server.tree()));
     }
@@ -164,7 +160,7 @@ class LockApiTest {
         assertThat(held(server.post("/api/v1/locks/release?lock=by%2Fquery", release))
                         .getBoolean("released"))
                 .isTrue();
-        assertRejected(server.post("/api/v1/locks/acquire", withLease(lease)), 400, "bad-request");
+        assertProblem(server.post("/api/v1/locks/acquire", withLease(lease)), 400, "bad-request");
     }
 
     @Test
@@ -175,7 +171,7 @@ class LockApiTest {
         String other = lease();
         long before = server.tree().zxid();
         HttpResponse<String> response = acquire("tried", withLease(other));
-        assertRejected(response, 409, "held");
+        assertProblem(response, 409, "held");
         assertThat(json(response).getJsonObject("holder").getString("owner")).isEqualTo("first");
         assertThat(json(response).getInteger("waiting")).isZero();
         assertThat(server.tree().zxid()).isEqualTo(before);
@@ -186,7 +182,7 @@ class LockApiTest {
     void timed_out_wait_leaves_no_queue_entry() {
         held(acquire("late", withLease(lease())));
         HttpResponse<String> response = acquire("late", withLease(lease()).put("waitMs", 50));
-        assertRejected(response, 409, "held");
+        assertProblem(response, 409, "held");
         assertThat(queued(server.tree(), "late")).isEqualTo(1);
     }
 
@@ -198,7 +194,7 @@ class LockApiTest {
                 acquiring("handed", withLease(lease(SHORT_MS)).put("waitMs", LONG_MS));
         awaitTree(tree -> queued(tree, "handed") == 2);
         // Waits longer than the TTL of the waiting lease.
-        assertRejected(acquire("handed", withLease(lease()).put("waitMs", SHORT_MS * 3 / 2)), 409, "held");
+        assertProblem(acquire("handed", withLease(lease()).put("waitMs", SHORT_MS * 3 / 2)), 409, "held");
         assertThat(second).isNotDone();
         held(release("handed", first, hold.getString("token")));
         assertThat(token(join(second))).isGreaterThan(token(hold));
@@ -211,10 +207,10 @@ class LockApiTest {
         JsonObject hold = held(acquire("expiring", withLease(expiring)));
         JsonObject next = held(acquire("expiring", withLease(lease()).put("waitMs", LONG_MS)));
         assertThat(token(next)).isGreaterThan(token(hold));
-        assertRejected(server.put(LEASES + "/" + expiring + "/keep-alive", ""), 410, "lease-gone");
-        assertRejected(server.get(LEASES + "/" + expiring), 410, "lease-gone");
-        assertRejected(acquire("other", withLease(expiring)), 410, "lease-gone");
-        assertRejected(release("expiring", expiring, hold.getString("token")), 410, "lease-gone");
+        assertProblem(server.put(LEASES + "/" + expiring + "/keep-alive", ""), 410, "lease-gone");
+        assertProblem(server.get(LEASES + "/" + expiring), 410, "lease-gone");
+        assertProblem(acquire("other", withLease(expiring)), 410, "lease-gone");
+        assertProblem(release("expiring", expiring, hold.getString("token")), 410, "lease-gone");
     }
 
     @Test
@@ -260,8 +256,8 @@ class LockApiTest {
                 .isEqualTo(hold.getString("token"));
         assertThat(queued(server.tree(), "once")).isEqualTo(1);
         // The same attempt ID with another lease is a different attempt.
-        assertRejected(acquire("once", withLease(lease()).put("attempt", "job-7/1")), 409, "held");
-        assertRejected(acquire("once", requestBody.copy().put("attempt", "job-7/2")), 409, "held");
+        assertProblem(acquire("once", withLease(lease()).put("attempt", "job-7/1")), 409, "held");
+        assertProblem(acquire("once", requestBody.copy().put("attempt", "job-7/2")), 409, "held");
     }
 
     @Test
@@ -272,9 +268,9 @@ class LockApiTest {
         assertThat(held(release("given", lease, first)).getBoolean("released")).isTrue();
         assertThat(held(release("given", lease, first)).getBoolean("released")).isFalse();
         String second = held(acquire("given", withLease(lease))).getString("token");
-        assertRejected(release("given", lease, first), 409, "wrong-token");
-        assertRejected(release("given", lease(), second), 409, "wrong-token");
-        assertRejected(release("given", lease, Long.toString(Long.MAX_VALUE)), 409, "wrong-token");
+        assertProblem(release("given", lease, first), 409, "wrong-token");
+        assertProblem(release("given", lease(), second), 409, "wrong-token");
+        assertProblem(release("given", lease, Long.toString(Long.MAX_VALUE)), 409, "wrong-token");
         assertThat(held(release("elsewhere", lease, second)).getBoolean("released"))
                 .isFalse();
         assertThat(queued(server.tree(), "given")).isEqualTo(1);
@@ -289,15 +285,15 @@ class LockApiTest {
         assertThat(server.delete(LEASES + "/" + lease).statusCode()).isEqualTo(204);
         held(acquire("all/1", withLease(lease())));
         held(acquire("all/2", withLease(lease())));
-        assertRejected(server.delete(LEASES + "/" + lease), 410, "lease-gone");
+        assertProblem(server.delete(LEASES + "/" + lease), 410, "lease-gone");
     }
 
     @Test
     void lease_id_with_a_wrong_password_gets_410() {
         String lease = lease();
         String forged = lease.substring(0, 20) + (lease.charAt(20) == 'A' ? 'B' : 'A') + lease.substring(21);
-        assertRejected(acquire("forged", withLease(forged)), 410, "lease-gone");
-        assertRejected(server.delete(LEASES + "/" + forged), 410, "lease-gone");
+        assertProblem(acquire("forged", withLease(forged)), 410, "lease-gone");
+        assertProblem(server.delete(LEASES + "/" + forged), 410, "lease-gone");
         assertThat(server.put(LEASES + "/" + lease + "/keep-alive", "").statusCode())
                 .isEqualTo(200);
     }
@@ -312,7 +308,7 @@ class LockApiTest {
         CompletableFuture<HttpResponse<String>> writer =
                 acquiring("shared", withLease(lease()).put("waitMs", LONG_MS));
         awaitTree(tree -> queued(tree, "shared") == 3);
-        assertRejected(acquire("shared", withLease(lease()).put("shared", true)), 409, "held");
+        assertProblem(acquire("shared", withLease(lease()).put("shared", true)), 409, "held");
         held(release("shared", a, first.getString("token")));
         assertThat(writer).isNotDone();
         held(release("shared", b, second.getString("token")));
@@ -362,7 +358,7 @@ class LockApiTest {
             return node != null && node.stat().version() == 1; // adopted by the retry
         });
         // Waits longer than the grace period of the disconnected request.
-        assertRejected(
+        assertProblem(
                 acquire("back", withLease(lease()).put("waitMs", PendingLockRequest.RECONNECT_GRACE_MS + 2_000)),
                 409,
                 "held");
@@ -380,7 +376,7 @@ class LockApiTest {
                 latch.start();
                 latch.await();
                 HttpResponse<String> response = server.post(campaign, withLease(lease()));
-                assertRejected(response, 409, "conflict");
+                assertProblem(response, 409, "conflict");
                 assertThat(response.body()).contains("Curator LeaderLatch");
             }
         }
@@ -406,7 +402,7 @@ class LockApiTest {
             held(server.post("/api/v1/elections/resign?election=scheduler", resign));
             Leadership term = next.get(5, TimeUnit.MINUTES);
             assertThat(term.epoch().zxid()).isGreaterThan(token(http));
-            assertRejected(server.post(campaign, withLease(lease)), 409, "held");
+            assertProblem(server.post(campaign, withLease(lease)), 409, "held");
         }
         assertThat(queued(server.tree(), "scheduler"))
                 .as("no lock of that name")
@@ -456,7 +452,7 @@ class LockApiTest {
             }
             awaitTree(tree -> queued(tree, "crowd") == StandaloneHttpServer.WAITS_MAX + 1);
             HttpResponse<String> response = acquire(limited, "another", withLease(holder));
-            assertRejected(response, 503, "overloaded");
+            assertProblem(response, 503, "overloaded");
             assertThat(response.headers().firstValue("Retry-After")).isPresent();
             held(release("crowd", holder, token));
             for (String lease : leases) {
@@ -512,19 +508,18 @@ class LockApiTest {
         assertBadRequest(server.get(LEASES + "/x"), "invalid lease ID");
         for (String name :
                 List.of("a%2F..%2Fb", "lock-0000000001", "a/..", "%00", "a".repeat(513), "a/".repeat(32) + "a")) {
-            assertRejected(acquire(name, withLease(lease)), 400, "bad-name");
+            assertProblem(acquire(name, withLease(lease)), 400, "bad-name");
         }
-        assertRejected(acquire("wrong", withLease(lease).put("owner", "x".repeat(5_000))), 413, "too-large");
+        assertProblem(acquire("wrong", withLease(lease).put("owner", "x".repeat(5_000))), 413, "too-large");
         assertThat(server.put(LEASES + "/" + lease + "/keep-alive", "").statusCode())
                 .isEqualTo(200);
-        assertRejected(
+        assertProblem(
                 server.send(server.request(LEASES).POST(HttpTestServer.body("{}"))), 415, "unsupported-media-type");
         assertThat(server.put("/api/v1/locks/acquire/wrong", "").statusCode()).isEqualTo(405);
         assertThat(queued(server.tree(), "wrong")).isZero();
     }
 
     private static void assertBadRequest(HttpResponse<String> response, String message) {
-        assertRejected(response, 400, "bad-request");
-        assertThat(json(response).getString("detail")).contains(message);
+        assertProblem(response, 400, "bad-request", message);
     }
 }

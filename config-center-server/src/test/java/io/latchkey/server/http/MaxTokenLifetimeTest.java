@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.settings.Setting;
@@ -45,8 +46,7 @@ class MaxTokenLifetimeTest extends AuthenticatedServerTestBase {
         for (JsonObject requestBody :
                 List.of(viewer().put("expiresInMs", 61 * DAY_MS), viewer().put("neverExpires", true))) {
             HttpResponse<String> rejected = createToken(requestBody);
-            assertThat(rejected.statusCode()).isEqualTo(409);
-            assertThat(json(rejected).getString("detail")).contains("must not exceed 60 days", "http.tokenDaysMax");
+            assertProblem(rejected, 409, "conflict", "60 days", "http.tokenDaysMax");
         }
     }
 

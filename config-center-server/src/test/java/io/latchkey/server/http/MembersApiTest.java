@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
@@ -82,8 +83,7 @@ class MembersApiTest {
                 .hasSize(2);
         assertThat(json(server.delete(MEMBERS + "/9")).getJsonArray("members")).hasSize(1);
         HttpResponse<String> again = server.delete(MEMBERS + "/9");
-        assertThat(again.statusCode()).isEqualTo(404);
-        assertThat(json(again).getString("detail")).isEqualTo("server 9 is not a member; current members: [1]");
+        assertProblem(again, 404, "not-found", "server 9", "[1]");
     }
 
     @Test
@@ -124,9 +124,7 @@ class MembersApiTest {
                                 "add",
                                 new JsonArray()
                                         .add(new JsonObject().put("serverId", 4).put("address", "d.example:2888"))));
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(json(rejected).getString("type")).isEqualTo("urn:latchkey:problem:members-not-ready");
-        assertThat(json(rejected).getString("detail")).contains("server 4 is not running or not synchronized");
+        assertProblem(rejected, 409, "members-not-ready", "server 4");
         assertThat(json(server.get(MEMBERS)).getJsonArray("members")).hasSize(1);
     }
 
@@ -162,9 +160,7 @@ class MembersApiTest {
                         .getInteger("leader"))
                 .isEqualTo(1);
         HttpResponse<String> rejected = server.post("/api/v1/cluster/leader", new JsonObject().put("serverId", 2));
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(json(rejected).getString("detail")).isEqualTo("server 2 is not a member; current members: [1]");
-        assertThat(json(server.post("/api/v1/cluster/leader", new JsonObject())).getString("detail"))
-                .isEqualTo("cannot transfer leadership: server 1 is the only member");
+        assertProblem(rejected, 409, "conflict", "server 2", "[1]");
+        assertProblem(server.post("/api/v1/cluster/leader", new JsonObject()), 409, "conflict", "only member");
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
@@ -86,8 +87,7 @@ class NamespaceQuotaTest {
         int keys = fill(14);
         assertThat(keys).isEqualTo(19);
         HttpResponse<String> rejected = put(keys);
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(rejected.body()).contains("half of the data limit", "latchkey namespace");
+        assertProblem(rejected, 409, "conflict", "memory limit", "latchkey namespace");
         Request.Create create =
                 new Request.Create("/config/wild/z", HttpTestServer.bytes(VALUE), Acl.OPEN, CreateMode.PERSISTENT);
         assertThat(server.submit(Submission.ofServer(create))).isEqualTo(new Result.Failed(ErrorCode.QUOTA_EXCEEDED));

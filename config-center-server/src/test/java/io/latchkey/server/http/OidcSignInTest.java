@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.nimbusds.jose.JOSEException;
@@ -259,8 +260,7 @@ class OidcSignInTest {
     @Test
     @Tag("access-16")
     void unmapped_group_wrong_audience_and_wrong_signature_are_rejected() {
-        assertThat(json(signIn("cem", "sales", CLIENT, key)).getString("detail"))
-                .contains("not in any group");
+        assertProblem(signIn("cem", "sales", CLIENT, key), 401, "sign-in-required", "http.oidcRoles");
         assertThat(json(signIn("ben", "dev", "another", key)).getString("detail"))
                 .contains("failed validation");
         assertThat(json(signIn("ben", "dev", CLIENT, foreign)).getString("detail"))
@@ -311,8 +311,7 @@ class OidcSignInTest {
         assertThat(put("off", roles("viewer").put("disabled", true)).statusCode())
                 .isEqualTo(200);
         HttpResponse<String> rejected = signIn("off", "dev", CLIENT, key);
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(json(rejected).getString("detail")).contains("the disabled user 'off' may be the same person");
+        assertProblem(rejected, 409, "conflict", "disabled", "'off'");
     }
 
     @Test
@@ -320,8 +319,7 @@ class OidcSignInTest {
         assertThat(name("gia", "gia")).isEqualTo("gia");
         for (JsonObject requestBody : List.of(roles("admin"), new JsonObject().put("password", PASSWORD))) {
             HttpResponse<String> rejected = put("gia", requestBody);
-            assertThat(rejected.statusCode()).isEqualTo(409);
-            assertThat(json(rejected).getString("detail")).contains("'gia' is an SSO user of " + issuer);
+            assertProblem(rejected, 409, "conflict", "'gia'", issuer);
         }
         JsonObject disabled = json(put("gia", roles("editor").put("disabled", true)));
         assertThat(disabled.getString("provider")).isEqualTo(issuer);
@@ -357,8 +355,7 @@ class OidcSignInTest {
             }
         }
         HttpResponse<String> rejected = signIn("kim", "dev", CLIENT, key, builder -> builder.subject("kim"));
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(json(rejected).getString("detail")).contains("the disabled user 'kim' may be the same person");
+        assertProblem(rejected, 409, "conflict", "disabled", "'kim'");
     }
 
     /** A server of the previous release drops the fields that it does not support when it writes a user. */

@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.security.oidc.FakeOidcProvider;
@@ -104,8 +105,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         assertThat(draft(browser, "999").statusCode()).isEqualTo(201);
 
         HttpResponse<String> rejected = approve(ivy);
-        assertThat(rejected.statusCode()).isEqualTo(409);
-        assertThat(json(rejected).getString("detail")).contains("(" + ivyOidc + " is the same person as you");
+        assertProblem(rejected, 409, "review-needed", ivyOidc);
         assertThat(approve(joe).statusCode()).isEqualTo(200);
 
         assertThat(user("joe", sameAs(ivyOidc)).getJsonArray("samePerson")).containsExactly("ivy", ivyOidc);
@@ -114,9 +114,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         user("joe", sameAs(null));
         user("ann", sameAs("joe"));
         HttpResponse<String> selfUnlink = put(USERS + "ann", sameAs("ann"), admin);
-        assertThat(selfUnlink.statusCode()).as("nobody parts from himself").isEqualTo(409);
-        assertThat(json(selfUnlink).getString("detail"))
-                .contains("ann and joe are your own accounts", "another administrator");
+        assertProblem(selfUnlink, 409, "conflict", "ann and joe");
         assertThat(put(USERS + "ann", sameAs(null), "Bearer " + KEY).statusCode())
                 .isEqualTo(200);
         assertThat(get("/api/v1/access/audit?who=ann", admin).body())

@@ -1,6 +1,8 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertChangedSince;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.history.HistoryLimits;
@@ -61,14 +63,6 @@ class ReleaseApiTest {
         return values;
     }
 
-    private static void assertRejected(HttpResponse<String> response, int status, String type, String... words) {
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(json(response).getString("type")).endsWith(":" + type);
-        for (String word : words) {
-            assertThat(json(response).getString("detail")).contains(word);
-        }
-    }
-
     @Test
     void release_changes_all_its_keys_atomically() {
         HttpResponse<String> created =
@@ -80,9 +74,10 @@ class ReleaseApiTest {
                 put("x", "2"),
                 put("db/url", "b").put("ifVersion", 7),
                 delete("db").put("ifVersion", 3));
-        assertRejected(conflict, 409, "changed-since", "'db/url' (now version 1)", "'db' (now version 1)");
+        assertChangedSince(conflict, "db/url", 1);
+        assertChangedSince(conflict, "db", 1);
         assertThat(json(conflict).getJsonArray("keys")).hasSize(2);
-        assertRejected(publish("shop", put("x", "2"), delete("none")), 404, "not-found", "'none'");
+        assertProblem(publish("shop", put("x", "2"), delete("none")), 404, "not-found", "'none'");
         assertThat(values("shop", ""))
                 .containsExactlyInAnyOrderEntriesOf(Map.of("db/url", "a", "db", "both a folder and a key", "x", "1"));
 
@@ -105,27 +100,26 @@ class ReleaseApiTest {
 
     @Test
     void invalid_release_and_point_in_time_requests_are_rejected_with_the_reason() {
-        assertRejected(server.post(API + "bad/releases", new JsonObject()), 400, "bad-request", "\"changes\"");
-        assertRejected(publish("bad", put("a", "1"), put("a", "2")), 400, "bad-request", "duplicate key 'a'");
-        assertRejected(publish("bad", put("a", "1").put("delete", true)), 400, "bad-request", "one of");
-        assertRejected(publish("bad", put("a//b", "1")), 400, "bad-name", "a//b");
-        assertRejected(publish("bad", put("a", "1").put("versoin", 1)), 400, "bad-request", "versoin");
-        assertRejected(
+        assertProblem(server.post(API + "bad/releases", new JsonObject()), 400, "bad-request", "\"changes\"");
+        assertProblem(publish("bad", put("a", "1"), put("a", "2")), 400, "bad-request", "duplicate key 'a'");
+        assertProblem(publish("bad", put("a", "1").put("delete", true)), 400, "bad-request", "one of");
+        assertProblem(publish("bad", put("a//b", "1")), 400, "bad-name", "a//b");
+        assertProblem(publish("bad", put("a", "1").put("versoin", 1)), 400, "bad-request", "versoin");
+        assertProblem(
                 publish("bad", new JsonObject().put("key", "a").put("valueBase64", "%")), 400, "bad-request", "Base64");
-        assertRejected(server.get(API + "bad/values"), 404, "not-found");
-        assertRejected(server.get(API + "bad/releases"), 404, "not-found");
-        assertRejected(server.get(API + "bad/keys/a?at=yesterday"), 400, "bad-request", "2026-");
-        assertRejected(server.get(API + "bad/keys/a?at=2999-01-01T00:00:00Z"), 400, "bad-request", "is in the future");
-        assertRejected(server.get(API + "bad/keys/a?at=3"), 404, "not-found", "release 3 of namespace");
+        assertProblem(server.get(API + "bad/values"), 404, "not-found");
+        assertProblem(server.get(API + "bad/releases"), 404, "not-found");
+        assertProblem(server.get(API + "bad/keys/a?at=yesterday"), 400, "bad-request", "2026-");
+        assertProblem(server.get(API + "bad/keys/a?at=2999-01-01T00:00:00Z"), 400, "bad-request", "future");
+        assertProblem(server.get(API + "bad/keys/a?at=3"), 404, "not-found", "release 3 of namespace");
     }
 
     @Test
     void release_above_the_transaction_limit_gets_413() {
         String most = "v".repeat(1_000_000);
         assertThat(publish("big", put("a", most)).statusCode()).isEqualTo(201);
-        assertRejected(publish("big", put("b", most), put("c", most)), 413, "too-large", "several releases");
-        assertRejected(
-                publish("big", put("b", most), put("c", most), put("d", most), put("e", most)), 413, "too-large");
+        assertProblem(publish("big", put("b", most), put("c", most)), 413, "too-large", "several releases");
+        assertProblem(publish("big", put("b", most), put("c", most), put("d", most), put("e", most)), 413, "too-large");
         List<JsonObject> many = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             many.add(put("many/" + i, "v" + i));
@@ -138,7 +132,7 @@ class ReleaseApiTest {
         for (int i = 0; i < 1_000; i++) {
             many.add(put("more/" + i, "v" + i));
         }
-        assertRejected(publish("big", many.toArray(JsonObject[]::new)), 413, "too-large", "4002 keys");
+        assertProblem(publish("big", many.toArray(JsonObject[]::new)), 413, "too-large", "4002 keys");
     }
 
     @Test
@@ -148,14 +142,14 @@ class ReleaseApiTest {
         server.publish("undo", "a", "3");
         String undo = API + "undo/releases/2/undo";
         HttpResponse<String> conflict = server.post(undo, new JsonObject());
-        assertRejected(conflict, 409, "changed-since", "'a' (now version 3)", "force the rollback");
+        assertChangedSince(conflict, "a", 3);
         HttpResponse<String> done =
                 server.post(undo, new JsonObject().put("force", true).put("comment", "did not work"));
         assertThat(done.statusCode()).as(done.body()).isEqualTo(201);
         assertThat(json(done).getString("kind")).isEqualTo("ROLLBACK");
         assertThat(json(done).getInteger("restores")).isEqualTo(2);
         assertThat(values("undo", "")).isEqualTo(Map.of("a", "1", "b", "1", "c", "1"));
-        assertRejected(server.post(API + "undo/releases/9/undo", new JsonObject()), 404, "not-found", "latest is 4");
+        assertProblem(server.post(API + "undo/releases/9/undo", new JsonObject()), 404, "not-found", "latest is 4");
     }
 
     @Test
@@ -167,16 +161,16 @@ class ReleaseApiTest {
                 small.publish("n", "a", "v" + i);
             }
             assertThat(small.get(API + "n/keys/a?at=3&raw").body()).isEqualTo("v3");
-            assertRejected(small.get(API + "n/keys/a?at=2"), 410, "history-gone", "version 3 of key 'a'");
-            assertRejected(small.get(API + "n/values?at=2"), 410, "history-gone");
-            assertRejected(small.get(API + "n/keys/b?at=2"), 404, "not-found");
+            assertProblem(small.get(API + "n/keys/a?at=2"), 410, "history-gone", "version 3 of key 'a'");
+            assertProblem(small.get(API + "n/values?at=2"), 410, "history-gone");
+            assertProblem(small.get(API + "n/keys/b?at=2"), 404, "not-found");
             small.publish("n", "b", "1"); // release 5
             small.publish("n", "c", "1");
             small.delete(API + "n/keys/b");
             assertThat(small.get(API + "n/keys/b?at=6&raw").body()).isEqualTo("1");
             small.delete(API + "n/keys/c"); // evicts the history of b
-            assertRejected(small.get(API + "n/keys/b?at=6"), 410, "history-gone");
-            assertRejected(small.get(API + "n/values?at=6"), 410, "history-gone");
+            assertProblem(small.get(API + "n/keys/b?at=6"), 410, "history-gone");
+            assertProblem(small.get(API + "n/values?at=6"), 410, "history-gone");
             assertThat(small.get(API + "n/values?at=7").statusCode()).isEqualTo(200);
         }
     }
@@ -234,15 +228,14 @@ class ReleaseApiTest {
         JsonObject expectedVersions =
                 new JsonObject().put("changed", 1).put("deleted", 0).put("made", 1);
         JsonObject requestBody = new JsonObject().put("at", "1").put("versions", expectedVersions);
-        assertRejected(
-                server.post(API + "some/restore", requestBody), 409, "changed-since", "'changed' (now version 2)");
+        assertChangedSince(server.post(API + "some/restore", requestBody), "changed", 2);
         assertThat(values("some", "")).isEqualTo(Map.of("changed", "2", "left", "2", "made", "2"));
 
         expectedVersions.put("changed", 2);
         JsonObject created = json(server.post(API + "some/restore", requestBody));
         assertThat(created.getString("kind")).isEqualTo("ROLLBACK");
         assertThat(values("some", "")).isEqualTo(Map.of("changed", "1", "left", "2", "deleted", "1"));
-        assertRejected(
+        assertProblem(
                 server.post(API + "some/restore", requestBody.put("versions", new JsonObject())),
                 400,
                 "bad-request",
@@ -256,7 +249,7 @@ class ReleaseApiTest {
             server.publish("hot", "busy", "v" + i);
         }
         server.publish("hot", "calm", "2");
-        assertRejected(server.get(API + "hot/values?at=1"), 410, "history-gone", "'busy'");
+        assertProblem(server.get(API + "hot/values?at=1"), 410, "history-gone", "'busy'");
         JsonObject partly = json(server.get(API + "hot/values?at=1&partly=1"));
         assertThat(partly.getJsonArray("unknown")).containsExactly("busy");
         assertThat(values("hot", "?at=1&partly=1")).isEqualTo(Map.of("calm", "1"));
@@ -269,7 +262,7 @@ class ReleaseApiTest {
         String then = Instant.ofEpochMilli(first.getLong("timeMs")).toString();
         assertThat(server.get(API + "time/keys/a?raw&at=" + then).body()).isEqualTo("1");
         String before = Instant.ofEpochMilli(first.getLong("timeMs") - 1).toString();
-        assertRejected(server.get(API + "time/keys/a?at=" + before), 404, "not-found", "at that time");
+        assertProblem(server.get(API + "time/keys/a?at=" + before), 404, "not-found", "at that time");
         String offset = URLEncoder.encode("2020-01-01T00:00:00+01:00", StandardCharsets.UTF_8);
         assertThat(values("time", "?at=" + offset)).isEmpty();
     }

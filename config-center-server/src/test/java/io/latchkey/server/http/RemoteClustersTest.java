@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
@@ -132,8 +133,7 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
     @Test
     void unreachable_remote_cluster_gets_502_with_its_name() {
         HttpResponse<String> response = home.get("/api/v1/clusters/gone/namespaces");
-        assertThat(response.statusCode()).isEqualTo(502);
-        assertThat(json(response).getString("title")).isEqualTo("No response from gone");
-        assertThat(json(response).getString("detail")).contains("is not responding", "http.otherClusters");
+        assertProblem(response, 502, "cluster-unreachable", "http.otherClusters");
+        assertThat(json(response).getString("cluster")).isEqualTo("gone");
     }
 }

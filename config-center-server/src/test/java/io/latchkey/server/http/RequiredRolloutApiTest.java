@@ -1,6 +1,6 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.HttpTestClient.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigView;
@@ -23,8 +23,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
     }
 
     private static void assertRequiresRollout(HttpResponse<String> response) {
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(409);
-        assertThat(json(response).getString("type")).endsWith("rollout-required");
+        assertProblem(response, 409, "rollout-required");
     }
 
     @Test
@@ -40,7 +39,11 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
         assertRequiresRollout(send("prod/gray", CHANGE + ", 'percent': 99"));
         assertRequiresRollout(send("prod/gray/1/promote", ""));
         assertRequiresRollout(start("prod", "'steps': [], " + at(Duration.ofDays(1))));
-        rejected(put("/api/v1/tree?path=/config/prod/new", body("'value': '2'"), admin), 403, "rollout requirement");
+        assertProblem(
+                put("/api/v1/tree?path=/config/prod/new", body("'value': '2'"), admin),
+                403,
+                "not-allowed",
+                "rollout requirement");
         assertThat(ok(send("prod/releases", CHANGE + ", 'dryRun': true")).getBoolean("rolloutNeeded"))
                 .isTrue();
         assertThat(read("prod/keys/max").getString("value")).isEqualTo("0");
@@ -78,8 +81,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
         if (error == null) {
             ok(response);
         } else {
-            assertRequiresRollout(response);
-            rejected(response, 409, error);
+            assertProblem(response, 409, "rollout-required", error);
         }
     }
 
@@ -91,8 +93,8 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
         ok(post(API + "urgent/rollouts", body(CHANGE), wendy));
 
         assertRequiresRollout(post(API + "urgent/rollouts/1/promote", body(""), wendy));
-        rejected(post(API + "urgent/rollouts/1/promote", body(OVERRIDE), wendy), 403, "administer");
-        rejected(send("urgent/rollouts/1/promote", "'override': true"), 400, "reason");
+        assertProblem(post(API + "urgent/rollouts/1/promote", body(OVERRIDE), wendy), 403, "not-allowed", "administer");
+        assertProblem(send("urgent/rollouts/1/promote", "'override': true"), 400, "bad-request", "reason");
         JsonObject promoted = ok(send("urgent/rollouts/1/promote", OVERRIDE));
 
         assertThat(read("urgent/releases/" + promoted.getInteger("release")).getString("overriddenBy"))
@@ -111,10 +113,10 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
             ok(send(namespace + "/gray", CHANGE + ", 'percent': 1, " + OVERRIDE));
             settings(namespace, "'review': true, 'rolloutRequired': true");
 
-            rejected(
+            assertProblem(
                     send(namespace + "/gray/1/promote", ""),
                     409,
-                    controls.get(1).equals("review") ? "requires review" : "requires a rollout");
+                    controls.get(1).equals("review") ? "review-needed" : "rollout-required");
         }
     }
 
@@ -124,7 +126,8 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
         String dora = createUserWithRules("dora", "read signed/", "write signed/");
         settings("signed", "'review': true, 'rolloutRequired': true, 'rolloutPlan': {'steps': ['2']}");
         ok(server.put(API + "signed/drafts/max", "2", "Authorization", dora));
-        rejected(post(API + "signed/releases", body("'drafts': true"), dora), 409, "not approved");
+        assertProblem(
+                post(API + "signed/releases", body("'drafts': true"), dora), 409, "review-needed", "not approved");
         ok(send("signed/approvals", "'drafts': [{'key': 'max', 'version': 1}]"));
 
         assertRequiresRollout(post(API + "signed/releases", body("'drafts': true, 'rollout': false"), dora));

@@ -1,5 +1,7 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertChangedSince;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
@@ -30,7 +32,7 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         ok(send("atomic/drafts", "'changes': [{'key': 'min', 'value': '9'}]"));
         JsonObject single = read("atomic/drafts/min");
 
-        rejected(send("atomic/drafts", TWO), 409, "'min'");
+        assertProblem(send("atomic/drafts", TWO), 409, "changed-since", "'min'");
         assertThat(objects(read("atomic/drafts"), "drafts")).hasSize(1);
         ok(send("atomic/drafts", TWO + ", 'versions': {'min': " + single.getInteger("version") + "}"));
 
@@ -42,8 +44,9 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         assertThat(objects(ok(get("/api/v1/attention?namespace=atomic", admin)), "reviews"))
                 .map(each -> each.getInteger("drafts"))
                 .containsExactly(2);
-        rejected(send("atomic/drafts", TWO + ", 'plan': 5"), 400, "must be an object");
-        rejected(send("atomic/drafts", TWO + ", 'plan': {}, 'first': {}"), 400, "mutually exclusive");
+        assertProblem(send("atomic/drafts", TWO + ", 'plan': 5"), 400, "bad-request", "must be an object");
+        assertProblem(
+                send("atomic/drafts", TWO + ", 'plan': {}, 'first': {}"), 400, "bad-request", "mutually exclusive");
     }
 
     @Test
@@ -68,12 +71,16 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         ok(post(API + "no/drafts", body(TWO), ben));
         ok(send("no/approvals", seen("no")));
 
-        rejected(send("no/declines", seen("no") + ", 'comment': ' '"), 400, "requires a reason");
-        rejected(post(API + "no/declines", body(seen("no") + ", 'comment': 'x'"), ben), 409, "your own draft");
+        assertProblem(send("no/declines", seen("no") + ", 'comment': ' '"), 400, "bad-request", "reason");
+        assertProblem(
+                post(API + "no/declines", body(seen("no") + ", 'comment': 'x'"), ben),
+                409,
+                "review-needed",
+                "your own draft");
         ok(send("no/declines", seen("no") + ", 'comment': 'too high'"));
 
         assertThat(draft("no", ben).getJsonObject("declined")).isEqualTo(body("'by': 'ann', 'comment': 'too high'"));
-        rejected(send("no/releases", "'drafts': ['max']"), 409, "not approved");
+        assertProblem(send("no/releases", "'drafts': ['max']"), 409, "review-needed", "not approved");
         assertThat(objects(ok(get("/api/v1/access/audit?limit=1", admin)), "records")
                         .get(0)
                         .getString("target"))
@@ -87,10 +94,11 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         createReviewed("back");
         String body = "'version': 1, 'override': true, 'comment': 'outage'";
 
-        rejected(send("back/rollback/max", "'version': 1"), 409, "requires review");
-        rejected(
+        assertProblem(send("back/rollback/max", "'version': 1"), 409, "review-needed");
+        assertProblem(
                 post(API + "back/rollback/max", body(body), createUserWithRules("dev", "write back/")),
                 403,
+                "not-allowed",
                 "administer");
         ok(send("back/rollback/max", body));
 
@@ -104,7 +112,7 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
     void an_undo_discards_only_the_later_versions_that_the_caller_lists() {
         List.of("1", "2", "3", "4").forEach(value -> publish("undo", "max", value));
 
-        rejected(send("undo/releases/2/undo", "'versions': {'max': 3}"), 409, "now version 4");
+        assertChangedSince(send("undo/releases/2/undo", "'versions': {'max': 3}"), "max", 4);
         ok(send("undo/releases/2/undo", "'versions': {'max': 4}"));
 
         assertThat(read("undo/keys/max").getString("value")).isEqualTo("1");

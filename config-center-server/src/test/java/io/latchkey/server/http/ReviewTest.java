@@ -1,6 +1,8 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertChangedSince;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -66,13 +68,6 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertThat(response.statusCode()).as(response.body()).isIn(200, 201, 204);
     }
 
-    private static void assertRejected(HttpResponse<String> response, int status, String... words) {
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        for (String word : words) {
-            assertThat(json(response).getString("detail")).contains(word);
-        }
-    }
-
     private static JsonObject drafts(Object which) {
         return new JsonObject().put("drafts", which);
     }
@@ -94,8 +89,8 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(server.put(API + "shop/keys/a", "1", "Authorization", ben));
         assertOk(draft("shop/a", "2", ben, "Latchkey-Comment", "why"));
         assertOk(draft("shop/b/c", "new", ben));
-        assertRejected(draft("shop/b/c", "mine", cleo), 403);
-        assertRejected(draft("shop/a", "3", cleo, "If-None-Match", "*"), 409, "'a' (now version 1)");
+        assertProblem(draft("shop/b/c", "mine", cleo), 403, "not-allowed");
+        assertChangedSince(draft("shop/a", "3", cleo, "If-None-Match", "*"), "a", 1);
         assertOk(draft("shop/a", "3", cleo, "If-Match", "\"1\""));
         JsonObject seen = json(get(API + "shop/drafts/a", cleo));
         assertThat(seen.getJsonObject("before").getString("value")).isEqualTo("1");
@@ -105,8 +100,8 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertThat(live("shop/a")).isEqualTo("1");
 
         assertOk(server.put(API + "shop/keys/a", "somebody was faster", "Authorization", ben));
-        assertRejected(post(API + "shop/releases", drafts(true), ben), 409, "'a' (now version 2)");
-        assertRejected(post(API + "shop/releases", drafts(true), cleo), 403);
+        assertChangedSince(post(API + "shop/releases", drafts(true), ben), "a", 2);
+        assertProblem(post(API + "shop/releases", drafts(true), cleo), 403, "not-allowed");
         assertOk(draft("shop/a", "4", ben));
         HttpResponse<String> published =
                 post(API + "shop/releases", drafts(true).put("comment", "go"), ben);
@@ -117,28 +112,29 @@ class ReviewTest extends AuthenticatedServerTestBase {
 
         assertOk(call(HttpMethod.PUT, API + "shop/drafts/a?deletion", "", "Authorization", ben));
         assertOk(draft("shop/x", "1", ben));
-        assertRejected(post(API + "shop/releases", drafts(new JsonArray().add("none")), ben), 404, "'none'");
+        assertProblem(
+                post(API + "shop/releases", drafts(new JsonArray().add("none")), ben), 404, "not-found", "'none'");
         assertOk(post(API + "shop/releases", drafts(new JsonArray().add("a")), ben));
         assertThat(live("shop/a")).isNull();
         assertOk(call(HttpMethod.DELETE, API + "shop/drafts/x", "", "Authorization", ben));
-        assertRejected(get(API + "shop/drafts/x", ben), 404);
+        assertProblem(get(API + "shop/drafts/x", ben), 404, "not-found");
     }
 
     @Test
     void reviewed_namespace_requires_another_users_approval_or_an_override() throws Exception {
         assertOk(put(API + "bank", new JsonObject(), admin));
         assertOk(server.put(API + "bank/keys/rate", "1", "Authorization", ben));
-        assertRejected(put(API + "bank/settings", new JsonObject().put("review", true), ben), 403);
+        assertProblem(put(API + "bank/settings", new JsonObject().put("review", true), ben), 403, "not-allowed");
         assertOk(put(API + "bank/settings", new JsonObject().put("review", true), admin));
-        assertRejected(
-                server.put(API + "bank/keys/rate", "2", "Authorization", ben), 409, "requires review", "bypass review");
-        assertRejected(
-                call(HttpMethod.DELETE, API + "bank/keys/rate", "", "Authorization", admin), 409, "requires review");
+        assertProblem(
+                server.put(API + "bank/keys/rate", "2", "Authorization", ben), 409, "review-needed", "bypass review");
+        assertProblem(
+                call(HttpMethod.DELETE, API + "bank/keys/rate", "", "Authorization", admin), 409, "review-needed");
         JsonObject change = new JsonObject()
                 .put(
                         "changes",
                         new JsonArray().add(new JsonObject().put("key", "rate").put("value", "2")));
-        assertRejected(post(API + "bank/releases", change, ben), 409, "requires review");
+        assertProblem(post(API + "bank/releases", change, ben), 409, "review-needed");
         try (ZooKeeper stock = connected()) {
             assertThatThrownBy(() -> stock.setData("/config/bank/rate", new byte[] {'2'}, -1))
                     .isInstanceOf(KeeperException.NoAuthException.class);
@@ -147,22 +143,22 @@ class ReviewTest extends AuthenticatedServerTestBase {
         }
 
         assertOk(draft("bank/rate", "2", ben));
-        assertRejected(post(API + "bank/releases", drafts(true), ben), 409, "not approved", "'rate'");
+        assertProblem(post(API + "bank/releases", drafts(true), ben), 409, "review-needed", "not approved", "'rate'");
         JsonObject seen =
                 drafts(new JsonArray().add(new JsonObject().put("key", "rate").put("version", 1)));
-        assertRejected(post(API + "bank/approvals", seen, ben), 409, "your own draft");
+        assertProblem(post(API + "bank/approvals", seen, ben), 409, "review-needed", "your own draft");
         String token = "Bearer "
                 + json(post(
                                 "/api/v1/access/tokens",
                                 new JsonObject().put("name", "bot").put("roles", new JsonArray().add("of-ben")),
                                 ben))
                         .getString("token");
-        assertRejected(post(API + "bank/approvals", seen, token), 409, "an application token cannot approve");
-        assertRejected(post(API + "bank/approvals", seen, "Bearer " + KEY), 403, "signed-in user");
+        assertProblem(post(API + "bank/approvals", seen, token), 409, "conflict", "application token");
+        assertProblem(post(API + "bank/approvals", seen, "Bearer " + KEY), 403, "not-allowed", "signed-in user");
         assertOk(post(API + "bank/approvals", seen, cleo));
         assertOk(draft("bank/rate", "3", ben));
-        assertRejected(post(API + "bank/releases", drafts(true), ben), 409, "not approved");
-        assertRejected(post(API + "bank/approvals", seen, cleo), 409, "'rate' (now version 2)");
+        assertProblem(post(API + "bank/releases", drafts(true), ben), 409, "review-needed", "not approved");
+        assertChangedSince(post(API + "bank/approvals", seen, cleo), "rate", 2);
         seen.getJsonArray("drafts").getJsonObject(0).put("version", 2);
         assertOk(post(API + "bank/approvals", seen, cleo));
         HttpResponse<String> approved = post(API + "bank/releases", drafts(true), admin);
@@ -171,8 +167,8 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertAttribution(json(approved), "ann", "ben", "cleo");
 
         change.put("override", true);
-        assertRejected(post(API + "bank/releases", change, ben), 403);
-        assertRejected(post(API + "bank/releases", change, admin), 400, "requires a reason");
+        assertProblem(post(API + "bank/releases", change, ben), 403, "not-allowed");
+        assertProblem(post(API + "bank/releases", change, admin), 400, "bad-request", "reason");
         HttpResponse<String> emergency = post(API + "bank/releases", change.put("comment", "all is down"), admin);
         assertOk(emergency);
         assertThat(json(emergency).getString("kind")).isEqualTo("OVERRIDE");
@@ -208,23 +204,24 @@ class ReviewTest extends AuthenticatedServerTestBase {
             assertOk(saved);
             assertThat(json(saved).getInteger("approvalsMissing")).isEqualTo(2);
             assertThat(json(saved).getBoolean("byProgram")).isTrue();
-            assertRejected(
-                    post(API + "mill/releases", drafts(true), eve),
-                    409,
-                    "'a' were written by a service account and require two approvals");
+            assertProblem(post(API + "mill/releases", drafts(true), eve), 409, "review-needed", "'a'", "two approvals");
             for (int i = 0; i < 2; i++) { // eve may have the token
                 approve(eve, "'a' were written by a service account and require one more approval");
             }
-            assertRejected(post(API + "mill/releases", drafts(true), eve), 409, "require one more approval");
+            assertProblem(post(API + "mill/releases", drafts(true), eve), 409, "review-needed", "one more approval");
             if (serviceAccount.equals(job)) {
-                assertRejected(post(API + "mill/approvals", draftVersion("a", 1), dan), 409, "dan created the token");
+                assertProblem(
+                        post(API + "mill/approvals", draftVersion("a", 1), dan),
+                        409,
+                        "review-needed",
+                        "dan created the token");
             }
             JsonObject pendingDraft = json(get(API + "mill/drafts/a", eve));
             assertThat(pendingDraft.getInteger("approvalsMissing")).isEqualTo(1);
             assertThat(pendingDraft.getString("approvedBy")).isNull();
             approve(flo, "");
             assertOk(put(USERS + "flo", new JsonObject().put("samePersonAs", "eve"), admin));
-            assertRejected(post(API + "mill/releases", drafts(true), eve), 409, "require one more approval");
+            assertProblem(post(API + "mill/releases", drafts(true), eve), 409, "review-needed", "one more approval");
             assertOk(put(USERS + "flo", new JsonObject().putNull("samePersonAs"), admin));
             HttpResponse<String> published = post(API + "mill/releases", drafts(true), eve);
             assertOk(published);
@@ -256,14 +253,14 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(put(API + "fund/settings", new JsonObject().put("review", true), admin));
         JsonObject unreviewedGray =
                 new JsonObject("{\"percent\": 5, \"changes\": [{\"key\": \"fee\", \"value\": \"2\"}]}");
-        assertRejected(post(API + "fund/gray", unreviewedGray, ben), 409, "drafts with gray release rules");
+        assertProblem(post(API + "fund/gray", unreviewedGray, ben), 409, "review-needed", "gray release rules");
         assertThat(saveGrayDraft("fund/drafts/fee", "2", "{\"labels\": {\"zone\": \"a\"}}"))
                 .isEqualTo("{\"labels\":{\"zone\":\"a\"},\"addresses\":[],\"percent\":100,\"priority\":0}");
         JsonObject publish = drafts(new JsonArray().add("fee")).put("comment", "some first");
-        assertRejected(post(API + "fund/releases", publish, ben), 409, "not approved", "'fee'");
+        assertProblem(post(API + "fund/releases", publish, ben), 409, "review-needed", "not approved", "'fee'");
         assertOk(post(API + "fund/approvals", draftVersion("fee", 1), cleo));
         saveGrayDraft("fund/drafts/fee", "2", "{\"percent\": 50}");
-        assertRejected(post(API + "fund/releases", publish, ben), 409, "not approved", "'fee'");
+        assertProblem(post(API + "fund/releases", publish, ben), 409, "review-needed", "not approved", "'fee'");
         assertOk(post(API + "fund/approvals", draftVersion("fee", 2), cleo));
         HttpResponse<String> started = post(API + "fund/releases", publish, ben);
         assertOk(started);
@@ -272,7 +269,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertThat(live("fund/fee")).isEqualTo("1");
         assertThat(gray("fund").getJsonObject(0).getString("comment")).isEqualTo("some first");
         assertThat(gray("fund").getJsonObject(0).getBoolean("approved")).isTrue();
-        assertRejected(get(API + "fund/drafts/fee", ben), 404);
+        assertProblem(get(API + "fund/drafts/fee", ben), 404, "not-found");
 
         HttpResponse<String> promoted = post(API + "fund/gray/" + first + "/promote", new JsonObject(), ben);
         assertOk(promoted);
@@ -286,10 +283,12 @@ class ReviewTest extends AuthenticatedServerTestBase {
         int late = json(post(API + "fund/releases", drafts(true), ben)).getInteger("gray");
         JsonObject emergency = new JsonObject("{\"changes\": [{\"key\": \"tax\", \"value\": \"9\"}]}");
         assertOk(post(API + "fund/releases", emergency.put("override", true).put("comment", "now"), admin));
-        assertRejected(
+        assertProblem(
                 post(API + "fund/gray/" + late + "/promote", new JsonObject(), ben),
                 409,
-                "'tax' (now version 2)",
+                "changed-since",
+                "'tax'",
+                "version 2",
                 "abort");
         assertOk(call(HttpMethod.DELETE, API + "fund/gray/" + late, "", "Authorization", ben));
         disableReview("fund");
@@ -303,12 +302,16 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(started);
         assertOk(put(API + "till/settings", new JsonObject().put("review", true), admin));
         String promote = API + "till/gray/" + json(started).getInteger("number") + "/promote";
-        assertRejected(post(promote, new JsonObject(), admin), 409, "gray release 1 is not approved");
-        assertRejected(put(API + "till/gray/1", new JsonObject().put("percent", 90), admin), 409, "not approved");
+        assertProblem(post(promote, new JsonObject(), admin), 409, "review-needed", "gray release 1");
+        assertProblem(
+                put(API + "till/gray/1", new JsonObject().put("percent", 90), admin),
+                409,
+                "review-needed",
+                "not approved");
         assertThat(live("till/a")).isEqualTo("1");
-        assertRejected(post(promote, new JsonObject().put("override", true), admin), 400, "requires a reason");
+        assertProblem(post(promote, new JsonObject().put("override", true), admin), 400, "bad-request", "reason");
         JsonObject now = new JsonObject().put("override", true).put("comment", "tills stand still");
-        assertRejected(post(promote, now, ben), 403, "administer config:till");
+        assertProblem(post(promote, now, ben), 403, "not-allowed", "administer config:till");
         HttpResponse<String> promoted = post(promote, now, admin);
         assertOk(promoted);
         assertThat(json(promoted).getString("kind")).isEqualTo("OVERRIDE");
@@ -322,7 +325,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(put(API + "desk/settings", new JsonObject().put("review", true), admin));
         JsonObject grayRequest = new JsonObject("{\"percent\": 5, \"changes\": [{\"key\": \"a\", \"value\": \"2\"}]}");
         grayRequest.put("override", true).put("comment", "now");
-        assertRejected(post(API + "desk/gray", grayRequest, ben), 403, "administer config:desk");
+        assertProblem(post(API + "desk/gray", grayRequest, ben), 403, "not-allowed", "administer config:desk");
         assertOk(post(API + "desk/gray", grayRequest, admin));
         assertOk(put(API + "desk/gray/1", new JsonObject().put("percent", 90), admin));
         assertOk(post(API + "desk/gray/1/promote", new JsonObject(), admin));
@@ -335,11 +338,16 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(server.put(API + "fork/keys/a", "1", "Authorization", admin));
         assertOk(server.put(API + "fork/drafts/a?first=%7B%22percent%22%3A5%7D", "2", "Authorization", admin));
         assertOk(server.put(API + "fork/drafts/b", "2", "Authorization", admin));
-        assertRejected(post(API + "fork/releases", drafts(true), admin), 409, "'a' and 'b'", "publish them separately");
-        assertRejected(server.put(API + "fork/drafts/a?first=some", "2", "Authorization", admin), 400, "must be JSON");
-        assertRejected(
+        assertProblem(post(API + "fork/releases", drafts(true), admin), 409, "conflict", "'a' and 'b'", "rules");
+        assertProblem(
+                server.put(API + "fork/drafts/a?first=some", "2", "Authorization", admin),
+                400,
+                "bad-request",
+                "must be JSON");
+        assertProblem(
                 server.put(API + "fork/drafts/a?first=%7B%7D", "2", "Authorization", admin),
                 400,
+                "bad-request",
                 "a subset of instances");
     }
 
@@ -375,9 +383,9 @@ class ReviewTest extends AuthenticatedServerTestBase {
                     .isEqualTo(authorization.equals(ida) ? "another namespace" : "rate");
         }
         for (String other : List.of("rate-east", "rate+db", "application", "application-prod")) {
-            assertRejected(server.put(API + other + "/keys/a", "2", "Authorization", ben), 409, "requires review");
+            assertProblem(server.put(API + other + "/keys/a", "2", "Authorization", ben), 409, "review-needed");
             JsonObject gray = new JsonObject("{\"percent\": 5, \"changes\": [{\"key\": \"a\", \"value\": \"2\"}]}");
-            assertRejected(post(API + other + "/gray", gray, admin), 409, "requires review");
+            assertProblem(post(API + other + "/gray", gray, admin), 409, "review-needed");
         }
         try (ZooKeeper stock = connected()) {
             for (String path : List.of("/config/rate/a", "/config/rate", "/config/rate-east/a")) {
@@ -390,7 +398,8 @@ class ReviewTest extends AuthenticatedServerTestBase {
             stock.create("/config/rate/folder", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         assertOk(draft("rate-east/a", "2", admin));
-        assertRejected(post(API + "rate-east/releases", drafts(true), admin), 409, "not approved", "'a'");
+        assertProblem(
+                post(API + "rate-east/releases", drafts(true), admin), 409, "review-needed", "not approved", "'a'");
         assertOk(post(API + "rate-east/approvals", draftVersion("a", 1), ben));
         assertOk(post(API + "rate-east/releases", drafts(true), admin));
         assertThat(live("rate-east/a")).isEqualTo("2");
@@ -398,7 +407,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
         // Restricts the review to the namespace itself.
         putSettings("rate", admin, overriding().put("reviewOverlays", false));
         assertOk(server.put(API + "rate-east/keys/a", "3", "Authorization", ben));
-        assertRejected(server.put(API + "rate/keys/a", "3", "Authorization", ben), 409, "requires review");
+        assertProblem(server.put(API + "rate/keys/a", "3", "Authorization", ben), 409, "review-needed");
         disableReview("rate");
     }
 
@@ -421,20 +430,20 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertThat(putSettings("rent", ben, end).getBoolean("review")).isTrue();
         JsonObject bot = new JsonObject().put("name", "bot").put("roles", new JsonArray().add("of-ben"));
         String token = "Bearer " + json(post("/api/v1/access/tokens", bot, ben)).getString("token");
-        assertRejected(put(API + "rent/settings", end, token), 409, "requires requests from two users");
+        assertProblem(put(API + "rent/settings", end, token), 409, "review-needed", "two users");
         putSettings("rent", ben, new JsonObject().put("reviewOverlays", false));
         assertThat(putSettings("rent", amy, end).getBoolean("review"))
                 .as("ben has agreed to less")
                 .isTrue();
         putSettings("rent", ben, new JsonObject()); // resets the pending request
         putSettings("rent", ben, end);
-        assertRejected(put(API + "rent/settings", end.copy().put("override", true), amy), 400, "requires a reason");
+        assertProblem(put(API + "rent/settings", end.copy().put("override", true), amy), 400, "bad-request", "reason");
 
         JsonObject deletion = new JsonObject("{\"changes\": [{\"key\": \"a\", \"delete\": true}]}");
         assertOk(post(API + "rent/releases", deletion.mergeIn(overriding()), amy));
         assertOk(call(HttpMethod.DELETE, API + "rent?withSettings=true", "", "Authorization", amy));
         assertOk(put(API + "rent", new JsonObject(), ben));
-        assertRejected(server.put(API + "rent/keys/a", "2", "Authorization", ben), 409, "requires review");
+        assertProblem(server.put(API + "rent/keys/a", "2", "Authorization", ben), 409, "review-needed");
 
         assertOk(put(USERS + "amy", new JsonObject().put("samePersonAs", "ben"), admin));
         assertThat(putSettings("rent", amy, end).getBoolean("review")).isTrue();
@@ -456,9 +465,16 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(server.put(API + "small/keys/a", "12345", "Authorization", admin));
         assertOk(put(API + "small/settings", new JsonObject().put("nodes", 3).put("bytes", 10), admin));
         assertOk(server.put(API + "small/keys/b/c", "1234", "Authorization", admin));
-        assertRejected(server.put(API + "small/keys/d", "", "Authorization", admin), 409, "limit of the namespace");
-        assertRejected(
-                server.put(API + "small/keys/a", "1234567", "Authorization", admin), 409, "limit of the namespace");
+        assertProblem(
+                server.put(API + "small/keys/d", "", "Authorization", admin),
+                409,
+                "conflict",
+                "limit of the namespace");
+        assertProblem(
+                server.put(API + "small/keys/a", "1234567", "Authorization", admin),
+                409,
+                "conflict",
+                "limit of the namespace");
         assertOk(server.put(API + "small/keys/a", "123456", "Authorization", admin));
         try (ZooKeeper stock = connected()) {
             assertThatThrownBy(() -> stock.setData("/config/small/a", new byte[7], -1))
@@ -486,8 +502,12 @@ class ReviewTest extends AuthenticatedServerTestBase {
                 .hasSize(3);
         assertThat(json(get(API + "kept/settings", admin)).getString("description"))
                 .isEqualTo("ours");
-        assertRejected(get(API + "kept/releases/1", admin), 410, "the oldest is 5");
-        assertRejected(put(API + "kept/settings", settings.copy().put("revisions", -1), admin), 400, "0 to 10000");
-        assertRejected(put(API + "none/settings", settings, admin), 404);
+        assertProblem(get(API + "kept/releases/1", admin), 410, "history-gone", "the oldest is 5");
+        assertProblem(
+                put(API + "kept/settings", settings.copy().put("revisions", -1), admin),
+                400,
+                "bad-request",
+                "0 to 10000");
+        assertProblem(put(API + "none/settings", settings, admin), 404, "not-found");
     }
 }

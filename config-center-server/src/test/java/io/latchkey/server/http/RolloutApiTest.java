@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestClient.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigView;
@@ -40,7 +41,7 @@ class RolloutApiTest extends RolloutApiTestBase {
                 .hasSize(done.getInteger("version"))
                 .anyMatch(record -> record.getString("detail").equals("step: 2 of 4 selected")
                         && record.getString("who").equals("server"));
-        rejected(send("good/rollouts/1/abort", ""), 409, "latchkey rollback good --release 2");
+        assertProblem(send("good/rollouts/1/abort", ""), 409, "conflict", "latchkey rollback good --release 2");
     }
 
     @Test
@@ -103,16 +104,26 @@ class RolloutApiTest extends RolloutApiTestBase {
     void gray_release_owned_by_a_rollout_cannot_bypass_the_plan() throws Exception {
         fleet("owned", 2);
         ok(start("owned", "'steps': ['1'], " + LONG_HOLD));
-        rejected(send("owned/gray/1/promote", ""), 409, "controlled by rollout 1");
-        rejected(put(API + "owned/gray/1", body("'percent': 99"), admin), 409, "controlled by rollout 1");
-        rejected(send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"), 409, "rollout 1");
-        rejected(send("owned/rollouts", "'steps': ['1'], 'changes': [{'key': 'min', 'value': '9'}]"), 409, "rollout 1");
+        assertProblem(send("owned/gray/1/promote", ""), 409, "conflict", "controlled by rollout 1");
+        assertProblem(
+                put(API + "owned/gray/1", body("'percent': 99"), admin), 409, "conflict", "controlled by rollout 1");
+        assertProblem(
+                send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"),
+                409,
+                "conflict",
+                "rollout 1");
+        assertProblem(
+                send("owned/rollouts", "'steps': ['1'], 'changes': [{'key': 'min', 'value': '9'}]"),
+                409,
+                "conflict",
+                "rollout 1");
 
-        rejected(server.delete(API + "owned/gray/1", "Authorization", admin), 409, "abort the rollout");
+        assertProblem(
+                server.delete(API + "owned/gray/1", "Authorization", admin), 409, "conflict", "abort the rollout");
 
         ok(send("owned/rollouts/1/abort", ""));
         ok(send("owned/gray", "'percent': 5, 'changes': [{'key': 'max', 'value': '9'}]"));
-        rejected(start("owned", "'steps': ['1']"), 409, "gray release 2");
+        assertProblem(start("owned", "'steps': ['1']"), 409, "conflict", "gray release 2");
         ok(server.delete(API + "owned/gray/2", "Authorization", admin));
     }
 
@@ -187,9 +198,9 @@ class RolloutApiTest extends RolloutApiTestBase {
         publish("twice", "max", "1");
         String time = at(Duration.ofDays(2));
         ok(start("twice", time));
-        rejected(start("twice", time), 409, "latchkey rollout abort twice 1");
+        assertProblem(start("twice", time), 409, "conflict", "latchkey rollout abort twice 1");
         ok(start("twice", "'steps': ['1'], " + at(Duration.ofDays(1))));
-        rejected(send("twice/rollouts/1/pause", ""), 409, "latchkey rollout abort twice 1");
+        assertProblem(send("twice/rollouts/1/pause", ""), 409, "conflict", "latchkey rollout abort twice 1");
 
         ok(send("twice/rollouts/1/abort", ""));
         ok(start("twice", time));
@@ -224,18 +235,18 @@ class RolloutApiTest extends RolloutApiTestBase {
         List<ConfigView> views = fleet("bank", 1);
         String amy = createUserWithRules("amy", "read bank/", "write bank/");
         ok(put(API + "bank/settings", body("'review': true"), admin));
-        rejected(start("bank", "'steps': ['1']"), 409, "requires review");
-        rejected(start("bank", at(Duration.ofHours(1))), 409, "requires review");
+        assertProblem(start("bank", "'steps': ['1']"), 409, "review-needed");
+        assertProblem(start("bank", at(Duration.ofHours(1))), 409, "review-needed");
 
         ok(draft("max", "'steps': ['1'], " + LONG_HOLD, amy));
         ok(send("bank/approvals", "'drafts': [{'key': 'max', 'version': 1}]"));
         JsonObject changed = ok(draft("max", "'steps': ['all'], 'holdMs': 1000", amy));
         assertThat(changed.getJsonObject("plan").getInteger("holdMs")).isEqualTo(1000);
-        rejected(post(API + "bank/releases", body("'drafts': true"), amy), 409, "not approved");
+        assertProblem(post(API + "bank/releases", body("'drafts': true"), amy), 409, "review-needed", "not approved");
 
         ok(draft("min", "'steps': ['2']", amy));
         ok(send("bank/approvals", "'drafts': [{'key': 'max', 'version': 2}, {'key': 'min', 'version': 1}]"));
-        rejected(post(API + "bank/releases", body("'drafts': true"), amy), 409, "different plans");
+        assertProblem(post(API + "bank/releases", body("'drafts': true"), amy), 409, "conflict", "different plans");
         assertThat(ok(post(API + "bank/releases", body("'drafts': ['max']"), amy))
                         .getInteger("rollout"))
                 .isEqualTo(1);
@@ -245,7 +256,11 @@ class RolloutApiTest extends RolloutApiTestBase {
         awaitValue(views, "2");
 
         String night = "'changes': [{'key': 'max', 'value': '3'}], 'override': true, 'comment': 'outage', ";
-        rejected(post(API + "bank/rollouts", body(night + at(Duration.ofHours(1))), amy), 403, "administer");
+        assertProblem(
+                post(API + "bank/rollouts", body(night + at(Duration.ofHours(1))), amy),
+                403,
+                "not-allowed",
+                "administer");
         startSoon(time -> send("bank/rollouts", night + time));
         awaitState("bank/rollouts/2", "completed");
     }
@@ -281,7 +296,7 @@ class RolloutApiTest extends RolloutApiTestBase {
                     .isEqualTo(403);
         }
         assertThat(objects(ok(get(API + "split/rollouts", eve)), "rollouts")).isEmpty();
-        rejected(get(API + "split/rollouts/1", eve), 404, "not found");
+        assertProblem(get(API + "split/rollouts/1", eve), 404, "not-found");
     }
 
     @ParameterizedTest
@@ -303,7 +318,7 @@ class RolloutApiTest extends RolloutApiTestBase {
                     'at': '+999999999-01-01T00:00:00Z'       | within a year
                     """)
     void an_invalid_plan_is_rejected(String plan, String message) {
-        rejected(start("orders", plan), 400, message);
+        assertProblem(start("orders", plan), 400, "bad-request", message);
     }
 
     private JsonObject poll(String namespace, int sequence, String cursor, int waitMs) {
@@ -340,8 +355,9 @@ class RolloutApiTest extends RolloutApiTestBase {
     void an_excluded_application_is_listed_and_not_selected() throws Exception {
         fleet("partial", 1);
         poll("partial", 1, "", 0);
-        rejected(start("partial", at(Duration.ofDays(1)) + ", 'exclude': ['shop']"), 400, "requires");
-        rejected(start("partial", "'steps': ['1'], 'exclude': [' ']"), 400, "application names");
+        assertProblem(
+                start("partial", at(Duration.ofDays(1)) + ", 'exclude': ['shop']"), 400, "bad-request", "requires");
+        assertProblem(start("partial", "'steps': ['1'], 'exclude': [' ']"), 400, "bad-request", "application names");
 
         ok(start("partial", "'steps': ['50%'], 'exclude': ['shop'], " + LONG_HOLD));
 

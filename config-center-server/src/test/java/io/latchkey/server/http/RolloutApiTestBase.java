@@ -46,11 +46,6 @@ abstract class RolloutApiTestBase extends AuthenticatedServerTestBase {
         return response.body().isEmpty() ? new JsonObject() : json(response);
     }
 
-    static void rejected(HttpResponse<String> response, int status, String text) {
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
-        assertThat(json(response).getString("detail")).contains(text);
-    }
-
     static JsonObject body(String fields) {
         return new JsonObject("{" + fields.replace('\'', '"') + "}");
     }

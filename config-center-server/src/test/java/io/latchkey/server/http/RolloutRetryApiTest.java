@@ -1,5 +1,7 @@
 package io.latchkey.server.http;
 
+import static io.latchkey.server.http.ProblemAssertions.assertChangedSince;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
@@ -39,8 +41,8 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
                 .containsExactly("bin=/wA=", "max=", "old=null");
         assertThat(retried.getInteger("holdMs")).isEqualTo(3_600_000);
         assertThat(read("again/rollouts/1").getJsonArray("changes")).isEmpty();
-        rejected(send("again/rollouts/1/retry", ""), 409, "not retained");
-        rejected(send("again/rollouts/2/retry", ""), 409, "must be rolled-back or aborted");
+        assertProblem(send("again/rollouts/1/retry", ""), 409, "conflict", "not retained");
+        assertProblem(send("again/rollouts/2/retry", ""), 409, "conflict", "rolled-back or aborted");
     }
 
     @Test
@@ -49,7 +51,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
         startAndAbort("newer");
         publish("newer", "max", "3");
 
-        rejected(send("newer/rollouts/1/retry", ""), 409, "start a new rollout");
+        assertChangedSince(send("newer/rollouts/1/retry", ""), "max", 2);
     }
 
     @Test
@@ -98,7 +100,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
         publish("large", "max", "1");
         startAndAbort("large", "[{'key': 'max', 'value': '" + "x".repeat(900_000) + "'}]");
 
-        rejected(send("large/rollouts/1/retry", ""), 409, "not retained");
+        assertProblem(send("large/rollouts/1/retry", ""), 409, "conflict", "not retained");
     }
 
     @Test
@@ -106,10 +108,10 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
         publish("bank", "max", "1");
         startAndAbort("bank");
         ok(put(API + "bank/settings", body("'review': true"), admin));
-        rejected(send("bank/rollouts/1/retry", ""), 409, "requires review");
+        assertProblem(send("bank/rollouts/1/retry", ""), 409, "review-needed");
         ok(send("bank/rollouts/1/retry", "'override': true, 'comment': 'outage'"));
         ok(send("bank/rollouts/2/abort", ""));
-        rejected(send("bank/rollouts/2/retry", ""), 409, "requires review");
+        assertProblem(send("bank/rollouts/2/retry", ""), 409, "review-needed");
 
         String amy = createUserWithRules("amy", "read bank/", "write bank/");
         ok(server.put(
@@ -119,7 +121,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
                 amy));
         ok(send("bank/approvals", "'drafts': [{'key': 'max', 'version': 1}]"));
         ok(post(API + "bank/releases", body("'drafts': true"), amy));
-        rejected(send("bank/rollouts/3/promote", ""), 409, "departs from the approved plan");
+        assertProblem(send("bank/rollouts/3/promote", ""), 409, "review-needed", "approved plan");
         ok(send("bank/rollouts/3/abort", ""));
 
         assertThat(ok(post(API + "bank/rollouts/3/retry", body(""), amy)).getJsonArray("approvedBy"))

@@ -1,6 +1,7 @@
 package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
@@ -34,9 +35,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     void server_administrator_cannot_download_a_backup() {
         String ops = createUserWithRules("ops", "administer server", "read server");
         HttpResponse<String> rejected = get("/api/v1/cluster/backup", ops);
-        assertThat(rejected.statusCode()).isEqualTo(403);
-        assertThat(json(rejected).getString("detail"))
-                .contains("a backup contains all data", "role admin", "no rule of ops (of-ops) allows: read");
+        assertProblem(rejected, 403, "not-allowed", "role admin", "of-ops");
         assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", ops)
                         .statusCode())
                 .isEqualTo(403);
@@ -131,9 +130,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
         String ops = createUserWithRules("ops", "administer server");
         put(ANONYMOUS, rules("read path:/app"), admin);
         HttpResponse<String> rejected = delete(ANONYMOUS, ops);
-        assertThat(rejected.statusCode()).isEqualTo(403);
-        assertThat(json(rejected).getString("detail"))
-                .contains("role anonymous grants almost all permissions", "all permissions of role admin");
+        assertProblem(rejected, 403, "not-allowed", "role anonymous", "role admin");
         assertThat(put(ANONYMOUS, rules("write path:/"), ops).statusCode()).isEqualTo(403);
         assertThat(get(ROLES, admin).body()).contains("read path:/app");
         assertThat(put(ANONYMOUS, rules(), ops).statusCode()).as("less for all").isEqualTo(200);

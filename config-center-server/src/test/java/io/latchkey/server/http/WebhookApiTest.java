@@ -2,6 +2,7 @@ package io.latchkey.server.http;
 
 import static io.latchkey.server.http.HttpTestClient.bytes;
 import static io.latchkey.server.http.HttpTestClient.json;
+import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -441,12 +442,10 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
                 new ClusterCapacity(MemoryBudget.ofProcess()))) {
             HttpResponse<String> response = mixed.post(WEBHOOKS, definition("ci"), "Authorization", admin);
 
-            assertThat(response.statusCode()).isEqualTo(409);
-            assertThat(response.body()).contains("requires feature level 4");
+            assertProblem(response, 409, "conflict", "level 4");
             for (JsonObject newer : List.of(
                     definition("ci").put("format", "slack"), definition("ci").put("authorization", "Bearer a"))) {
-                assertThat(mixed.post(WEBHOOKS, newer, "Authorization", admin).body())
-                        .contains("requires feature level 5");
+                assertProblem(mixed.post(WEBHOOKS, newer, "Authorization", admin), 409, "conflict", "level 5");
             }
         }
     }

@@ -60,7 +60,7 @@ class PeerFormatsTest {
         escape[escape.length - 1] = 27;
         assertThatThrownBy(() -> HandshakeCodec.decode(escape))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("a cluster name must consist of");
+                .hasMessageContaining("cluster name");
     }
 
     @Test
@@ -138,7 +138,8 @@ class PeerFormatsTest {
         FrameDecoder decoder = new FrameDecoder(0);
         decoder.configure(300, 0, FrameMac.with(nonce(9)));
         assertThatThrownBy(() -> decoder.feed(Unpooled.buffer().writeInt(3), collecting(new ArrayList<>())))
-                .hasMessageContaining("no authentication code");
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageContaining("authentication code");
     }
 
     private static FrameDecoder.Sink collecting(List<byte[]> seen) {

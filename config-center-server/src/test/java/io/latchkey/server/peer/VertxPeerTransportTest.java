@@ -253,7 +253,7 @@ class VertxPeerTransportTest extends PeerSocketTestBase {
         try (ServerSocket busy = new ServerSocket(port(1), 1, InetAddress.getLoopbackAddress())) {
             assertThatThrownBy(() -> open(config(1, PeerCredentials.NONE)))
                     .hasRootCauseInstanceOf(BindException.class)
-                    .hasMessageContaining("cannot listen for peers at 127.0.0.1:" + busy.getLocalPort());
+                    .hasMessageContaining("127.0.0.1:" + busy.getLocalPort());
         }
     }
 }

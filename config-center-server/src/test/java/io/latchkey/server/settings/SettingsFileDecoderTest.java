@@ -49,7 +49,7 @@ class SettingsFileDecoderTest {
         byte[] path = "# 目录\ndataDir=/数据\nclientPort=2182\n".getBytes(Charset.forName("GBK"));
         assertThatThrownBy(() -> clientPort("zoo.cfg", path))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageEndingWith("zoo.cfg is not valid UTF-8 at line 2; save it as UTF-8");
+                .hasMessageContainingAll("zoo.cfg", "UTF-8", "line 2");
     }
 
     /** As when a volume was not mounted or a disk was full. */

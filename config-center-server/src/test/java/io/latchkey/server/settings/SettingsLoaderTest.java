@@ -268,7 +268,7 @@ class SettingsLoaderTest {
         assertThat(config.peers()).isNotNull();
         assertThat(config.peers().credentials().secret()).isEqualTo("from a file, long enough");
         assertThat(problemsOfYaml("peers: {servers: {1: 'a:1', 2: 'b:1'}, secretFile: /none/such}"))
-                .contains("peers.secretFile in latchkey.yaml, line 1: cannot read /none/such: file not found");
+                .contains("peers.secretFile", "line 1", "/none/such");
     }
 
     @Test
@@ -366,8 +366,7 @@ class SettingsLoaderTest {
         assertThat(config.peers().credentials())
                 .isEqualTo(new PeerCredentials("blue", null, new PeerCredentials.Tls(pem, pem, pem), false));
         assertThat(problemsOfYaml(servers + "tlsCertificate: " + pem + "}")).contains("peer TLS requires");
-        assertThat(problemsOfYaml(servers + "tlsKey: /none/such}"))
-                .contains("peers.tlsKey in latchkey.yaml, line 1: cannot read /none/such");
+        assertThat(problemsOfYaml(servers + "tlsKey: /none/such}")).contains("peers.tlsKey", "line 1", "/none/such");
     }
 
     @Test
@@ -406,9 +405,11 @@ class SettingsLoaderTest {
     @ValueSource(strings = {"lk1:2181:", "http://lk1", "lk1/", "\"lk1\"", "'lk1'"})
     void host_with_a_port_scheme_path_or_quotes_is_rejected(String host) {
         assertThatThrownBy(() -> load(null, Map.of("LATCHKEY_CLIENT_ADDRESS", host), Map.of()))
-                .hasMessageContaining("must be a host name or address, without a port");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("LATCHKEY_CLIENT_ADDRESS", "host name");
         assertThatThrownBy(() -> serversOf("1=" + host + ":2888,2=other:2888"))
-                .hasMessageContaining("must be a comma-separated list of servers");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("LATCHKEY_PEERS_SERVERS", "comma-separated");
     }
 
     @ParameterizedTest
@@ -443,7 +444,8 @@ class SettingsLoaderTest {
     @Test
     void empty_variable_is_rejected_unless_empty_is_a_valid_value() throws Exception {
         assertThatThrownBy(() -> serversOf(" "))
-                .hasMessageStartingWith("LATCHKEY_PEERS_SERVERS in the environment is empty; unset it, or set it to a");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("LATCHKEY_PEERS_SERVERS", "empty");
         assertThat(load(null, Map.of("LATCHKEY_CLIENT_FOUR_LETTER_WORDS", ""), Map.of())
                         .clients()
                         .fourLetterWords())

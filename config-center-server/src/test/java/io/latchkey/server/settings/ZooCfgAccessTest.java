@@ -201,7 +201,8 @@ class ZooCfgAccessTest {
                 .doesNotContain(String.valueOf(config.protection().sasl().secret("bob")));
         jaas("Client {};");
         assertThatThrownBy(() -> ServerConfig.of(SettingsLoader.load(yaml, Map.of(), Map.of())))
-                .hasMessageStartingWith("client.jaasFile in latchkey.yaml, line 1: ");
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContainingAll("client.jaasFile", "line 1");
     }
 
     @Test

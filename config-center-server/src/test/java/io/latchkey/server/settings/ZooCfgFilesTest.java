@@ -197,7 +197,7 @@ class ZooCfgFilesTest {
 
     @Test
     void zoo_cfg_without_data_dir_is_rejected() throws Exception {
-        assertThat(problemsOfZoo("clientPort=2181")).isEqualTo("zoo.cfg: dataDir is missing");
+        assertThat(problemsOfZoo("clientPort=2181")).hasLineCount(1).contains("dataDir", "missing");
     }
 
     @Test

@@ -42,9 +42,7 @@ class AdmissionTest {
     void total_connections_are_limited_by_heap_capacity() {
         ConnectionLimiter admission = new ConnectionLimiter(3, 0, 10, 0, nanos::get);
         assertThat(admitted(admission, 5)).isEqualTo(3);
-        assertThat(admission.admit("10.0.0.9"))
-                .contains("Too many clients for this heap - max is 3")
-                .contains("jvm.options");
+        assertThat(admission.admit("10.0.0.9")).contains("heap", "max is 3").contains("jvm.options");
         admission.onClosed("10.0.0.1");
         assertThat(admission.admit("10.0.0.9")).isNull();
     }

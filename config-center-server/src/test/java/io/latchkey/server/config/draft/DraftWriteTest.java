@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
@@ -44,8 +45,9 @@ class DraftWriteTest {
         }
         leader.submit(Submission.ofServer(new Request.Multi(most)));
         assertThatThrownBy(() -> save("one more", 1))
-                .isInstanceOf(ConfigWriteException.class)
-                .hasMessageContaining("more than 1000 drafts");
+                .isInstanceOfSatisfying(
+                        ConfigWriteException.class,
+                        e -> assertThat(e.reason()).isEqualTo(ConfigFailureReason.TOO_LARGE));
         save("first", 1_000);
         assertThatThrownBy(() -> save("first", (int) DraftWrite.BYTES_MAX)).isInstanceOf(ConfigWriteException.class);
     }

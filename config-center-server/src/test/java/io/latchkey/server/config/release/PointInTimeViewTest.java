@@ -111,7 +111,9 @@ class PointInTimeViewTest {
         assertThat(valuesAt(configTree, new PointInTime.AtRelease(1))).isEqualTo(Map.of("a", "y"));
         assertThat(configTree.history(new ConfigKey("app", "a"))).hasSize(3);
         assertThatThrownBy(() -> valuesAt(configTree, new PointInTime.AtZxid(importZxid - 1)))
-                .isInstanceOf(ConfigWriteException.class)
-                .hasMessageContaining("version 0 of key 'a'");
+                .isInstanceOfSatisfying(
+                        ConfigWriteException.class,
+                        e -> assertThat(e.reason()).isEqualTo(ConfigFailureReason.HISTORY_GONE))
+                .hasMessageContainingAll("'a'", "version 0");
     }
 }

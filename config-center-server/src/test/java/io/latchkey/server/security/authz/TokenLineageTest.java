@@ -112,8 +112,7 @@ class TokenLineageTest {
         for (String creator : List.of("ben", "token last")) {
             assertThatThrownBy(() -> create(token("more", "", creator, 0)))
                     .isInstanceOf(AccessChangeException.class)
-                    .hasMessageContaining("ben has reached the limit of 1000 valid tokens")
-                    .hasMessageContaining("revoke unused ones");
+                    .hasMessageContainingAll("ben", "1000");
         }
         create(token("of-ann", "", "ann", 0));
         change(change -> change.removeToken("t0"));

@@ -109,7 +109,10 @@ class OidcProviderVariantsTest {
         idp.identity.put("groups", List.of("/company/ops"));
         assertThat(signIn("groups").roles()).containsExactly("admin");
         idp.identity.put("groups", List.of("/playground/company/ops", "/playground/dev"));
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("not in any group that is mapped to a role");
+        assertThatThrownBy(() -> signIn("groups"))
+                .isInstanceOfSatisfying(
+                        OidcSignInException.class,
+                        e -> assertThat(e.kind()).isEqualTo(OidcSignInException.FailureType.NO_ROLE));
     }
 
     /** With more than 200 groups, the token contains a link to the groups instead. */
@@ -140,7 +143,9 @@ class OidcProviderVariantsTest {
         String common = idp.address() + "/common/v2.0";
         idp.discovery.put("issuer", idp.address() + "/{tenantid}/v2.0");
         assertThatThrownBy(() -> signIn(provider(common, "groups", null, Set.of())))
-                .hasMessageContaining("users of any organization")
+                .isInstanceOfSatisfying(
+                        OidcSignInException.class,
+                        e -> assertThat(e.kind()).isEqualTo(OidcSignInException.FailureType.SET_UP_WRONGLY))
                 .hasMessageContaining("http.oidcTenants");
         OidcProvider provider = provider(common, "groups", null, Set.of(ours));
         idp.identity.put("iss", idp.address() + "/" + ours + "/v2.0");
@@ -196,7 +201,11 @@ class OidcProviderVariantsTest {
                 .put("groups", new JsonArray(List.of("Everyone", "dev")));
         assertThat(signIn("groups").name()).isEqualTo("ann@company.example");
         idp.userInfo.put("sub", "somebody else");
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("did not return the claim");
+        assertThatThrownBy(() -> signIn("groups"))
+                .isInstanceOfSatisfying(
+                        OidcSignInException.class,
+                        e -> assertThat(e.kind()).isEqualTo(OidcSignInException.FailureType.SET_UP_WRONGLY))
+                .hasMessageContaining("claim");
     }
 
     /** AD FS uses other claim names, and encodes a single group as a string. */
@@ -233,7 +242,11 @@ class OidcProviderVariantsTest {
                 .hasMessageNotContaining("number")
                 .returns(OidcSignInException.FailureType.BEGIN_AGAIN, OidcSignInException::kind);
         idp.discovery.put("token_endpoint_auth_methods_supported", new JsonArray(List.of("private_key_jwt")));
-        assertThatThrownBy(() -> signIn("groups")).hasMessageContaining("supports neither client_secret_basic");
+        assertThatThrownBy(() -> signIn("groups"))
+                .isInstanceOfSatisfying(
+                        OidcSignInException.class,
+                        e -> assertThat(e.kind()).isEqualTo(OidcSignInException.FailureType.SET_UP_WRONGLY))
+                .hasMessageContaining("client_secret_basic");
     }
 
     @Test

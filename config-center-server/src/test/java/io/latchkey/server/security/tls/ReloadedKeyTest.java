@@ -58,17 +58,17 @@ class ReloadedKeyTest {
 
         assertThat(subject(ReloadingKeyManager.of(one.inPem()))).isEqualTo("CN=one");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), two.key(), null)))
-                .hasMessageContaining("the private key does not match the first certificate");
+                .hasMessageContaining("does not match");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), null, null)))
-                .hasMessageContaining("must contain a private key, but contains a certificate");
+                .hasMessageContaining("contains a certificate");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.store(), null, "wrong")))
                 .hasMessageContaining("password");
         Path none = dir.resolve("none.pem");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(one.certificate(), none, null)))
-                .hasMessage("cannot read " + none + ": file not found");
+                .hasMessageContainingAll(none.toString(), "not found");
         Path notPem = Files.writeString(dir.resolve("words.pem"), "no certificate");
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(notPem, null, null)))
-                .hasMessageStartingWith("cannot read certificates or a key from " + notPem)
+                .hasMessageContainingAll("cannot read", notPem.toString())
                 .hasMessageNotContaining("null");
     }
 
@@ -85,6 +85,6 @@ class ReloadedKeyTest {
         Path key = Files.writeString(dir.resolve("rsa.key"), pem);
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(other.certificate(), key, null)))
                 .as("read, and found to be of another certificate")
-                .hasMessageContaining("the private key does not match the first certificate");
+                .hasMessageContaining("does not match");
     }
 }

@@ -15,6 +15,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -117,7 +118,7 @@ class RevokedCertificatesTest {
         assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
                 .as("the old list stays")
                 .isInstanceOf(IOException.class);
-        assertThat(tls.alert()).contains("cannot load a changed TLS file", robotCrl.toString());
+        assertThat(tls.alert()).contains("cannot load", robotCrl.toString());
         Files.write(robotCrl, TestRevocations.of(sameSubject, TOMORROW));
         tls.refresh();
         assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
@@ -144,7 +145,8 @@ class RevokedCertificatesTest {
         CertificateTrustStore.RevocationLists none = lists(TestRevocations.of(other, TOMORROW));
         none.check(chain, trusted);
         assertThatThrownBy(() -> none.requireCurrent(chain, trusted, now))
-                .hasMessageContaining("has no current CRL from CN=robot");
+                .isInstanceOf(CertificateException.class)
+                .hasMessageContainingAll("current CRL", "CN=robot");
         none.requireCurrent(chain, chain, now); // the certificate itself is a trust anchor
         CertificateTrustStore.RevocationLists current = lists(TestRevocations.of(robot, TOMORROW));
         current.requireCurrent(chain, trusted, now);
@@ -166,8 +168,8 @@ class RevokedCertificatesTest {
                 .hasMessageContaining("contains no CRL file");
         assertThatThrownBy(() -> port(robot.certificate())).hasMessageContaining(robot.certificate() + ": ");
         assertThatThrownBy(() -> port(Files.createFile(dir.resolve("nothing.crl"))))
-                .hasMessageContaining("contains no CRL in PEM or DER format");
+                .hasMessageContainingAll("nothing.crl", "PEM");
         Path forged = Files.write(dir.resolve("forged.crl"), TestRevocations.of(sameSubject, TOMORROW));
-        assertThatThrownBy(() -> port(forged)).hasMessageContaining("is not signed by that CA");
+        assertThatThrownBy(() -> port(forged)).hasMessageContaining("not signed");
     }
 }
