@@ -94,7 +94,7 @@ class CredentialOptionsTest {
                 .containsExactly(
                         "Bearer lk_kept", "Bearer lk_environment", new ClientCredentials("ann", "pass word ").header());
         run("ls", "--user", "ann", "--password-file", file("password", "\uFEFFpass word \r\n"));
-        assertThat(sent).as("as Windows saves it").last().isEqualTo(sent.get(2));
+        assertThat(sent).as("a file saved on Windows").last().isEqualTo(sent.get(2));
         CliRun both = run("ls", "--user", "ann", "--token-file", "x");
         assertThat(both.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(both.err()).contains("cannot be combined");
@@ -121,7 +121,7 @@ class CredentialOptionsTest {
         logins.save(List.of(second), new TokenStore.Login("cy", "c", "lk_c", null));
         assertThat(logins.ofHost("db1.example", () -> 443)).isEqualTo(logins.of(second));
         assertThat(logins.ofHost("db1.example", () -> -1))
-                .as("for one of two clusters, and nobody says which")
+                .as("the host is ambiguous between two clusters")
                 .isNull();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");

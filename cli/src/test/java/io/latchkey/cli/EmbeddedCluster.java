@@ -55,7 +55,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     private void start(ServerConfig config) throws Exception {
         Vertx vertx = NodeProcess.vertx(config);
         NodeVerticle verticle = new NodeVerticle(config, problem -> {
-            throw new AssertionError("nothing fatal happens here", problem);
+            throw new AssertionError("unexpected fatal server error", problem);
         });
         servers.add(new Server(vertx, verticle));
         Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());

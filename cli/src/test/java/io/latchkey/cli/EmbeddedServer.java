@@ -49,10 +49,10 @@ public final class EmbeddedServer implements AutoCloseable {
         ServerConfig config = ServerConfig.of(SettingsLoader.load(null, Map.of(), all));
         vertx = NodeProcess.vertx(config);
         NodeVerticle verticle = new NodeVerticle(config, problem -> {
-            throw new AssertionError("nothing fatal happens here", problem);
+            throw new AssertionError("unexpected fatal server error", problem);
         });
         Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
-        Waiting.until("it leads itself", verticle::isReady);
+        Waiting.until("the server is ready", verticle::isReady);
         api = "http://127.0.0.1:" + verticle.httpPort();
         clientAddress = "127.0.0.1:" + verticle.clientPort();
     }

@@ -170,7 +170,7 @@ class InspectTest {
                 run("inspect", "list", data.toString(), "-o", "json").out());
         assertThat(json.getJsonObject("journal").getString("last")).isEqualTo("1:3");
         assertThat(json.getJsonArray("segments")).hasSize(2);
-        assertThat(files(dir)).as("reads only").isEqualTo(before);
+        assertThat(files(dir)).as("inspect modifies no file").isEqualTo(before);
     }
 
     @Test

@@ -132,7 +132,7 @@ class LatchkeyCommandTest {
     void no_option_is_listed_twice() {
         for (CommandLine command : commands()) {
             assertThat(command.getUsageMessage())
-                    .as("URL[,URL...][,URL[,URL...]...] is picocli's way to say URL[,URL...]")
+                    .as("usage must not repeat a list parameter, as picocli does by default")
                     .doesNotContain("...][,");
             List<String> listed = command.getUsageMessage()
                     .lines()
@@ -210,7 +210,7 @@ class LatchkeyCommandTest {
     @Test
     void backup_reports_a_missing_or_unwritable_directory() {
         assertThat(run("backup", dir.resolve("none/x").toString()).err()).contains("does not exist");
-        assumeTrue(Files.isDirectory(Path.of("/proc")), "only Linux has such a place at hand");
+        assumeTrue(Files.isDirectory(Path.of("/proc")), "requires the /proc file system");
         assertThat(run("backup", "/proc/x").err()).contains("cannot create a file in /proc: ");
     }
 

@@ -92,9 +92,9 @@ class LocksWatchTest {
         assertThat(nextRequest()).isEqualTo("locks");
         command.interrupt();
         command.join();
-        assertThat(requests).as("once for each event").isEmpty();
+        assertThat(requests).as("one request per event").isEmpty();
         assertThat(out.toString().lines())
-                .as("only what is new")
+                .as("only changes are printed")
                 .hasSize(4)
                 .last()
                 .asString()

@@ -138,16 +138,16 @@ class LockCleanupTest {
         assertThat(after).isEqualTo(before);
         assertThat(threadsAfter).as("threads").isLessThanOrEqualTo(threadsBefore + THREADS_TOLERANCE);
         assertThat(objectsAfter.moreThan(objectsBefore, "io.latchkey.", OBJECTS_MAX))
-                .as("objects of our own")
+                .as("retained Latchkey objects")
                 .isEmpty();
         assertThat(objectsAfter.bytes() - objectsBefore.bytes())
-                .as("bytes in use; most of it: %s", objectsAfter.largestGrowth(objectsBefore))
+                .as("heap growth in bytes; largest contributors: %s", objectsAfter.largestGrowth(objectsBefore))
                 .isLessThan(BYTES_TOLERANCE + BYTES_EACH_MAX * locks);
     }
 
     /** Waits until the containers are deleted and a snapshot covers the journal. */
     private void awaitCleanup(int znodes) throws Exception {
-        until("the tree is as it was", () -> node.tree().nodeCount() <= znodes);
+        until("the znode count returns to its initial value", () -> node.tree().nodeCount() <= znodes);
         long zxid = node.zxid();
         until("a snapshot has been taken", () -> {
             for (int i = 0; i < 100; i++) {

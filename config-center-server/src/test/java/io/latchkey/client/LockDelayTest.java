@@ -74,7 +74,7 @@ class LockDelayTest {
                     return millis;
                 })
                 .toCompletableFuture();
-        until("in the queue", () -> bench.queued("door") == position);
+        until("the request is queued", () -> bench.queued("door") == position);
         return elapsed;
     }
 
@@ -90,7 +90,7 @@ class LockDelayTest {
         CompletableFuture<Long> curatorElapsed = new CompletableFuture<>();
         Thread curatorThread = new Thread(() -> curatorElapsed.complete(enter(mutex, start)));
         curatorThread.start();
-        until("in the queue", () -> bench.queued("door") == 4);
+        until("the request is queued", () -> bench.queued("door") == 4);
         waiting.add(curatorElapsed);
         waiting.add(queueUp(bench.direct(), start, 5));
         expire(bench, holder);
@@ -101,7 +101,7 @@ class LockDelayTest {
             last = get(next);
         }
         curatorThread.join();
-        until("nobody in the queue", () -> bench.queued("door") == 0);
+        until("the queue is empty", () -> bench.queued("door") == 0);
     }
 
     @Test
@@ -111,7 +111,7 @@ class LockDelayTest {
         CompletableFuture<Long> waiting = queueUp(bench.direct(), System.nanoTime(), 2);
         expire(bench, holder);
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
-        assertThat(bench.queued("door")).as("the place is kept").isEqualTo(2);
+        assertThat(bench.queued("door")).as("the lock-delay retains the entry").isEqualTo(2);
         LockInfo.Entry tombstoneEntry = ClientTestBase.catchUp(bench.direct())
                 .lock("door")
                 .inspect()
@@ -175,7 +175,7 @@ class LockDelayTest {
         assertThat(get(lease.lost())).isEqualTo(LossReason.SESSION_EXPIRED);
         CompletableFuture<LockLease> next =
                 holder.lock("door").acquireAsync(FOREVER).toCompletableFuture();
-        until("it waits for itself", () -> bench.queued("door") == 2);
+        until("the client is queued behind its own expired entry", () -> bench.queued("door") == 2);
         long start = System.nanoTime();
         bench.server.expire(session);
         assertThat(get(next).token()).isGreaterThan(lease.token());
@@ -205,9 +205,9 @@ class LockDelayTest {
         bench.proxy.rejectNext(FaultProxy.ACQUIRE);
         assertThatThrownBy(() -> acquire(client, DELAYED)).isInstanceOf(LockUnavailableException.class);
         assertThatThrownBy(() -> acquire(client, DELAYED))
-                .as("and for the next while")
+                .as("a subsequent attempt also fails")
                 .isInstanceOf(LockUnavailableException.class);
         acquire(client, FOREVER).close();
-        until("nobody in the queue", () -> bench.queued("door") == 0);
+        until("the queue is empty", () -> bench.queued("door") == 0);
     }
 }

@@ -59,9 +59,9 @@ class ManyWaitersTest {
         for (int i = 0; i < waiters; i++) {
             pending.add(contended.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture());
         }
-        until("all stand in the queue", () -> node.tree().queue(DOOR).size() == waiters + 1);
+        until("all waiters are queued", () -> node.tree().queue(DOOR).size() == waiters + 1);
         assertThat(CurrentTestClass.threadsStarted() - threads)
-                .as("threads, with those of the server")
+                .as("started threads, including server threads")
                 .isLessThan(20);
 
         held.close();
@@ -87,10 +87,10 @@ class ManyWaitersTest {
                 var unused = contended.acquireAsync(AcquireOptions.waitForever().withOwnerInfo(name));
             }
             int some = requested.size() - WAITERS_A_ROUND / 2;
-            until("some stand in the queue", () -> node.tree().queue(DOOR).size() > some);
+            until("some waiters are queued", () -> node.tree().queue(DOOR).size() > some);
             bench.proxy.cut();
         }
-        until("all stand in the queue", () -> node.tree().queue(DOOR).size() > requested.size());
+        until("all waiters are queued", () -> node.tree().queue(DOOR).size() > requested.size());
         assertThat(node.tree().queue(DOOR).names().stream().skip(1).map(this::owner))
                 .containsExactlyElementsOf(requested);
         assertThat(held.isValid()).isTrue();

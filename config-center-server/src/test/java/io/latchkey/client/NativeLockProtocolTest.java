@@ -46,7 +46,9 @@ class NativeLockProtocolTest {
     private static void assertUses(LockClient client, int watches, int subscribedEntries) throws Exception {
         get(client.lock("elsewhere").inspectAsync());
         assertThat(client.core.session().watchCount()).as("watches").isEqualTo(watches);
-        assertThat(client.core.session().subscribedEntryCount()).as("places").isEqualTo(subscribedEntries);
+        assertThat(client.core.session().subscribedEntryCount())
+                .as("subscribed entries")
+                .isEqualTo(subscribedEntries);
     }
 
     // ---- Cost
@@ -75,7 +77,7 @@ class NativeLockProtocolTest {
         LockClient client = bench.behindProxy();
         int requests = bench.proxy.requests();
         CompletableFuture<LockLease> waiting = queueUp(client);
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         long zxid = node.zxid();
         get(holder.releaseAsync());
         LockLease lease = get(waiting);
@@ -135,7 +137,7 @@ class NativeLockProtocolTest {
                     .acquireAsync(AcquireOptions.waitForever())
                     .toCompletableFuture());
         }
-        until("all in the queue", () -> bench.queued("door") == 21);
+        until("all waiters are queued", () -> bench.queued("door") == 21);
         int requests = bench.proxy.requests();
         long zxid = node.zxid();
         get(writer.releaseAsync());
@@ -179,7 +181,7 @@ class NativeLockProtocolTest {
         CompletableFuture<LockLease> waiting = client.semaphore("pool", 2)
                 .acquireAsync(AcquireOptions.waitForever())
                 .toCompletableFuture();
-        until("it waits", () -> bench.queued("pool/locks") == 1);
+        until("the request is waiting", () -> bench.queued("pool/locks") == 1);
         assertThat(get(lease.releaseAsync())).isTrue();
         get(get(waiting).releaseAsync());
         assertThat(bench.queued("pool/leases") + bench.queued("pool/locks")).isZero();
@@ -191,7 +193,7 @@ class NativeLockProtocolTest {
         LockLease holder = client.lock("door").acquire();
         List<CompletableFuture<LockLease>> waiting = List.of(queueUp(client), queueUp(client), queueUp(client));
         // A request without a response would be retried, which costs a transaction.
-        until("four places are known", () -> client.core.session().subscribedEntryCount() == 4);
+        until("four entries are subscribed", () -> client.core.session().subscribedEntryCount() == 4);
         long zxid = node.zxid();
         bench.proxy.cut();
         get(holder.verify());
@@ -242,12 +244,12 @@ class NativeLockProtocolTest {
             bench.proxy.dropNextReplyTo(request);
             bench.proxy.refuse();
             var waiting = target.acquireAsync(client, "busy", AcquireOptions.waitForever());
-            until("its answer is lost", bench.proxy::dropped);
+            until("the response is dropped", bench.proxy::dropped);
             assertThat(target.entries(bench, "busy")).isPositive();
             bench.proxy.rejectNext(request, FaultProxy.THROTTLED);
             bench.proxy.heal();
             assertThatThrownBy(() -> get(waiting)).hasMessageContaining("THROTTLED");
-            until("nothing of it is left", () -> target.entries(bench, "busy") == 0);
+            until("the request's entries are removed", () -> target.entries(bench, "busy") == 0);
         }
     }
 
@@ -257,12 +259,12 @@ class NativeLockProtocolTest {
         LockClient client = bench.direct();
         CompletableFuture<LockLease> leaving = queueUp(client);
         CompletableFuture<LockLease> staying = queueUp(client);
-        until("three in the queue", () -> bench.queued("door") == 3);
+        until("the queue has three entries", () -> bench.queued("door") == 3);
         leaving.cancel(false);
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         get(holder.releaseAsync());
         get(staying).close();
-        until("nobody in the queue", () -> bench.queued("door") == 0);
+        until("the queue is empty", () -> bench.queued("door") == 0);
         assertUses(client, 0, 0);
     }
 
@@ -283,7 +285,7 @@ class NativeLockProtocolTest {
         get(client.lock("elsewhere").inspectAsync());
         until("the client has no entry", () -> client.core.session().subscribedEntryCount() == 0);
         other.lock("door").acquire().close();
-        until("nobody in the queue", () -> bench.queued("door") == 0);
+        until("the queue is empty", () -> bench.queued("door") == 0);
         assertUses(client, 0, 0);
     }
 
@@ -293,7 +295,7 @@ class NativeLockProtocolTest {
         LockLease lease = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting = queueUp(client);
         // A request without a response would be retried and create a new entry.
-        until("two places are known", () -> client.core.session().subscribedEntryCount() == 2);
+        until("two entries are subscribed", () -> client.core.session().subscribedEntryCount() == 2);
         bench.proxy.refuse();
         bench.proxy.cut();
         for (String entry : bench.server.children("/locks/door")) {
@@ -327,13 +329,13 @@ class NativeLockProtocolTest {
         LockClient client = bench.behindProxy();
         LockLease held = client.lock("held").acquire();
         CompletableFuture<LockLease> waiting = queueUp(client);
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         assertUses(client, 0, 2);
         bench.proxy.hideExtension();
         bench.proxy.cut();
         get(held.verify());
         until(
-                "its predecessor and its own entry are watched",
+                "the waiter watches its predecessor and its own entry",
                 () -> client.core.session().watchCount() == 2);
         assertThat(waiting).isNotDone();
         get(first.releaseAsync());
@@ -361,7 +363,7 @@ class NativeLockProtocolTest {
         bench.proxy.hideExtension();
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         CompletableFuture<LockLease> waiting = queueUp(client);
         List<ConnectionState> states = new CopyOnWriteArrayList<>();
         CompletableFuture<Boolean> listening = new CompletableFuture<>();
@@ -373,6 +375,6 @@ class NativeLockProtocolTest {
         bench.proxy.heal();
         assertThat(get(get(waiting).releaseAsync())).isTrue();
         assertThat(client.core.session().maySupportExtension()).isFalse();
-        assertThat(states).as("it sent nothing for which it was shut out").containsExactly(ConnectionState.CONNECTED);
+        assertThat(states).as("the server did not close the connection").containsExactly(ConnectionState.CONNECTED);
     }
 }

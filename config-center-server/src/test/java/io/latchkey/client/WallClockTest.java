@@ -75,7 +75,7 @@ class WallClockTest {
                     .orElseThrow();
             CompletableFuture<Long> limitedLost = new CompletableFuture<>();
             limited.onLost(reason -> limitedLost.complete(millisSince(startNanos)), Runnable::run);
-            until("three in the queue", () -> bench.queued("door") == 3);
+            until("the queue has three entries", () -> bench.queued("door") == 3);
 
             step(step, () -> limitedLost.isDone() && timedOut.isDone());
             assertThat(holder.isValid()).isTrue();
@@ -98,12 +98,14 @@ class WallClockTest {
             CompletableFuture<LockLease> next =
                     bench.direct().lock("door").acquireAsync(FOREVER).toCompletableFuture();
             var unused = next.thenAccept(granted -> validAtHandoff.complete(partitioned.isValid()));
-            until("two in the queue", () -> bench.queued("door") == 2);
+            until("the queue has two entries", () -> bench.queued("door") == 2);
             bench.proxy.blackhole();
             long startNanos = System.nanoTime();
             step(step, next::isDone);
             assertThat(millisSince(startNanos)).isLessThan(MINUTES_MS);
-            assertThat(get(validAtHandoff)).as("too early").isFalse();
+            assertThat(get(validAtHandoff))
+                    .as("the old lease is invalid at the handoff")
+                    .isFalse();
             bench.proxy.heal();
             get(get(next).releaseAsync());
         }

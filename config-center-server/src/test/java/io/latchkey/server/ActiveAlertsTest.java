@@ -31,9 +31,10 @@ class ActiveAlertsTest {
         try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
             nodes.start(1, dir.resolve("data"), Map.of(Settings.HTTP_AUDIT_FILE, file.toString()));
             EmbeddedNodes.until(
-                    "it is named", () -> alerts(nodes, 1).toString().contains("cannot write the audit log to " + file));
+                    "the alert is raised",
+                    () -> alerts(nodes, 1).toString().contains("cannot write the audit log to " + file));
             Files.createDirectory(file.getParent());
-            EmbeddedNodes.until("all is well", () -> alerts(nodes, 1).isEmpty());
+            EmbeddedNodes.until("the alert clears", () -> alerts(nodes, 1).isEmpty());
             assertThat(file).exists();
         }
     }
@@ -65,10 +66,13 @@ class ActiveAlertsTest {
             Map<Setting<?>, String> defaults = Map.of();
             nodes.start(1, dir.resolve("1"), defaults);
             nodes.start(2, dir.resolve("2"), defaults);
-            EmbeddedNodes.until("the third is missed", () -> alerts(nodes, 1).size() == 1);
+            EmbeddedNodes.until(
+                    "server 3 is reported as disconnected",
+                    () -> alerts(nodes, 1).size() == 1);
             assertThat(alerts(nodes, 1)).singleElement().asString().startsWith("server 3 is not connected");
             nodes.start(3, dir.resolve("3"), defaults);
-            EmbeddedNodes.until("all are there", () -> alerts(nodes, 1).isEmpty());
+            EmbeddedNodes.until(
+                    "all servers are connected", () -> alerts(nodes, 1).isEmpty());
         }
     }
 }

@@ -117,7 +117,7 @@ class AuditFileTest extends AuditTestBase {
         createUser("ben");
         List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
-                "the first record is there", () -> Files.readAllLines(file).size() > before);
+                "the first record is written", () -> Files.readAllLines(file).size() > before);
         assertThat(lines(file).subList(before, before + 1)).isEqualTo(trail);
     }
 
@@ -133,11 +133,11 @@ class AuditFileTest extends AuditTestBase {
         Path other = dir.resolve("log/earlier.json");
         nodes.start(1, data, Map.of(Settings.HTTP_AUDIT_FILE, other.toString()));
         EmbeddedNodes.until(
-                "they are there",
+                "the records are written",
                 () -> Files.exists(other) && Files.readAllLines(other).size() == 9);
         assertThat(lines(other))
                 .allSatisfy(line -> assertThat(line.getString("detail"))
-                        .as("a field that all readers may expect")
+                        .as("the detail field is always present")
                         .isEmpty());
         assertThat(lines(other))
                 .extracting(

@@ -112,7 +112,7 @@ class AuditSyslogTest extends AuditTestBase {
         List<JsonObject> trail = auditRecords();
         String last = last(trail).encode();
         EmbeddedNodes.until(
-                "the last record is there", () -> received.stream().anyMatch(message -> message.endsWith(last)));
+                "the last record is received", () -> received.stream().anyMatch(message -> message.endsWith(last)));
         // Records that were in flight when a connection broke arrive twice.
         assertThat(received.stream().map(AuditSyslogTest::record).distinct().toList())
                 .isEqualTo(trail);
@@ -128,14 +128,14 @@ class AuditSyslogTest extends AuditTestBase {
 
     @Test
     void collector_receives_every_record_in_order_despite_outages() throws Exception {
-        EmbeddedNodes.until("it is missed", () -> reportsFailing(true));
+        EmbeddedNodes.until("the forwarding failure is reported", () -> reportsFailing(true));
         NetServer first = collect();
         awaitAll();
-        EmbeddedNodes.until("all is well", () -> reportsFailing(false));
+        EmbeddedNodes.until("the alert clears", () -> reportsFailing(false));
 
         Waiting.get(first.close().toCompletionStage());
         change(5);
-        EmbeddedNodes.until("it is missed again", () -> reportsFailing(true));
+        EmbeddedNodes.until("the forwarding failure is reported again", () -> reportsFailing(true));
         nodes.stop(1);
         collect();
         start();
@@ -188,7 +188,7 @@ class AuditSyslogTest extends AuditTestBase {
             attempts.incrementAndGet();
             socket.close();
         });
-        EmbeddedNodes.until("a second attempt", () -> attempts.get() >= 2);
+        EmbeddedNodes.until("a second attempt starts", () -> attempts.get() >= 2);
         assertThat(reportsFailing(true)).isTrue();
         Waiting.get(dropping.close().toCompletionStage());
         collect();
@@ -203,7 +203,7 @@ class AuditSyslogTest extends AuditTestBase {
         Path position = dir.resolve("data/audit-syslog.position");
         List<JsonObject> trail = auditRecords();
         EmbeddedNodes.until(
-                "it is noted",
+                "the position is saved",
                 () -> Files.exists(position)
                         && Files.readString(position).equals(last(trail).encode()));
         nodes.stop(1);
@@ -211,7 +211,7 @@ class AuditSyslogTest extends AuditTestBase {
         start();
         change(1);
         List<JsonObject> now = auditRecords();
-        EmbeddedNodes.until("the next one comes", () -> !received.isEmpty());
+        EmbeddedNodes.until("the next record is received", () -> !received.isEmpty());
         assertThat(received).extracting(AuditSyslogTest::record).containsExactly(last(now));
     }
 }

@@ -130,7 +130,7 @@ class ClientCachesAfterRestoreTest {
                     Waiting.get(client.publish("shop/late", "late"));
                     Waiting.get(client.publish("shop/pool", "bad"));
                     Waiting.until(
-                            "it has the last value",
+                            "the view has the latest value",
                             () -> view.getString("pool", "").equals("bad"));
                     String seen = changes(nodes, "").getString("zxid");
 
@@ -142,7 +142,7 @@ class ClientCachesAfterRestoreTest {
                     start(nodes, history);
 
                     Waiting.until(
-                            "it has the restored value",
+                            "the view has the restored value",
                             () -> view.getString("pool", "").equals("good"));
                     assertThat(view.snapshot())
                             .containsEntry("gone", "still there")

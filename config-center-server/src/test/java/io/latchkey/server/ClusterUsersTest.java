@@ -86,7 +86,7 @@ class ClusterUsersTest {
                         status(nodes, id, ANN),
                         status(nodes, id, token),
                         status(nodes, id, revoked)))
-                .as("server " + id + ": nobody, ann, a token, a revoked one")
+                .as("server " + id + ": anonymous, ann, valid token, revoked token")
                 .containsExactly(401, 200, 200, 401);
     }
 
@@ -118,13 +118,15 @@ class ClusterUsersTest {
                 assertThat(change(nodes, id, "Bearer wrong", "PUT", "users/ann", ann)
                                 .getInteger("status"))
                         .isEqualTo(401);
-                assertThat(status(nodes, id % 3 + 1, "")).as("nobody signs in").isEqualTo(200);
+                assertThat(status(nodes, id % 3 + 1, ""))
+                        .as("unauthenticated request")
+                        .isEqualTo(200);
             }
             EmbeddedNodes.until(
-                    "all servers have said that they know users",
+                    "all servers report support for users",
                     () -> change(nodes, "PUT", "users/ann", ann).containsKey("name"));
             assertThat(anonymousStream.reduce("", String::concat))
-                    .as("to its end")
+                    .as("the complete event stream")
                     .contains("sign-in-required");
             JsonObject requestBody = new JsonObject().put("name", "app").put("roles", List.of("viewer"));
             String token =
@@ -171,7 +173,7 @@ class ClusterUsersTest {
                 }
                 start(nodes, List.of(id));
                 EmbeddedNodes.until(
-                        "server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+                        "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
             }
             EmbeddedNodes.until("the client is connected again", () -> client.getState() == ZooKeeper.States.CONNECTED);
             assertThat(client.exists("/me", false).getEphemeralOwner()).isEqualTo(session);

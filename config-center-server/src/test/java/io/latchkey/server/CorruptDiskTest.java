@@ -190,9 +190,12 @@ class CorruptDiskTest {
         start(wiped);
         start(lagging);
         EmbeddedNodes.until(
-                "both know that the other looks", () -> seesLooking(wiped, lagging) && seesLooking(lagging, wiped));
+                "each server sees the other as LOOKING",
+                () -> seesLooking(wiped, lagging) && seesLooking(lagging, wiped));
         for (int i = 0; i < CHECKS; i++) {
-            assertThat(nodes.leader()).as("one that knows nothing of /last").isZero();
+            assertThat(nodes.leader())
+                    .as("a server without /last must not be elected")
+                    .isZero();
             LockSupport.parkNanos(CHECK_INTERVAL_NANOS);
         }
         start(upToDate);

@@ -156,7 +156,7 @@ class DivergedNodeTest {
         }
         ZooKeeper other = connect(1);
         write(other, "/first", "1");
-        EmbeddedNodes.until("one of the others follows", () -> follows(2) || follows(3));
+        EmbeddedNodes.until("another server is following", () -> follows(2) || follows(3));
         int diverged = follows(2) ? 2 : 3;
         connect(diverged).close();
         stop(diverged);
@@ -170,7 +170,7 @@ class DivergedNodeTest {
         }
         start(diverged);
         connect(diverged).close(); // the new session is a transaction that the server must apply
-        EmbeddedNodes.until("it has begun anew for the second time", () -> {
+        EmbeddedNodes.until("the server has recovered from a second divergence", () -> {
             write(other, "/more" + System.nanoTime(), "3");
             JsonObject cluster = cluster(diverged);
             return cluster != null && cluster.getInteger("divergences") >= 2 && cluster.getBoolean("serving");

@@ -79,7 +79,7 @@ public final class EmbeddedNodes implements AutoCloseable {
     private void start(int id, ServerConfig config, NodeEnvironment environment) throws Exception {
         Waiting.get(deploy(id, config, environment));
         if (servers.isEmpty()) {
-            Waiting.until("it leads itself", node(id)::isReady);
+            Waiting.until("the server is ready", node(id)::isReady);
         }
     }
 
@@ -131,7 +131,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         for (int id : List.copyOf(nodes.keySet())) {
             stop(id);
         }
-        assertThat(fatal).as("what is fatal to a node").isEmpty();
+        assertThat(fatal).as("fatal server errors").isEmpty();
     }
 
     public NodeVerticle node(int id) {
@@ -205,7 +205,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         try {
             return HTTP.send(request.build(), handler);
         } catch (IOException | InterruptedException e) {
-            throw new AssertionError("node " + id + " does not answer", e);
+            throw new AssertionError("server " + id + " does not respond", e);
         }
     }
 
@@ -226,14 +226,14 @@ public final class EmbeddedNodes implements AutoCloseable {
 
     int awaitLeader() throws TimeoutException {
         AtomicInteger leader = new AtomicInteger();
-        Waiting.until("one of them leads", () -> leader.updateAndGet(none -> leader()) != 0);
+        Waiting.until("a leader is elected", () -> leader.updateAndGet(none -> leader()) != 0);
         return leader.get();
     }
 
     /** Waits until every running server accepts writes. A follower may still be syncing when the leader is ready. */
     public void awaitAll() throws TimeoutException {
         Waiting.until(
-                "all of them serve",
+                "all servers are serving",
                 () -> nodes.keySet().stream().allMatch(id -> cluster(id).getBoolean("serving")));
     }
 }

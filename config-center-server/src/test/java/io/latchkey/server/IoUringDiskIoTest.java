@@ -76,10 +76,12 @@ class IoUringDiskIoTest {
             if (problem == null && rings.isCurrentThread()) {
                 written.complete();
             } else {
-                written.fail(problem == null ? new IOException("told on another thread") : problem);
+                written.fail(problem == null ? new IOException("completed on another thread") : problem);
             }
         });
-        assertThat(written.future().isComplete()).as("before it has returned").isFalse();
+        assertThat(written.future().isComplete())
+                .as("the write completes asynchronously")
+                .isFalse();
         return written.future();
     }
 
@@ -113,7 +115,7 @@ class IoUringDiskIoTest {
         ByteBuffer block = ByteBuffer.allocateDirect(2 * BLOCK_BYTES).alignedSlice(BLOCK_BYTES);
         block.put(0, (byte) 7).limit(BLOCK_BYTES);
         assertThatThrownBy(() -> await(onLoop(() -> write(file, block.duplicate(), 1))))
-                .as("no disk begins there")
+                .as("unaligned offset")
                 .hasMessageContaining("Invalid argument");
         await(onLoop(() -> write(file, block.duplicate(), 0)));
         file.close();

@@ -87,7 +87,7 @@ class NearlyFullDiskTest {
 
     private void awaitReadOnly(int id, boolean readOnly) throws TimeoutException {
         EmbeddedNodes.until(
-                "server " + id + " sees how much room there is",
+                "server " + id + " detects the change in free disk space",
                 () -> nodes.cluster(id).getBoolean("readOnly") == readOnly);
     }
 
@@ -144,14 +144,14 @@ class NearlyFullDiskTest {
             create(elsewhere, "/before");
             fill(leader);
             awaitReadOnly(leader, true);
-            EmbeddedNodes.until("another one leads, and writes are taken all the time", () -> {
+            EmbeddedNodes.until("leadership moves while writes continue", () -> {
                 create(elsewhere, "/n" + System.nanoTime());
                 int now = nodes.leader();
                 return now != leader && now != 0;
             });
             create(elsewhere, "/after");
             EmbeddedNodes.until(
-                    "the one that led follows",
+                    "the former leader is following",
                     () -> nodes.cluster(leader).getString("role").equals("FOLLOWING"));
         }
     }

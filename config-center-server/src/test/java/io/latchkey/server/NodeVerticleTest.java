@@ -73,7 +73,7 @@ class NodeVerticleTest {
     private Running start(ServerConfig config) throws Exception {
         Vertx vertx = NodeProcess.vertx(config);
         NodeVerticle node = new NodeVerticle(config, problem -> {
-            throw new AssertionError("nothing fatal happens here", problem);
+            throw new AssertionError("unexpected fatal server error", problem);
         });
         Running started = new Running(vertx, node);
         running.add(started);

@@ -46,7 +46,7 @@ class ReleasesAndUpgradesTest {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
             }
             Waiting.until(
-                    "they serve",
+                    "the servers are serving",
                     () -> earlier.values().stream()
                             .allMatch(server -> server.status().state().serving()));
             List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
@@ -56,7 +56,7 @@ class ReleasesAndUpgradesTest {
                 earlier.remove(id).close();
                 nodes.start(id, data(id), Map.of());
                 EmbeddedNodes.until(
-                        "server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+                        "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
                 assertThat(nodes.http(id, "PUT", KEY).statusCode()).isIn(200, 201);
                 assertThat(nodes.http(id, "DELETE", KEY).statusCode()).isEqualTo(200);
                 versions += 2;

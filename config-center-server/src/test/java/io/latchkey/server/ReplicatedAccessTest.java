@@ -70,7 +70,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
             assertThat(send(3, "GET", "/api/v1/namespaces", "", "Cookie", cookie)
                             .statusCode())
                     .isEqualTo(401);
-            until("the session is over", () -> {
+            until("the session has ended", () -> {
                 try {
                     client.getChildren("/config/orders", false);
                     return false;
@@ -118,7 +118,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
             assertThat(status(1, "DELETE", ACCESS + "tokens/" + applied.getString("id"), ADMIN_KEY_HEADER))
                     .isEqualTo(204);
             assertThat(put(3, ACCESS + "roles/after", rules, token).statusCode())
-                    .as("at once")
+                    .as("the revocation applies immediately")
                     .isEqualTo(401);
             sync(3);
             assertThat(status(3, "GET", "/api/v1/namespaces", token)).isEqualTo(401);
@@ -265,7 +265,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         }
         assertThat(status(2, "DELETE", "/api/v1/cluster/members/9", basic("ann", PASSWORD)))
                 .isEqualTo(200);
-        until("both are recorded", () -> records(2, "members").size() >= before + 2);
+        until("both changes are audited", () -> records(2, "members").size() >= before + 2);
         assertThat(records(2, "members"))
                 .hasSize(before + 2)
                 .allMatch(record -> record.getString("who").equals("ann"))
@@ -293,14 +293,16 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
             int readStatus =
                     status(follower, "GET", KEYS + "late" + i + "?consistency=linearizable", basic("ann", PASSWORD));
             assertThat(readStatus)
-                    .as("late" + i + " was answered " + response)
+                    .as("late" + i + " returned " + response)
                     .isIn(response == 201 ? List.of(200) : List.of(200, 404));
             assertThat(records(follower, "config:orders/late" + i)).hasSize(readStatus == 200 ? 1 : 0);
             applied += readStatus == 200 ? 1 : 0;
         }
-        assertThat(applied).as("before the leader went, and after").isGreaterThan(20);
+        assertThat(applied)
+                .as("writes applied before and after the leader stopped")
+                .isGreaterThan(20);
         start(leader);
-        until("it serves again", () -> status(leader, "GET", "/readyz", "") == 200);
+        until("the server is ready again", () -> status(leader, "GET", "/readyz", "") == 200);
     }
 
     @Test

@@ -36,7 +36,7 @@ final class ServerWithoutUsers implements AutoCloseable {
         EngineConfig engineConfig = factory.engine();
         ReplicatedServer engine = ReplicatedServer.create(
                 engineConfig, storage, peers, List.of(new RevisionRule(HistoryLimits.DEFAULT)), problem -> {
-                    throw new AssertionError("nothing fatal happens here", problem);
+                    throw new AssertionError("unexpected fatal server error", problem);
                 });
         engine.start();
         peers.startStatusExchange(new Status(engine));

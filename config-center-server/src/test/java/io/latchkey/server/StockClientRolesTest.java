@@ -149,7 +149,7 @@ class StockClientRolesTest {
         Waiting.until("a record is written", () -> Files.exists(audit));
         assertThat(Files.getPosixFilePermissions(audit)).isSubsetOf(PosixFilePermissions.fromString("rw-r-----"));
         EmbeddedNodes.until(
-                "all records of the start are there",
+                "all startup records are written",
                 () -> Files.readAllLines(audit).size() >= 3);
         assertThat(Files.readAllLines(audit)).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
     }
@@ -230,7 +230,7 @@ class StockClientRolesTest {
     void audit_file_has_one_json_line_per_record() throws Exception {
         Path file = dir.resolve("audit.log");
         EmbeddedNodes.until(
-                "the last change is there",
+                "the last change is audited",
                 () -> Files.exists(file) && Files.readString(file).contains("\"user ben\""));
         assertThat(Files.readAllLines(file))
                 .extracting(line -> new JsonObject(line).getString("target"))

@@ -68,7 +68,7 @@ public abstract class ThreeServerTestBase {
         nodes.awaitAll();
         assertThat(nodes.http(1, "PUT", KEYS + "first").statusCode()).isEqualTo(201);
         until(
-                "all servers have said that they know users",
+                "all servers report support for users",
                 () -> put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER)
                                 .statusCode()
                         == 200);

@@ -56,7 +56,7 @@ class UpgradeUnderPublishingTest {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
             }
             Waiting.until(
-                    "they serve",
+                    "the servers are serving",
                     () -> earlier.values().stream()
                             .allMatch(server -> server.status().state().serving()));
             List<Integer> order = new ArrayList<>(List.of(1, 2, 3));
@@ -106,12 +106,13 @@ class UpgradeUnderPublishingTest {
     private void upgrade(EmbeddedNodes nodes, int id) throws Exception {
         earlier.remove(id).close();
         nodes.start(id, data(id), Map.of(Settings.CLIENT_PORT, ports.get(id)));
-        EmbeddedNodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+        EmbeddedNodes.until(
+                "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
     }
 
     private void awaitMoreNumbers() throws Exception {
         int before = published.get();
-        Waiting.until("publishing goes on", () -> published.get() > before + NUMBERS_IN_BETWEEN);
+        Waiting.until("publishing continues", () -> published.get() > before + NUMBERS_IN_BETWEEN);
     }
 
     private Path data(int id) {

@@ -62,7 +62,7 @@ class UsersAndUpgradesTest {
                 earlier.put(id, ServerWithoutUsers.start(nodes.config(id, data(id), Map.of())));
             }
             Waiting.until(
-                    "they serve",
+                    "the servers are serving",
                     () -> earlier.values().stream()
                             .allMatch(server -> server.status().state().serving()));
             String clientPort = Integer.toString(Ports.free());
@@ -80,7 +80,7 @@ class UsersAndUpgradesTest {
                 upgrade(nodes, 3, Map.of());
                 expectOpen(nodes, 3, client, 200);
                 EmbeddedNodes.until(
-                        "a user can be made", () -> createUser(nodes, 3).statusCode() == 200);
+                        "a user can be created", () -> createUser(nodes, 3).statusCode() == 200);
                 client.setData("/me", new byte[] {1}, -1); // the unauthenticated client keeps working
                 assertThat(nodes.http(1, "GET", VALUE).statusCode()).isEqualTo(401);
             }
@@ -146,7 +146,7 @@ class UsersAndUpgradesTest {
             }
             for (int id : List.of(1, 2, 3)) {
                 EmbeddedNodes.until(
-                        "server " + id + " serves",
+                        "server " + id + " is serving",
                         () -> nodes.http(id, "GET", "/readyz").statusCode() == 200);
                 expectUsers(nodes, id, withoutTokens ? 401 : 200);
             }
@@ -198,7 +198,8 @@ class UsersAndUpgradesTest {
         Map<Setting<?>, String> settings = new HashMap<>(more);
         settings.put(Settings.HTTP_ADMIN_KEY, KEY);
         nodes.start(id, data(id), settings);
-        EmbeddedNodes.until("server " + id + " serves", () -> nodes.cluster(id).getBoolean("serving"));
+        EmbeddedNodes.until(
+                "server " + id + " is serving", () -> nodes.cluster(id).getBoolean("serving"));
     }
 
     /** Asserts that unauthenticated clients can still read and write. */
@@ -210,9 +211,9 @@ class UsersAndUpgradesTest {
 
     private static void expectUserCreationRejected(EmbeddedNodes nodes, int id, String servers) throws Exception {
         EmbeddedNodes.until(
-                "server " + id + " has heard the others",
+                "server " + id + " has the status of its peers",
                 () -> !nodes.http(id, "GET", "/api/v1/cluster").body().contains("UNKNOWN"));
-        EmbeddedNodes.until("only earlier servers are in the way", () -> {
+        EmbeddedNodes.until("only older servers block user creation", () -> {
             HttpResponse<String> rejected = createUser(nodes, id);
             assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
             return rejected.body().contains("start or upgrade " + servers + "\"");

@@ -20,7 +20,7 @@ class VolumeTest {
     @Test
     void file_system_without_a_size_is_logged_and_treated_as_unlimited() {
         Path proc = Path.of("/proc");
-        assumeTrue(Files.isDirectory(proc), "only Linux has such a place at hand");
+        assumeTrue(Files.isDirectory(proc), "requires the /proc file system");
         try (LogCapture log = new LogCapture(NodeComponentFactory.Volume.class)) {
             assertThat(NodeComponentFactory.Volume.bytes(proc)).isEqualTo(Long.MAX_VALUE);
             assertThat(log.messages()).singleElement().asString().contains("/proc");

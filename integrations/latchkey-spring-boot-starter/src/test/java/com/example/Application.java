@@ -31,7 +31,7 @@ public class Application {
     public ConfigurationChanged nextChange() throws InterruptedException {
         ConfigurationChanged change = changes.poll(2, TimeUnit.MINUTES);
         if (change == null) {
-            throw new IllegalStateException("no change came");
+            throw new IllegalStateException("no change was delivered");
         }
         return change;
     }

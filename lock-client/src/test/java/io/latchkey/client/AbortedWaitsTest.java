@@ -79,13 +79,13 @@ class AbortedWaitsTest extends ClientTestBase {
         try (LockClient client = bench.behindProxy()) {
             if (before == 0 && request != FaultProxy.CREATE_CONTAINER) {
                 get(target.acquireAsync(client, name, FOREVER)).close(); // creates the parent znodes
-                until("nobody is there", () -> target.entries(bench, name) == 0);
+                until("the queue is empty", () -> target.entries(bench, name) == 0);
             }
             bench.proxy.holdNextRequest(request);
             AcquireOptions options = abort == Abort.TIMED_OUT ? AcquireOptions.within(Duration.ofMillis(200)) : FOREVER;
             CompletableFuture<? extends AutoCloseable> waiting = target.acquireAsync(client, name, options);
             until(
-                    "request " + request + " is under way, or came too late",
+                    "request " + request + " is in flight, or the wait has ended",
                     () -> bench.proxy.held() || waiting.isDone());
             switch (abort) {
                 case CANCELLED -> waiting.cancel(false);
@@ -99,7 +99,7 @@ class AbortedWaitsTest extends ClientTestBase {
             } else {
                 assertThatThrownBy(() -> get(waiting)).isNotNull();
             }
-            until("nothing of it is left", () -> target.entries(bench, name) == before);
+            until("the request's entries are removed", () -> target.entries(bench, name) == before);
             get(client.lock("elsewhere").inspectAsync()); // ordered after all earlier requests
             until("no watch is left", () -> client.core.session().watchCount() == 0);
             assertThat(client.core.session().subscribedEntryCount()).isZero();

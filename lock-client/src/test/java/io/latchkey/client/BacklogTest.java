@@ -27,7 +27,7 @@ class BacklogTest extends ClientTestBase {
         for (int i = 0; i < REQUESTS; i++) {
             inspections.add(client.lock("n" + i).inspectAsync().toCompletableFuture());
         }
-        until("the first is under way", bench.proxy::held);
+        until("the first request is in flight", bench.proxy::held);
         CompletableFuture<?> healed = CompletableFuture.runAsync(
                 bench.proxy::heal,
                 CompletableFuture.delayedExecutor(10 * REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));

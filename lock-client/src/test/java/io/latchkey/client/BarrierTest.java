@@ -30,7 +30,7 @@ class BarrierTest extends ClientTestBase {
         assertThat(other.await(Duration.ofMillis(50))).isFalse();
         CompletableFuture<Boolean> first = barrier.awaitAsync(LONG).toCompletableFuture();
         CompletableFuture<Boolean> second = barrier.awaitAsync(LONG).toCompletableFuture();
-        until("one watch for both", () -> client.core.session().watchCount() == 1);
+        until("both waiters share one watch", () -> client.core.session().watchCount() == 1);
         assertThat(first).isNotDone();
         other.remove();
         other.remove();
@@ -50,7 +50,7 @@ class BarrierTest extends ClientTestBase {
         assertThat(bench.proxy.dropped()).isTrue();
         bench.proxy.dropNextReplyTo(FaultProxy.EXISTS);
         CompletableFuture<Boolean> waiting = barrier.awaitAsync(LONG).toCompletableFuture();
-        until("the answer is lost", bench.proxy::dropped);
+        until("the response is dropped", bench.proxy::dropped);
         catchUp(client); // ordered after the retried request
         assertThat(waiting).isNotDone();
         bench.proxy.dropNextReplyTo(FaultProxy.DELETE);
@@ -67,10 +67,10 @@ class BarrierTest extends ClientTestBase {
         barrier.set();
         CompletableFuture<Boolean> passed =
                 waiter.barrier("gate").awaitAsync(LONG).toCompletableFuture();
-        until("it watches", () -> waiter.core.session().watchCount() == 1);
+        until("the watch is set", () -> waiter.core.session().watchCount() == 1);
         bench.server.expire(waiter.core.session().serverSession().id());
         until(
-                "it watches again",
+                "the watch is restored",
                 () -> waiter.core.session().watchCount() == 1 && waiter.state() == ConnectionState.CONNECTED);
         assertThat(passed).isNotDone();
         barrier.remove();
@@ -87,9 +87,9 @@ class BarrierTest extends ClientTestBase {
         CompletableFuture<Boolean> cancelled = barrier.awaitAsync(LONG).toCompletableFuture();
         CompletableFuture<Boolean> closed =
                 bench.direct().barrier("gate").awaitAsync(LONG).toCompletableFuture();
-        until("it watches", () -> client.core.session().watchCount() == 1);
+        until("the watch is set", () -> client.core.session().watchCount() == 1);
         cancelled.cancel(true);
-        until("the watch is gone", () -> client.core.session().watchCount() == 0);
+        until("the watch is removed", () -> client.core.session().watchCount() == 0);
         CompletableFuture<Boolean> last = barrier.awaitAsync(LONG).toCompletableFuture();
         client.close();
         assertThatThrownBy(() -> get(last)).hasCauseInstanceOf(ServiceUnavailableException.class);

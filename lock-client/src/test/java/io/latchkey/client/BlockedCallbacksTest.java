@@ -86,13 +86,13 @@ class BlockedCallbacksTest extends ClientTestBase {
         second.onLost(reason -> notifications.add("late"), executor);
         bench.proxy.blackhole();
         clock.fastForwardUntil(
-                "all are told who can be",
+                "all unblocked listeners are notified",
                 () -> notifications.contains("first SESSION_EXPIRED")
                         && notifications.contains("second SESSION_EXPIRED"));
         assertThat(first.isValid()).isFalse();
         assertThat(notifications).doesNotContain("late");
         unblock.countDown();
-        until("the rest as well", () -> notifications.size() == BLOCKERS + 3);
+        until("the remaining listeners are notified", () -> notifications.size() == BLOCKERS + 3);
         bench.proxy.heal();
         client.lock("first").acquire().close();
         client.close();
@@ -119,7 +119,7 @@ class BlockedCallbacksTest extends ClientTestBase {
         CompletableFuture<LossReason> lossReason = new CompletableFuture<>();
         lease.onLost(lossReason::complete, Runnable::run);
         bench.proxy.blackhole();
-        clock.fastForwardUntil("the loss is told", lossReason::isDone);
+        clock.fastForwardUntil("the loss is reported", lossReason::isDone);
         assertThat(get(lossReason)).isEqualTo(LossReason.SESSION_EXPIRED);
         release.countDown();
     }

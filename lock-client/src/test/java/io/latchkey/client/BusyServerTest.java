@@ -18,12 +18,14 @@ class BusyServerTest extends ClientTestBase {
             LockClient client = bench.behindProxy();
             client.semaphore(name, 2).setMax(2); // avoids an extra exists request for the semaphore
             get(target.acquireAsync(client, name, AcquireOptions.waitForever())).close();
-            until("nobody is there", () -> target.entries(bench, name) == 0);
+            until("the queue is empty", () -> target.entries(bench, name) == 0);
             bench.proxy.dropNextReplyTo(target == WaitTarget.LOCK ? FaultProxy.CREATE : FaultProxy.MULTI);
             bench.proxy.rejectNext(FaultProxy.EXISTS, FaultProxy.THROTTLED);
             get(target.acquireAsync(client, name, AcquireOptions.waitForever())).close();
-            assertThat(bench.proxy.dropped()).as("all happened for " + target).isTrue();
-            until("nothing of it is left", () -> target.entries(bench, name) == 0);
+            assertThat(bench.proxy.dropped())
+                    .as("the fault was injected for " + target)
+                    .isTrue();
+            until("the request's entries are removed", () -> target.entries(bench, name) == 0);
         }
     }
 }

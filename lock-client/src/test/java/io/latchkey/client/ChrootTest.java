@@ -21,7 +21,7 @@ class ChrootTest extends ClientTestBase {
         try (ConfigClient config = ConfigClient.connect(other);
                 ConfigView view = config.view("ns").ready(Waiting.BOUND)) {
             get(config.publish("ns/key", "value"));
-            Waiting.until("it is seen", () -> view.get("key").isPresent());
+            Waiting.until("the view has the key", () -> view.get("key").isPresent());
         }
         assertThat(bench.server.children("/other/config")).containsExactly("ns");
     }

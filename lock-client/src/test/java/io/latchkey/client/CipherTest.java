@@ -78,16 +78,16 @@ class CipherTest {
             }
 
             get(client.publish("app/db.password", cipher.encrypt(SECRET + SECRET)));
-            until("it is refused", () -> view.refused().containsKey("db.password"));
+            until("the value is rejected", () -> view.refused().containsKey("db.password"));
             assertThat(view.refused().toString()).doesNotContain(SECRET);
             get(client.publish("app/db.password", AesCipher.of(OTHER_KEY).encrypt(SECRET)));
             until(
-                    "the key is another",
+                    "the key mismatch is reported",
                     () -> view.refused().getOrDefault("db.password", "").contains("a different key"));
             assertThat(login.get()).isEqualTo(new Login(SECRET));
             assertThat(log.messages()).noneMatch(line -> line.contains(SECRET));
             Path snapshot = dir.resolve("config%2Fapp.snapshot");
-            until("it is kept", () -> Files.exists(snapshot));
+            until("the snapshot is saved", () -> Files.exists(snapshot));
             assertThat(Files.readString(snapshot, StandardCharsets.ISO_8859_1))
                     .doesNotContain(SECRET)
                     .contains("{cipher}");

@@ -47,7 +47,7 @@ abstract class ClientTestBase {
                 ClientTestBed.LONG_SESSION_TIMEOUT.dividedBy(3).plusMillis(1); // just enough to trigger a ping
         for (int i = 0; i < 3 * timeouts; i++) {
             clock.jump(pingInterval);
-            until("it has been renewed", () -> session.remainingNanos() > 2 * pingInterval.toNanos());
+            until("the session is renewed", () -> session.remainingNanos() > 2 * pingInterval.toNanos());
         }
     }
 
@@ -58,7 +58,7 @@ abstract class ClientTestBase {
     static LockClient catchUp(LockClient client) throws Exception {
         ResultCode code = sync(client);
         while (code == ResultCode.CONNECTION_LOST) {
-            until("there is a connection", () -> client.core.session().state() == ConnectionState.CONNECTED);
+            until("the client is connected", () -> client.core.session().state() == ConnectionState.CONNECTED);
             code = sync(client);
         }
         assertThat(code).isEqualTo(ResultCode.OK);

@@ -40,14 +40,14 @@ class ConfigResyncTest extends ClientTestBase {
 
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it says so", () -> view.state() == ConfigView.State.STALE);
+        until("the view is stale", () -> view.state() == ConfigView.State.STALE);
         get(writer.publish("app/changed", "2"));
         get(writer.publish("app/added", "2"));
         assertThat(get(writer.remove("app/deep/removed"))).isTrue();
         assertThat(view.snapshot()).isEqualTo(Map.of("kept", "1", "changed", "1", "deep/removed", "1"));
 
         bench.proxy.heal();
-        until("all is told", () -> changes.size() == 3);
+        until("all changes are delivered", () -> changes.size() == 3);
         assertThat(view.state()).isEqualTo(ConfigView.State.LIVE);
         assertThat(view.snapshot()).isEqualTo(Map.of("kept", "1", "changed", "2", "added", "2"));
         assertThat(changes.get("changed").before()).isEqualTo("1");
@@ -62,12 +62,12 @@ class ConfigResyncTest extends ClientTestBase {
         ConfigView view = ConfigClient.sharing(client).view("app").ready(TIMEOUT);
         bench.server.expire(client.core.session().serverSession().id());
         get(writer.publish("app/key", "1"));
-        until("the value is here", () -> view.getString("key", "").equals("1"));
+        until("the value is delivered", () -> view.getString("key", "").equals("1"));
         get(writer.publish("app/key", "2"));
-        until("the watch holds again", () -> view.getString("key", "").equals("2"));
-        until("it is live", () -> view.state() == ConfigView.State.LIVE);
+        until("the watch is restored", () -> view.getString("key", "").equals("2"));
+        until("the view is live", () -> view.state() == ConfigView.State.LIVE);
         view.close();
-        until("closed", () -> view.state() == ConfigView.State.CLOSED);
+        until("the view is closed", () -> view.state() == ConfigView.State.CLOSED);
         assertThat(view.getInt("key", 0)).isEqualTo(2);
     }
 
@@ -89,7 +89,7 @@ class ConfigResyncTest extends ClientTestBase {
                 bench.proxy.cut();
             }
         }
-        until("the last one is told", () -> last.get() == 199);
+        until("the last change is delivered", () -> last.get() == 199);
         assertThat(backwards).hasValue(0);
         assertThat(view.getInt("counter", -1)).isEqualTo(199);
     }
@@ -129,7 +129,7 @@ class ConfigResyncTest extends ClientTestBase {
         ConfigView view = config.view("app").ready(TIMEOUT);
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         assertThatThrownBy(() -> get(config.publish("app/key", "2")))
                 .hasCauseInstanceOf(ServiceUnavailableException.class);
         assertThat(view.getInt("key", 0)).isEqualTo(1);
@@ -146,7 +146,7 @@ class ConfigResyncTest extends ClientTestBase {
         ConfigView open = ConfigClient.sharing(client).view("app").ready(TIMEOUT);
         closed.close();
         get(writer.publish("app/key", "2"));
-        until("the other one is told", () -> open.getInt("key", 0) == 2);
+        until("the other view is updated", () -> open.getInt("key", 0) == 2);
         assertThat(closed.getInt("key", 0)).isEqualTo(1);
         open.close();
         get(client.lock("elsewhere").inspectAsync()); // ordered after the watch removal

@@ -95,7 +95,9 @@ class ConfigTest {
                     .asString()
                     .isEqualTo("ours");
             other.setData("/config/plain/key", "\u00fcber".getBytes(StandardCharsets.UTF_8), -1);
-            until("their value is here", () -> view.getString("key", "").equals("\u00fcber"));
+            until(
+                    "the other client's value is delivered",
+                    () -> view.getString("key", "").equals("\u00fcber"));
         } finally {
             other.close();
         }
@@ -195,7 +197,7 @@ class ConfigTest {
                                     + " last valid value");
         }
         assertThat(view.getList("ports", Integer.class, List.of(80)))
-                .as("there was no good one")
+                .as("no valid value was ever published")
                 .containsExactly(80);
         assertThat(view.refused()).containsOnlyKeys("max", "ports");
         get(client.publish("safe/max", "50"));
@@ -208,7 +210,7 @@ class ConfigTest {
         get(client.publish("filled/host", "a"));
         get(client.publish("filled/url", "http://${host}:${port:80}"));
         assertThat(client.view("filled").ready(TIMEOUT).get("url"))
-                .as("who does not ask for them")
+                .as("placeholders are not resolved by default")
                 .contains("http://${host}:${port:80}");
         ConfigView view =
                 client.view("filled", ViewOptions.defaults().withPlaceholders()).ready(TIMEOUT);
@@ -220,8 +222,8 @@ class ConfigTest {
         assertThat(take(received)).isEqualTo("http://a:81");
 
         get(client.publish("filled/host", "${url}"));
-        until("the circle is seen", () -> !view.refused().isEmpty());
-        until("both are refused", () -> view.refused().keySet().equals(Set.of("host", "url")));
+        until("the cycle is detected", () -> !view.refused().isEmpty());
+        until("both values are rejected", () -> view.refused().keySet().equals(Set.of("host", "url")));
         assertThat(view.refused().get("url")).endsWith("url -> host -> url");
         assertThat(url.get()).isEqualTo("http://a:81");
         assertThatThrownBy(() -> view.get("url"))
@@ -229,7 +231,7 @@ class ConfigTest {
                 .hasMessageContainingAll("filled/url", "circular");
 
         get(client.remove("filled/host"));
-        until("it is gone", () -> view.refused().keySet().equals(Set.of("url")));
+        until("only url is still rejected", () -> view.refused().keySet().equals(Set.of("url")));
         get(client.publish("filled/host", "b"));
         assertThat(take(received)).isEqualTo("http://b:81");
         assertThat(view.refused()).isEmpty();
@@ -253,12 +255,12 @@ class ConfigTest {
         max.onChange((before, now) -> received.add(now));
 
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 40"));
-        until("the error is told", () -> view.refused().containsKey("app.yaml"));
+        until("the error is reported", () -> view.refused().containsKey("app.yaml"));
         assertThat(view.refused().get("app.yaml")).contains("syntax", "line 2");
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: many}"));
         until(
-                "another error is told",
+                "the new error is reported",
                 () -> view.refused().getOrDefault("app.yaml", "").contains("32-bit"));
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 50}"));
@@ -302,7 +304,9 @@ class ConfigTest {
         timeout.onChange((before, now) -> received.add(before + " -> " + now));
         assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
         get(client.publish("live/timeout", "soon"));
-        until("the bad value is here", () -> view.getString("timeout", "").equals("soon"));
+        until(
+                "the invalid value is delivered",
+                () -> view.getString("timeout", "").equals("soon"));
         try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.config.DefaultConfigView"))) {
             assertThat(timeout.get()).isEqualTo(Duration.ofSeconds(2));
             assertThat(log.messages()).allMatch(line -> line.contains("key timeout of ConfigView[live"));

@@ -93,7 +93,7 @@ class CounterTest extends ClientTestBase {
         bench.proxy.refuse();
         bench.proxy.dropNextReplyTo(FaultProxy.MULTI);
         CompletableFuture<Long> mine = counter.addAsync(1).toCompletableFuture();
-        until("the answer is lost", bench.proxy::dropped);
+        until("the response is dropped", bench.proxy::dropped);
         bench.server.expire(session);
         bench.proxy.heal();
         // the add was applied, but only the receipt could distinguish it from an identical add by another client
@@ -215,13 +215,13 @@ class CounterTest extends ClientTestBase {
         latch.trySetCount(1);
         CompletableFuture<Boolean> open =
                 waiter.latch("start").awaitAsync(Waiting.BOUND).toCompletableFuture();
-        until("it watches", () -> waiter.core.session().watchCount() == 1);
+        until("the watch is set", () -> waiter.core.session().watchCount() == 1);
         assertThat(waiter.latch("start").getCount())
-                .as("so the answer to who waits, which came before, is here too")
+                .as("the waiter's earlier response has therefore arrived")
                 .isEqualTo(1);
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> waiter.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> waiter.state() == ConnectionState.SUSPENDED);
         latch.countDown();
         latch.trySetCount(1);
         bench.proxy.heal();

@@ -38,7 +38,7 @@ class CuratorInteropTest extends ClientTestBase {
         assertThat(lock.tryAcquire()).isEmpty();
         CompletableFuture<LockLease> waiting =
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("shared") == 2);
+        until("the queue has two entries", () -> bench.queued("shared") == 2);
         assertThat(waiting).isNotDone();
         assertThat(lock.inspect().queue()).hasSize(2);
         mutex.release();
@@ -52,7 +52,7 @@ class CuratorInteropTest extends ClientTestBase {
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
         assertThat(mutex.acquire(50, TimeUnit.MILLISECONDS)).isFalse();
         CompletableFuture<Boolean> theirs = CompletableFuture.supplyAsync(() -> acquireAndRelease(mutex));
-        until("two in the queue", () -> bench.queued("shared") == 2);
+        until("the queue has two entries", () -> bench.queued("shared") == 2);
         assertThat(theirs).isNotDone();
         lease.close();
         assertThat(get(theirs)).isTrue();
@@ -77,7 +77,7 @@ class CuratorInteropTest extends ClientTestBase {
         CompletableFuture<String> revoked = new CompletableFuture<>();
         lease.onRevoke(() -> revoked.complete("asked"), Runnable::run);
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
-        until("Curator's server shows our entry", () -> !nodes(mutex).isEmpty());
+        until("Curator sees the Latchkey client's entry", () -> !nodes(mutex).isEmpty());
         Revoker.attemptRevoke(curator, nodes(mutex).iterator().next());
         get(revoked);
         assertThat(lease.isValid()).isTrue();
@@ -123,7 +123,7 @@ class CuratorInteropTest extends ClientTestBase {
                 all.add(CompletableFuture.runAsync(
                         () -> acquireAndRecord(name, mutex, order), task -> new Thread(task).start()));
             }
-            until("the next is in the queue", () -> bench.queued("shared") == position);
+            until("the next waiter is queued", () -> bench.queued("shared") == position);
         }
         holder.close();
         get(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
@@ -208,7 +208,7 @@ class CuratorInteropTest extends ClientTestBase {
                 .all("a", "b")
                 .acquireAsync(AcquireOptions.waitForever())
                 .toCompletableFuture();
-        until("we are the first at the other", () -> bench.queued("b") == 1);
+        until("the client is first in the other queue", () -> bench.queued("b") == 1);
         assertThat(both.acquire(100, TimeUnit.MILLISECONDS)).isFalse();
         assertThat(ours).isNotDone();
         ours.cancel(false);

@@ -29,7 +29,7 @@ class CuratorReadWriteTest extends ClientTestBase {
         int before = bench.queued("shared");
         CompletableFuture<LockLease> waiting =
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("one more in the queue", () -> bench.queued("shared") == before + 1);
+        until("the request is queued", () -> bench.queued("shared") == before + 1);
         return waiting;
     }
 
@@ -44,15 +44,21 @@ class CuratorReadWriteTest extends ClientTestBase {
         LockLease reader = ours.readLock().acquire();
         assertThat(ours.writeLock().tryAcquire()).isEmpty();
         theirs.readLock().release();
-        assertThat(tryAcquire(theirs.writeLock())).as("beside our reader").isFalse();
-        assertThat(tryAcquire(theirs.readLock())).as("beside our reader").isTrue();
+        assertThat(tryAcquire(theirs.writeLock()))
+                .as("while a Latchkey client holds the read lock")
+                .isFalse();
+        assertThat(tryAcquire(theirs.readLock()))
+                .as("while a Latchkey client holds the read lock")
+                .isTrue();
         CompletableFuture<LockLease> writer = queueUp(ours.writeLock());
         reader.close();
         get(reader.releaseAsync());
         assertThat(writer).isNotDone();
         theirs.readLock().release();
         LockLease writeLease = get(writer);
-        assertThat(tryAcquire(theirs.readLock())).as("beside our writer").isFalse();
+        assertThat(tryAcquire(theirs.readLock()))
+                .as("while a Latchkey client holds the write lock")
+                .isFalse();
         writeLease.close();
         theirs.writeLock().acquire();
         assertThat(ours.readLock().tryAcquire()).isEmpty();
@@ -92,7 +98,7 @@ class CuratorReadWriteTest extends ClientTestBase {
                     }
                 },
                 task -> new Thread(task).start());
-        until("two in the queue", () -> bench.queued("shared") == 2);
+        until("the queue has two entries", () -> bench.queued("shared") == 2);
         LockLease reader = ours.downgrade(writer);
         // Curator has rechecked the queue and waits again; a wrong grant would have happened at that check
         assertThat(ours.writeLock().tryAcquire()).isEmpty();

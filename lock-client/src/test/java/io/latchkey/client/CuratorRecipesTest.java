@@ -147,7 +147,7 @@ class CuratorRecipesTest extends ClientTestBase {
     void curator_leader_selector_and_latches_lead_in_fifo_order() throws Exception {
         LockClient client = bench.direct();
         Candidate first = start(client, "first");
-        until("the first leads", first.leads());
+        until("the first candidate leads", first.leads());
         CompletableFuture<Void> selected = new CompletableFuture<>();
         CompletableFuture<Void> finished = new CompletableFuture<>();
         try (LeaderSelector selector = new LeaderSelector(curator, PATH, new LeaderSelectorListenerAdapter() {
@@ -168,7 +168,7 @@ class CuratorRecipesTest extends ClientTestBase {
             assertThat(catchUp(client).election("scheduler").participants()).hasSize(2);
             assertThat(third.leads().getAsBoolean()).isFalse();
             finished.complete(null);
-            until("the third leads", third.leads());
+            until("the third candidate leads", third.leads());
         }
     }
 
@@ -195,7 +195,7 @@ class CuratorRecipesTest extends ClientTestBase {
                 GroupView view = group.members()) {
             theirs.start();
             until(
-                    "both see two members",
+                    "both clients see two members",
                     () -> view.snapshot().size() == 2
                             && theirs.getCurrentMembers().size() == 2);
             assertThat(view.snapshot().get("curator")).containsExactly(2);

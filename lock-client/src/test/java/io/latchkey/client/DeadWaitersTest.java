@@ -26,7 +26,7 @@ class DeadWaitersTest extends ClientTestBase {
         List<String> before = bench.server.children("/locks/door"); // a session may expire concurrently
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(FOREVER).toCompletableFuture();
-        until("it has a place", () -> !before.containsAll(bench.server.children("/locks/door")));
+        until("the waiter is queued", () -> !before.containsAll(bench.server.children("/locks/door")));
         return waiting;
     }
 
@@ -53,14 +53,14 @@ class DeadWaitersTest extends ClientTestBase {
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(SEVERAL_TIMEOUTS);
         assertThat(holder.isValid()).isFalse();
 
-        until("all of the dead are gone", () -> bench.queued("door") <= 2);
+        until("the entries of crashed waiters are removed", () -> bench.queued("door") <= 2);
         assertThat(bench.server.children("/locks/door")).hasSize(2).containsAll(lastEntry);
         assertThat(last).isNotDone();
         get(lease.verify());
         assertThat(get(lease.releaseAsync())).isTrue();
         LockLease next = get(last);
         assertThat(next.guard().path())
-                .as("the place that it has had all the time")
+                .as("the waiter retains its original entry")
                 .endsWith("/" + lastEntry.get(0));
         assertThat(crashed).allMatch(future -> !future.isDone() || future.isCompletedExceptionally());
     }

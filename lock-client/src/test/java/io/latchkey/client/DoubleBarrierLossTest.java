@@ -59,7 +59,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
     private CompletableFuture<Optional<Attendance>> enterOtherMember() throws Exception {
         CompletableFuture<Optional<Attendance>> other = enterAsync(others);
         awaitNodeCount(1);
-        assertThat(theirPause.enter(LONG)).as("behind its counting").isPresent();
+        assertThat(theirPause.enter(LONG)).as("after the members were counted").isPresent();
         return other;
     }
 
@@ -68,7 +68,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
     }
 
     private void awaitNodeCount(int nodes) throws Exception {
-        until(nodes + " nodes", () -> nodes().size() == nodes);
+        until(nodes + " znodes", () -> nodes().size() == nodes);
     }
 
     private void leaveBoth(Attendance one, Attendance two) throws Exception {
@@ -110,7 +110,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
         awaitNodeCount(1);
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         Attendance other = others.enter(LONG).orElseThrow();
         assertThat(us).isNotDone();
         bench.proxy.heal();
@@ -137,7 +137,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
 
     private void assertTimedOutEnterLeavesNoNode() throws Exception {
         CompletableFuture<Optional<Attendance>> us = ours.enterAsync(SHORT).toCompletableFuture();
-        until("it is lost", bench.proxy::dropped);
+        until("the message is dropped", bench.proxy::dropped);
         try {
             assertThat(get(us)).isEmpty();
         } catch (ExecutionException e) {
@@ -154,7 +154,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
         CompletableFuture<Optional<Attendance>> other = enterAsync(others);
         Attendance us = ours.enter(LONG).orElseThrow();
         Attendance them = get(other).orElseThrow();
-        until("it watches its own node", () -> client.core.session().watchCount() == 1);
+        until("the member watches its own znode", () -> client.core.session().watchCount() == 1);
         bench.proxy.dropNextReplyTo(opcode);
         leaveBoth(us, them);
     }
@@ -185,7 +185,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
 
         bench.proxy.holdNextRequest(FaultProxy.CREATE);
         CompletableFuture<Optional<Attendance>> early = enterAsync(ours);
-        until("it is being made", bench.proxy::held);
+        until("the create is in flight", bench.proxy::held);
         early.cancel(true);
         bench.proxy.heal();
         Attendance later = client.doubleBarrier("other", 1).enter(LONG).orElseThrow();
@@ -200,7 +200,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
         Attendance us = ours.enter(LONG).orElseThrow();
         CompletableFuture<Boolean> leaving = us.leaveAsync(LONG).toCompletableFuture();
         leaving.cancel(true);
-        until("only the other is left", () -> nodes().size() == 2);
+        until("only the other member remains", () -> nodes().size() == 2);
         assertThat(get(other).orElseThrow().leave(LONG)).isTrue();
         awaitNodeCount(0);
         until("no watch is left", () -> client.core.session().watchCount() == 0);
@@ -222,14 +222,14 @@ class DoubleBarrierLossTest extends ClientTestBase {
         assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
                 .isBetween(700L, TOO_LONG_MILLIS);
         bench.proxy.heal();
-        until("only the other is left", () -> nodes().size() == 2);
+        until("only the other member remains", () -> nodes().size() == 2);
     }
 
     @Test
     @Tag("trap-08")
     void enter_times_out_when_no_server_is_running() throws Exception {
         bench.server.stop();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         long startNanos = System.nanoTime();
         assertThatThrownBy(() -> ours.enter(Duration.ofMillis(700))).isInstanceOf(ServiceUnavailableException.class);
         assertThat(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos))
@@ -284,7 +284,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
                 ours.enterAsync(Duration.ofHours(1)).toCompletableFuture();
         awaitNodeCount(1);
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
-                .as("behind its counting")
+                .as("after the members were counted")
                 .isPresent();
         bench.server.expire(client.core.session().serverSession().id());
         assertThatThrownBy(() -> get(us))
@@ -306,10 +306,10 @@ class DoubleBarrierLossTest extends ClientTestBase {
                 .orElseThrow();
         CompletableFuture<Boolean> leaving = us.leaveAsync(LONG).toCompletableFuture();
         ZooKeeper zk = bench.zooKeeper();
-        until("it is gone, or not to be counted any more", () -> goneOrMarked(zk, NODE + "/" + node));
+        until("the znode is deleted or marked as leaving", () -> goneOrMarked(zk, NODE + "/" + node));
         bench.server.expire(client.core.session().serverSession().id());
         until(
-                "it watches again",
+                "the watch is restored",
                 () -> client.core.session().watchCount() == 1 && client.state() == ConnectionState.CONNECTED);
         assertThat(leaving).isNotDone();
         assertThat(them.leave(LONG)).isTrue();
@@ -337,7 +337,7 @@ class DoubleBarrierLossTest extends ClientTestBase {
                 var unused = each.thenAccept(entered -> entered.ifPresent(Attendance::close));
             }
             for (CompletableFuture<Optional<Attendance>> each : entering) {
-                until("it has ended", each::isDone);
+                until("the call has completed", each::isDone);
             }
         }
         awaitNodeCount(0);

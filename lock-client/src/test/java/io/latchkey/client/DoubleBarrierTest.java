@@ -148,13 +148,15 @@ class DoubleBarrierTest extends ClientTestBase {
         ZooKeeper zk = zooKeeper();
         create(zk, NODE + "/ready", CreateMode.PERSISTENT);
         CompletableFuture<Optional<Attendance>> alone = enterAsync(barrier);
-        until("the first who comes removes it", () -> nodes().size() == 1 && !nodes().contains("ready"));
+        until("the first new member removes the ready znode", () -> nodes().size() == 1 && !nodes().contains("ready"));
         assertThat(alone).isNotDone();
         alone.cancel(false);
         awaitMemberCount(0);
         create(zk, NODE + "/ready", CreateMode.PERSISTENT);
         create(zk, NODE + "/sub", CreateMode.PERSISTENT);
-        assertThat(tryToEnter(barrier, SHORT)).as("a node that is no member").isEmpty();
+        assertThat(tryToEnter(barrier, SHORT))
+                .as("a znode that is not a member")
+                .isEmpty();
         CompletableFuture<Optional<Attendance>> first = enterAsync(barrier);
         awaitMemberCount(2);
         Attendance second = barrier.enter(LONG).orElseThrow();
@@ -174,13 +176,13 @@ class DoubleBarrierTest extends ClientTestBase {
         for (int i = 0; i < 3; i++) {
             bench.proxy.refuse();
             bench.proxy.cut();
-            until("it is away", () -> client.state() != ConnectionState.CONNECTED);
+            until("the client is disconnected", () -> client.state() != ConnectionState.CONNECTED);
             bench.proxy.heal();
-            until("it is back", () -> client.state() == ConnectionState.CONNECTED);
+            until("the client has reconnected", () -> client.state() == ConnectionState.CONNECTED);
             zk.setData(NODE, new byte[] {(byte) i}, -1);
         }
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
-                .as("behind all that")
+                .as("after all earlier requests")
                 .isPresent();
         assertThat(waiting).isNotDone();
         assertThat(bench.direct().doubleBarrier("race", 2).enter(LONG)).isPresent();
@@ -208,17 +210,17 @@ class DoubleBarrierTest extends ClientTestBase {
         CompletableFuture<Optional<Attendance>> quitter = enterAsync(direct);
         awaitMemberCount(1);
         assertThat(theirs.doubleBarrier("other", 1).enter(LONG))
-                .as("behind its counting")
+                .as("after the members were counted")
                 .isPresent();
         LockClient client = bench.behindProxy();
         bench.proxy.holdNextRequest(FaultProxy.MULTI);
         CompletableFuture<Optional<Attendance>> last = enterAsync(client.doubleBarrier("race", 2));
-        until("it has counted two", bench.proxy::held);
+        until("the member has counted two members", bench.proxy::held);
         quitter.cancel(true);
         awaitMemberCount(1);
         bench.proxy.heal();
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
-                .as("behind all that")
+                .as("after all earlier requests")
                 .isPresent();
         assertThat(last).isNotDone();
         assertThat(nodes()).isEqualTo(memberNodes()).hasSize(1);
@@ -264,11 +266,13 @@ class DoubleBarrierTest extends ClientTestBase {
         int before = bench.proxy.events();
         LockClient other = bench.direct();
         assertThat(tryToEnter(other.doubleBarrier("race", 2), SHORT))
-                .as("alone")
+                .as("only one member")
                 .isEmpty();
         Attendance alone = other.doubleBarrier("race", 1).enter(LONG).orElseThrow();
         assertThat(alone.leave(LONG)).isTrue();
-        assertThat(tryToEnter(barrier, SHORT)).as("behind what the others did").isEmpty();
+        assertThat(tryToEnter(barrier, SHORT))
+                .as("after the other members' requests")
+                .isEmpty();
         assertThat(bench.proxy.events()).isEqualTo(before);
     }
 
@@ -283,7 +287,7 @@ class DoubleBarrierTest extends ClientTestBase {
                 .toCompletableFuture();
         awaitMemberCount(1);
         assertThat(client.doubleBarrier("other", 1).enter(LONG))
-                .as("behind its counting")
+                .as("after the members were counted")
                 .isPresent();
         Attendance second = other.doubleBarrier("race", 2).enter(LONG).orElseThrow();
         Attendance lateAttendance = awaitEntered(first);
@@ -350,8 +354,8 @@ class DoubleBarrierTest extends ClientTestBase {
     private static void enterAndLeave(DDoubleBarrier barrier, AtomicInteger now, AtomicInteger next, int members) {
         try {
             Attendance attendance = barrier.enter(LONG).orElseThrow();
-            assertThat(now).as("all have come").hasValue(members);
-            assertThat(next).as("nobody has left yet").hasValue(0);
+            assertThat(now).as("all members have entered").hasValue(members);
+            assertThat(next).as("no member has left yet").hasValue(0);
             assertThat(attendance.leave(LONG)).isTrue();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);

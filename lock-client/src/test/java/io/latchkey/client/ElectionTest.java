@@ -72,7 +72,7 @@ class ElectionTest extends ClientTestBase {
         CompletableFuture<Leadership> next = second.campaign().toCompletableFuture();
         assertThatThrownBy(second::campaign).isInstanceOf(IllegalStateException.class);
         until(
-                "two candidates",
+                "two candidates are queued",
                 () -> bench.server.children("/elections/captain").size() == 2);
         assertThat(second.state()).isEqualTo(LeaderElection.State.CANDIDATE);
         assertThat(get(second.leader()).orElseThrow().token()).isEqualTo(term.epoch());
@@ -103,7 +103,9 @@ class ElectionTest extends ClientTestBase {
         assertThat(listener.next()).isEqualTo("elected");
         election.close();
         assertThat(listener.next()).isEqualTo("lost RESIGNED");
-        until("no candidate", () -> bench.server.children("/elections/captain").isEmpty());
+        until(
+                "no candidate remains",
+                () -> bench.server.children("/elections/captain").isEmpty());
         assertThat(election.state()).isEqualTo(LeaderElection.State.CLOSED);
         assertThat(listener.lines).isEmpty();
     }
@@ -158,7 +160,7 @@ class ElectionTest extends ClientTestBase {
         assertThat(get(bench.direct().election("two").campaign()).isValid()).isTrue();
         Leadership next = get(bench.direct().election("one").campaign());
         until(
-                "an observer beside one that blocks hears",
+                "an observer is notified while another blocks",
                 () -> received.contains(String.valueOf(next.epoch().zxid())));
         unblock.countDown();
         assertThat(listener.next()).isEqualTo("lost RESIGNED");
@@ -203,7 +205,7 @@ class ElectionTest extends ClientTestBase {
         CompletionStage<Leadership> successor =
                 bench.direct().election("captain").campaign();
         until(
-                "two candidates",
+                "two candidates are queued",
                 () -> bench.server.children("/elections/captain").size() == 2);
         CompletionStage<?> ended = switch (ending) {
             case "election" -> election.closeAsync();
@@ -319,18 +321,22 @@ class ElectionTest extends ClientTestBase {
         LeaderElection other = bench.direct().election("captain");
         CompletableFuture<Leadership> waiting = other.campaign().toCompletableFuture();
         until(
-                "two candidates",
+                "two candidates are queued",
                 () -> bench.server.children("/elections/captain").size() == 2);
         waiting.cancel(false);
-        until("one candidate", () -> bench.server.children("/elections/captain").size() == 1);
-        until("it may stand again", () -> other.state() == LeaderElection.State.IDLE);
+        until(
+                "one candidate is queued",
+                () -> bench.server.children("/elections/captain").size() == 1);
+        until("the candidate is idle", () -> other.state() == LeaderElection.State.IDLE);
         LeaderElection third = bench.direct().election("captain");
         third.join(new RecordingListener(), ForkJoinPool.commonPool());
         until(
-                "two candidates again",
+                "two candidates are queued again",
                 () -> bench.server.children("/elections/captain").size() == 2);
         third.close();
-        until("one again", () -> bench.server.children("/elections/captain").size() == 1);
+        until(
+                "one candidate remains",
+                () -> bench.server.children("/elections/captain").size() == 1);
         assertThat(term.isValid()).isTrue();
     }
 
@@ -410,7 +416,7 @@ class ElectionTest extends ClientTestBase {
         // a leader whose entry is gone cannot proclaim, even before it notices the loss
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         bench.server.expire(client.core.session().serverSession().id());
         CompletionStage<Void> late = term.proclaim(bytes("late"));
         bench.proxy.heal();
@@ -427,11 +433,11 @@ class ElectionTest extends ClientTestBase {
         Leadership old = listener.terms.take();
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         RecordingListener others = new RecordingListener();
         bench.direct().election("captain").join(others, ForkJoinPool.commonPool());
         until(
-                "two candidates",
+                "two candidates are queued",
                 () -> bench.server.children("/elections/captain").size() == 2);
         bench.server.expire(client.core.session().serverSession().id());
         bench.proxy.heal();
@@ -439,7 +445,7 @@ class ElectionTest extends ClientTestBase {
         assertThat(listener.next()).startsWith("lost ");
         assertThat(old.isValid()).isFalse();
         until(
-                "it stands again",
+                "the candidate has rejoined",
                 () -> bench.server.children("/elections/captain").size() == 2);
         assertThat(listener.lines).isEmpty();
         get(others.terms.take().resign());
@@ -460,9 +466,9 @@ class ElectionTest extends ClientTestBase {
         bench.proxy.dropNextReplyTo(createEntryOpcode());
         two.election("captain").join(second, ForkJoinPool.commonPool());
         until(
-                "two candidates",
+                "two candidates are queued",
                 () -> bench.server.children("/elections/captain").size() == 2);
-        until("the answer was lost", bench.proxy::dropped);
+        until("the response is dropped", bench.proxy::dropped);
         bench.proxy.cut();
         LeaderElection observed = bench.direct().election("captain");
         assertThat(get(observed.current()).orElseThrow().epoch())
@@ -483,14 +489,14 @@ class ElectionTest extends ClientTestBase {
                 bench.server.children("/elections/captain").size() < 2 ? awaitSecondEntry(term) : secondEntry(term);
         bench.server.remove("/elections/captain/" + own);
         term.close(); // on Apache ZooKeeper a candidate rechecks only when its predecessor leaves
-        until("it has failed", () -> joined.state() == LeaderElection.State.FAILED);
+        until("the candidate has failed", () -> joined.state() == LeaderElection.State.FAILED);
         assertThat(joined.failure()).isPresent();
         // although its listener throws, the candidate leads and later rejoins
-        until("it leads", () -> joined.state() == LeaderElection.State.LEADER);
+        until("the candidate leads", () -> joined.state() == LeaderElection.State.LEADER);
         assertThat(joined.failure()).isEmpty();
         FencingToken before = get(joined.current()).orElseThrow().epoch();
         bench.server.expire(client.core.session().serverSession().id());
-        until("it leads again", () -> leads(joined, before));
+        until("the candidate leads again", () -> leads(joined, before));
         assertThatThrownBy(joined::campaign).isInstanceOf(IllegalStateException.class);
     }
 
@@ -507,13 +513,13 @@ class ElectionTest extends ClientTestBase {
         try (LogCapture log = new LogCapture(QueueElection.class)) {
             joined.join(new RecordingListener(), ForkJoinPool.commonPool());
             Set<Throwable> failures = Collections.newSetFromMap(new IdentityHashMap<>());
-            until("it has failed three times", () -> {
+            until("the candidate has failed three times", () -> {
                 joined.failure().ifPresent(failures::add);
                 return failures.size() == 3;
             });
             assertThat(log.messages()).hasSize(1);
             owner.setACL("/elections", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
-            until("it leads", () -> joined.state() == LeaderElection.State.LEADER);
+            until("the candidate leads", () -> joined.state() == LeaderElection.State.LEADER);
             assertThat(log.messages())
                     .containsExactly(
                             "cannot join election captain; retrying:"
@@ -545,7 +551,7 @@ class ElectionTest extends ClientTestBase {
         joined.join(listener, ForkJoinPool.commonPool());
         assertThat(listener.next()).isEqualTo("elected");
         client.close();
-        until("it has failed", () -> joined.state() == LeaderElection.State.FAILED);
+        until("the candidate has failed", () -> joined.state() == LeaderElection.State.FAILED);
         assertThat(joined.failure().orElseThrow())
                 .isInstanceOf(LockUnavailableException.class)
                 .hasMessageContaining("closed");
@@ -571,7 +577,7 @@ class ElectionTest extends ClientTestBase {
 
     private String awaitSecondEntry(Leadership term) throws Exception {
         until(
-                "two candidates",
+                "two candidates are queued",
                 () -> bench.server.children("/elections/captain").size() == 2);
         return secondEntry(term);
     }
@@ -626,11 +632,11 @@ class ElectionTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         LeaderElection election = client.election("captain");
         get(election.campaign()).close();
-        until("it may stand again", () -> election.state() == LeaderElection.State.IDLE);
+        until("the candidate is idle", () -> election.state() == LeaderElection.State.IDLE);
         bench.proxy.dropNextReplyTo(createEntryOpcode());
         bench.proxy.refuse(); // prevents a retry before the campaign is cancelled
         CompletableFuture<Leadership> campaign = election.campaign().toCompletableFuture();
-        until("the answer is lost", bench.proxy::dropped);
+        until("the response is dropped", bench.proxy::dropped);
         assertThat(campaign.cancel(false)).isTrue();
         bench.proxy.heal();
         until(

@@ -58,7 +58,9 @@ class ExtensionTest extends ClientTestBase {
         LockLease lease = client.lock("door").acquire();
         get(lease.verify());
         assertThat(client.core.session().subscribedEntryCount()).isZero();
-        assertThat(client.core.session().watchCount()).as("its own entry").isEqualTo(1);
+        assertThat(client.core.session().watchCount())
+                .as("the holder watches its own entry")
+                .isEqualTo(1);
         assertThat(client.lock("door").tryAcquire()).isEmpty();
     }
 }

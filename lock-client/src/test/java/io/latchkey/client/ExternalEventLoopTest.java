@@ -36,12 +36,12 @@ class ExternalEventLoopTest extends ClientTestBase {
             lease.onLost(lossReason::complete, Runnable::run);
             CompletableFuture<LockLease> next =
                     bench.direct().lock("door").acquireAsync(FOREVER).toCompletableFuture();
-            until("two in the queue", () -> bench.queued("door") == 2);
+            until("the queue has two entries", () -> bench.queued("door") == 2);
             loop.execute(() -> awaitUninterruptibly(release)); // application code blocks the loop
             clock.jump(ClientTestBed.LONG_SESSION_TIMEOUT
                     .multipliedBy(5)
                     .dividedBy(6)); // too early for a server-side expiry
-            assertThat(lease.isValid()).as("while the entry is there").isFalse();
+            assertThat(lease.isValid()).as("while the entry still exists").isFalse();
             assertThat(bench.queued("door")).isEqualTo(2);
             bench.server.expire(session);
             get(next).close();
@@ -71,8 +71,10 @@ class ExternalEventLoopTest extends ClientTestBase {
         assertThat(lease.isValid()).isFalse();
         client.close();
         assertThat(get(lease.lost())).isEqualTo(LossReason.CLIENT_CLOSED);
-        assertThat(bench.queued("door")).as("nobody could tell the server").isEqualTo(1);
+        assertThat(bench.queued("door"))
+                .as("the client could not notify the server")
+                .isEqualTo(1);
         bench.server.expire(session);
-        until("the server has ended it", () -> bench.queued("door") == 0);
+        until("the server has expired the session", () -> bench.queued("door") == 0);
     }
 }

@@ -59,7 +59,7 @@ class FairnessTest extends ClientTestBase {
         for (int i = 0; i < 3; i++) {
             relay.acquireRepeatedly(bench.direct().lock("baton"), handoffsEach);
         }
-        until("all have had their turns", () -> relay.done.getCount() == 0);
+        until("all waiters have held the lock", () -> relay.done.getCount() == 0);
         assertThat(relay.overlaps).hasValue(0);
         assertThat(relay.tokens).hasSize(3 * handoffsEach).isSorted().doesNotHaveDuplicates();
     }
@@ -103,7 +103,7 @@ class FairnessTest extends ClientTestBase {
                     .acquireAsync(AcquireOptions.waitForever())
                     .toCompletableFuture());
         }
-        until("all in the queue", () -> bench.queued("door") == 51);
+        until("all waiters are queued", () -> bench.queued("door") == 51);
         get(client.lock("door").inspectAsync()); // after this, every waiter has set its watch
         int before = bench.proxy.requests();
         holder.close();
@@ -124,9 +124,9 @@ class FairnessTest extends ClientTestBase {
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         CompletableFuture<LockLease> staying =
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("three in the queue", () -> bench.queued("door") == 3);
+        until("the queue has three entries", () -> bench.queued("door") == 3);
         leaving.cancel(false);
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         assertThat(staying).isNotDone();
         holder.close();
         get(staying).close();
@@ -154,7 +154,7 @@ class FairnessTest extends ClientTestBase {
         get(CompletableFuture.allOf(turns.toArray(CompletableFuture[]::new)));
         until("the queue is empty", () -> bench.queued("crowd") == 0);
         until("no watch is left", () -> client.core.session().watchCount() == 0);
-        until("no entry is followed", () -> client.core.session().subscribedEntryCount() == 0);
+        until("no entry is subscribed", () -> client.core.session().subscribedEntryCount() == 0);
     }
 
     /** Adds waiters until {@code total} are queued after the holder. */
@@ -162,7 +162,7 @@ class FairnessTest extends ClientTestBase {
         while (waiting.size() < total) {
             waiting.add(crowd.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture());
         }
-        until("all in the queue", () -> bench.queued("crowd") == total + 1);
+        until("all waiters are queued", () -> bench.queued("crowd") == total + 1);
     }
 
     @Test
@@ -172,9 +172,9 @@ class FairnessTest extends ClientTestBase {
                 .lock("door")
                 .acquireAsync(AcquireOptions.waitForever())
                 .toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         waiting.completeExceptionally(new TimeoutException("as orTimeout does"));
-        until("one in the queue", () -> bench.queued("door") == 1);
+        until("the queue has one entry", () -> bench.queued("door") == 1);
         assertThat(get(holder.releaseAsync())).isTrue();
     }
 }

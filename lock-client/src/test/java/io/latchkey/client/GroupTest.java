@@ -120,7 +120,7 @@ class GroupTest extends ClientTestBase {
         get(view.ready());
         assertThat(memberData(view)).isEqualTo(Map.of(staying.id(), "newer"));
         get(staying.leave());
-        until("nobody is left", () -> view.snapshot().isEmpty());
+        until("the group is empty", () -> view.snapshot().isEmpty());
     }
 
     @Test
@@ -139,7 +139,7 @@ class GroupTest extends ClientTestBase {
         bench.proxy.refuse();
         bench.proxy.cut();
         clock.fastForwardUntil(
-                "its session is over", () -> observer.core.session().serverSession() == null);
+                "the session has expired", () -> observer.core.session().serverSession() == null);
         assertThat(view.isLive()).isFalse();
         assertThat(view.snapshot()).hasSize(2);
         get(departing.leave());
@@ -147,7 +147,7 @@ class GroupTest extends ClientTestBase {
         bench.proxy.heal();
         assertThat(listener.next()).isEqualTo("removed");
         assertThat(listener.next()).isEqualTo("updated changed");
-        until("it is live again", view::isLive);
+        until("the view is live again", view::isLive);
         assertThat(observer.core.session().serverSession().id()).isNotEqualTo(before);
         group.join(bytes("comes"));
         assertThat(listener.next()).isEqualTo("added comes");

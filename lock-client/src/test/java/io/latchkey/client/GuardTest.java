@@ -76,7 +76,7 @@ class GuardTest extends ClientTestBase {
         ServerSession session = client.core.session().serverSession();
         bench.proxy.blackhole(); // the holder receives no notification
         bench.server.expire(session.id());
-        until("the entry is gone", () -> bench.queued("door") == 0);
+        until("the entry is removed", () -> bench.queued("door") == 0);
         assertThat(lease.isValid()).isTrue();
         assertRejected(lease.guard());
     }
@@ -156,7 +156,7 @@ class GuardTest extends ClientTestBase {
             int last = -1;
             for (int i = 0; i < writes.size(); i++) {
                 if (succeeded(writes.get(i))) {
-                    assertThat(last).as("nothing is refused before the loss").isEqualTo(i - 1);
+                    assertThat(last).as("no write is rejected before the loss").isEqualTo(i - 1);
                     last = i;
                 }
             }

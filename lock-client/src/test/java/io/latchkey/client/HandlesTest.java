@@ -23,7 +23,7 @@ class HandlesTest extends ClientTestBase {
         int before = bench.queued("door");
         CompletableFuture<LockLease> waiting =
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("one more in the queue", () -> bench.queued("door") == before + 1);
+        until("the request is queued", () -> bench.queued("door") == before + 1);
         return waiting;
     }
 
@@ -40,9 +40,11 @@ class HandlesTest extends ClientTestBase {
             lock.unlock();
         });
         waiter.start();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         waiter.interrupt();
-        until("it waits again", () -> waiter.getState() == Thread.State.WAITING && bench.queued("door") == 2);
+        until(
+                "the thread is waiting again",
+                () -> waiter.getState() == Thread.State.WAITING && bench.queued("door") == 2);
         assertThat(flag).isNotDone();
         holder.close();
         assertThat(get(flag)).isTrue();
@@ -90,7 +92,7 @@ class HandlesTest extends ClientTestBase {
         CompletableFuture<Void> foreignUnlock = CompletableFuture.runAsync(lock::unlock);
         assertThatThrownBy(() -> get(foreignUnlock)).hasCauseInstanceOf(IllegalMonitorStateException.class);
         lock.unlock();
-        until("it is free", () -> bench.queued("door") == 0);
+        until("the lock is free", () -> bench.queued("door") == 0);
         assertThatThrownBy(lock::newCondition).isInstanceOf(UnsupportedOperationException.class);
     }
 
@@ -152,7 +154,9 @@ class HandlesTest extends ClientTestBase {
         assertThatThrownBy(() -> get(brief.verify())).hasCauseInstanceOf(LeaseLostException.class);
         assertThat(bench.queued("gate")).isEqualTo(1);
         assertThat(limited.isValid()).isTrue();
-        assertThat(get(brief.releaseAsync())).as("held until now").isFalse();
+        assertThat(get(brief.releaseAsync()))
+                .as("whether the lock was still held")
+                .isFalse();
         assertThat(bench.queued("gate")).isZero();
     }
 

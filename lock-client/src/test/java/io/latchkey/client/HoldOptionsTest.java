@@ -80,7 +80,7 @@ class HoldOptionsTest extends ClientTestBase {
     void revocable_holder_is_notified_once_and_keeps_the_lock_until_it_releases() throws Exception {
         DLock lock = bench.direct().lock("door");
         DLock other = bench.direct().lock("door");
-        assertThat(other.requestRelease()).as("nobody holds it").isFalse();
+        assertThat(other.requestRelease()).as("the lock has no holder").isFalse();
         LockLease lease = acquire(lock, FOREVER.withRevocable(true));
         List<String> callbacks = new CopyOnWriteArrayList<>();
         CompletableFuture<String> revoked = new CompletableFuture<>();
@@ -91,7 +91,7 @@ class HoldOptionsTest extends ClientTestBase {
                 },
                 Runnable::run);
         CompletableFuture<LockLease> next = other.acquireAsync(FOREVER).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         assertThat(other.requestRelease()).isTrue();
         assertThat(get(other.requestReleaseAsync())).isTrue();
         get(revoked);
@@ -103,7 +103,7 @@ class HoldOptionsTest extends ClientTestBase {
         get(lease.verify());
         get(lease.releaseAsync());
         LockLease ours = get(next);
-        assertThat(lock.requestRelease()).as("the next one is not revocable").isFalse();
+        assertThat(lock.requestRelease()).as("the next lease is not revocable").isFalse();
         assertThat(callbacks).containsExactly("first");
         assertThat(get(ours.releaseAsync())).isTrue();
         assertThat(other.requestRelease()).isFalse();
@@ -157,7 +157,7 @@ class HoldOptionsTest extends ClientTestBase {
         }
         CompletableFuture<LockLease> writer =
                 other.writeLock().acquireAsync(FOREVER.withRevocable(true)).toCompletableFuture();
-        until("all in the queue", () -> bench.queued("door") == 5);
+        until("all waiters are queued", () -> bench.queued("door") == 5);
         assertThat(catchUp(bench.direct()).lock("door").requestRelease()).isTrue();
         for (CompletableFuture<String> notified : revoked) {
             assertThat(get(notified)).isEqualTo("asked");
@@ -192,6 +192,6 @@ class HoldOptionsTest extends ClientTestBase {
             operator.setACL("/locks/" + lock, ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
         }
         assertThat(get(get(next).releaseAsync())).isTrue();
-        until("nothing is left", () -> bench.queued("gate") + bench.queued("yard") == 0);
+        until("no entry remains", () -> bench.queued("gate") + bench.queued("yard") == 0);
     }
 }

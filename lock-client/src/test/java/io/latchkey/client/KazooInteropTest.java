@@ -57,7 +57,7 @@ class KazooInteropTest extends ClientTestBase {
             CompletableFuture<LockLease> waiting = client.lock("shared")
                     .acquireAsync(AcquireOptions.waitForever())
                     .toCompletableFuture();
-            until("two in the queue", () -> bench.queued("shared") == 2);
+            until("the queue has two entries", () -> bench.queued("shared") == 2);
             kazoo.delete(held, -1);
             get(waiting).close();
         }
@@ -75,7 +75,7 @@ class KazooInteropTest extends ClientTestBase {
         createKazooEntry("/locks/held", "__rlock__");
         createKazooEntry("/elections/scheduler", "__lock__");
         if (holdersAreNotified()) {
-            until("both are told", () -> log.messages().size() == 2);
+            until("both warnings are logged", () -> log.messages().size() == 2);
             assertThat(log.messages().get(1)).contains("/elections/scheduler");
         }
         assertThat(held.isValid()).isTrue();

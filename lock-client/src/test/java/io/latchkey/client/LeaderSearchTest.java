@@ -149,7 +149,7 @@ class LeaderSearchTest {
     void client_accepts_any_server_if_none_is_the_leader() {
         connect(false, false, false);
         assertThat(servers.stream().flatMap(server -> server.preferences.stream()))
-                .as("two rounds, in which one of three could lead")
+                .as("two rounds over three possible leaders")
                 .containsExactlyInAnyOrder(1, 1, 1, 1, 0);
     }
 
@@ -167,10 +167,10 @@ class LeaderSearchTest {
         leader.unresponsive = true;
         int before = leader.requestCount.get();
         clock.jump(Duration.ofMillis(TIMEOUT_MS / 3 + 1));
-        until("it asks whether the leader lives", () -> leader.requestCount.get() > before);
+        until("the client probes the leader", () -> leader.requestCount.get() > before);
         clock.jump(Duration.ofMillis(TIMEOUT_MS / 3 + 1));
-        until("it turns to the other one", () -> other.preferences.contains(0));
-        until("it is connected", () -> client.state() == ConnectionState.CONNECTED);
+        until("the client tries the other server", () -> other.preferences.contains(0));
+        until("the client is connected", () -> client.state() == ConnectionState.CONNECTED);
         assertThat(leader.preferences).hasSize(1);
     }
 }

@@ -78,7 +78,9 @@ class LockTest {
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         CompletableFuture<LockLease> third =
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("three in the queue", () -> server.children("/locks/queue").size() == 3);
+        until(
+                "the queue has three entries",
+                () -> server.children("/locks/queue").size() == 3);
         LockInfo info = lock.inspect();
         assertThat(info.size()).isEqualTo(3);
         assertThat(info.holder().orElseThrow().token()).isEqualTo(holder.token());

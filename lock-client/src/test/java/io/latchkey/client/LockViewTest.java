@@ -89,7 +89,7 @@ class LockViewTest extends ClientTestBase {
         lock.asLock().lock();
         bench.server.remove(
                 "/locks/door/" + bench.server.children("/locks/door").get(0));
-        until("the loss is noticed", () -> !lock.isHeldByCurrentThread());
+        until("the loss is detected", () -> !lock.isHeldByCurrentThread());
         lock.asLock().lock();
         assertThat(lock.isHeldByCurrentThread()).isTrue();
         lock.asLock().unlock();

@@ -39,7 +39,7 @@ class LostLeaseTest extends ClientTestBase {
                     .acquireAsync(FOREVER)
                     .thenApply(granted -> System.nanoTime())
                     .toCompletableFuture());
-            until("two in the queue", () -> bench.queued(name) == 2);
+            until("the queue has two entries", () -> bench.queued(name) == 2);
         }
         bench.proxy.blackhole();
         for (int i = 0; i < PAIRS; i++) {
@@ -99,7 +99,7 @@ class LostLeaseTest extends ClientTestBase {
                     },
                     Runnable::run);
             bench.proxy.blackhole();
-            clock.fastForwardUntil("it is lost", healed::isDone);
+            clock.fastForwardUntil("the message is dropped", healed::isDone);
             LockLease next = client.lock("door").acquire();
             assertThat(next.token()).isGreaterThan(lease.token());
             assertThat(client.state()).isEqualTo(ConnectionState.CONNECTED);
@@ -116,11 +116,11 @@ class LostLeaseTest extends ClientTestBase {
         LockClient partitioned = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
                 partitioned.lock("door").acquireAsync(FOREVER).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         ServerSession session = partitioned.core.session().serverSession();
         bench.proxy.blackhole();
         bench.server.expire(session.id());
-        until("it has no place any more", () -> bench.queued("door") == 1);
+        until("the entry is removed", () -> bench.queued("door") == 1);
         get(holder.releaseAsync());
         LockLease other = bench.direct().lock("door").tryAcquire().orElseThrow();
         assertThat(waiting).isNotDone();
@@ -149,7 +149,7 @@ class LostLeaseTest extends ClientTestBase {
                 }
             });
             waiter.start();
-            until("two in the queue", () -> bench.queued("door") == 2);
+            until("the queue has two entries", () -> bench.queued("door") == 2);
             long startNanos = System.nanoTime();
             holder.close();
             if (round == 0) { // time a handoff, to spread the interrupts before, during and after it
@@ -163,7 +163,7 @@ class LostLeaseTest extends ClientTestBase {
                 get(lease.get().verify());
                 assertThat(get(lease.get().releaseAsync())).isTrue();
             }
-            until("nobody in the queue", () -> bench.queued("door") == 0);
+            until("the queue is empty", () -> bench.queued("door") == 0);
         }
     }
 }

@@ -30,7 +30,7 @@ class LostOwnershipTest extends ClientTestBase {
     void trap_8_try_acquire_times_out_when_all_servers_are_down() throws Exception {
         LockClient client = bench.behindProxy();
         bench.server.stop();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         long startNanos = System.nanoTime();
         assertThatThrownBy(() -> client.lock("door").tryAcquire(Duration.ofMillis(700)))
                 .isInstanceOf(LockUnavailableException.class)
@@ -66,7 +66,7 @@ class LostOwnershipTest extends ClientTestBase {
         assertThat(lease.isValid() || other.isValid()).isFalse();
         assertThat(released).isNotDone();
         clock.jump(ClientTestBed.LONG_SESSION_TIMEOUT);
-        assertThat(get(released)).as("nobody knows").isFalse();
+        assertThat(get(released)).as("the release is unconfirmed").isFalse();
     }
 
     @Test
@@ -82,14 +82,14 @@ class LostOwnershipTest extends ClientTestBase {
                 .lock("door")
                 .acquireAsync(AcquireOptions.waitForever())
                 .toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         bench.proxy.blackhole();
         clock.jump(
                 ClientTestBed.LONG_SESSION_TIMEOUT.multipliedBy(5).dividedBy(6)); // too early for a server-side expiry
         assertThat(lease.isValid()).isFalse();
         assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
         assertThat(bench.queued("door"))
-                .as("invalid and told while the entry is there")
+                .as("the loss is reported while the entry still exists")
                 .isEqualTo(2);
         assertThat(next).isNotDone();
         bench.server.expire(session);
@@ -106,7 +106,7 @@ class LostOwnershipTest extends ClientTestBase {
         lock.lock();
         ServerSession old = client.core.session().serverSession();
         bench.server.expire(old.id());
-        until("the loss is known and the client is back", () -> {
+        until("the loss is detected and the client has reconnected", () -> {
             ServerSession now = client.core.session().serverSession();
             return now != null && now != old && client.state() == ConnectionState.CONNECTED;
         });
@@ -124,7 +124,7 @@ class LostOwnershipTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         bench.server.expire(client.core.session().serverSession().id());
         assertThatThrownBy(() -> get(waiting))
                 .hasCauseInstanceOf(LockUnavailableException.class)
@@ -172,10 +172,10 @@ class LostOwnershipTest extends ClientTestBase {
             assertThat(take(losses)).isEqualTo(LossReason.SESSION_EXPIRED);
         }
         assertThat(client.usage().lost(LossReason.SESSION_EXPIRED))
-                .as("one lock, and one of several that were lost together")
+                .as("one single lock and one multi-lock")
                 .isEqualTo(2);
         client.lock("door").acquire().close();
-        assertThat(losses).as("told once").isEmpty();
+        assertThat(losses).as("the loss is reported once").isEmpty();
     }
 
     @Test
@@ -198,7 +198,7 @@ class LostOwnershipTest extends ClientTestBase {
         LockLease lease = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         String first = bench.server.children("/locks/door").stream()
                 .min((a, b) -> a.substring(a.length() - 10).compareTo(b.substring(b.length() - 10)))
                 .orElseThrow();
@@ -215,7 +215,7 @@ class LostOwnershipTest extends ClientTestBase {
         LockLease lease = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         client.close();
         assertThat(get(lease.lost())).isEqualTo(LossReason.CLIENT_CLOSED);
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(LockUnavailableException.class);
@@ -235,7 +235,7 @@ class LostOwnershipTest extends ClientTestBase {
         LockClient client = bench.direct();
         LockLease lease = client.lock("door").acquire();
         bench.server.stop();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         assertThat(lease.isValid()).isTrue();
         bench.server.start();
         get(lease.verify());

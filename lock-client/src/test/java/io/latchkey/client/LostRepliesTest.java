@@ -91,13 +91,13 @@ class LostRepliesTest extends ClientTestBase {
             }
         });
         waiter.start();
-        until("it waits", () -> waiter.getState() == Thread.State.WAITING);
+        until("the request is waiting", () -> waiter.getState() == Thread.State.WAITING);
         waiter.interrupt();
         assertThat(get(flagAfter)).isFalse();
         bench.proxy.heal();
         // ordered after the interrupted attempt's requests, because it uses the same session
         LockLease lease = client.lock("door").acquire();
-        until("only the new entry", () -> bench.queued("door") == 1);
+        until("only the new entry remains", () -> bench.queued("door") == 1);
         lease.close();
     }
 
@@ -112,7 +112,7 @@ class LostRepliesTest extends ClientTestBase {
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         until("the reply is lost", bench.proxy::dropped);
         waiting.cancel(true);
-        until("its entry is gone", () -> bench.queued("door") == 1);
+        until("the entry is removed", () -> bench.queued("door") == 1);
         holder.close();
     }
 
@@ -167,7 +167,7 @@ class LostRepliesTest extends ClientTestBase {
         LockLease holder = client.lock("door").acquire();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         for (int i = 0; i < 3; i++) {
             bench.proxy.cut();
             get(holder.verify()); // waits for the reconnect
@@ -200,10 +200,10 @@ class LostRepliesTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         bench.proxy.refuse();
         bench.proxy.cut();
-        until("it has noticed", () -> client.state() == ConnectionState.SUSPENDED);
+        until("the client detects the connection loss", () -> client.state() == ConnectionState.SUSPENDED);
         get(holder.releaseAsync());
         assertThat(waiting).isNotDone();
         bench.proxy.heal();
@@ -235,12 +235,12 @@ class LostRepliesTest extends ClientTestBase {
         CompletableFuture<LockLease> waiting = client.lock("door")
                 .acquireAsync(AcquireOptions.within(ENQUEUE_TIMEOUT))
                 .toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         bench.proxy.refuse();
         bench.proxy.cut();
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(LockUnavailableException.class);
         bench.proxy.heal();
-        until("its entry is gone", () -> bench.queued("door") == 1);
+        until("the entry is removed", () -> bench.queued("door") == 1);
         assertThat(holder.isValid()).isTrue();
     }
 
@@ -252,12 +252,14 @@ class LostRepliesTest extends ClientTestBase {
         CompletableFuture<LockLease> waiting = client.lock("door")
                 .acquireAsync(AcquireOptions.within(ENQUEUE_TIMEOUT))
                 .toCompletableFuture();
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         bench.proxy.blackhole();
         assertThatThrownBy(() -> get(waiting)).isNotNull();
-        assertThat(bench.queued("door")).as("it could tell nobody").isEqualTo(2);
+        assertThat(bench.queued("door"))
+                .as("the client could not notify the server")
+                .isEqualTo(2);
         bench.server.expire(sessionOf(client));
-        until("its entry is gone", () -> bench.queued("door") == 1);
+        until("the entry is removed", () -> bench.queued("door") == 1);
         get(holder.releaseAsync());
         assertThat(bench.direct().lock("door").tryAcquire(Waiting.BOUND)).isPresent();
     }

@@ -27,7 +27,7 @@ class LostWakeUpTest extends ClientTestBase {
                     .acquireAsync(AcquireOptions.waitForever())
                     .toCompletableFuture());
         }
-        until("both watch", () -> waiter.core.session().watchCount() == WATCHES);
+        until("both watches are set", () -> waiter.core.session().watchCount() == WATCHES);
         bench.proxy.cutAfterNextEvent();
         holder.close();
         for (CompletableFuture<LockLease> one : waiting) {

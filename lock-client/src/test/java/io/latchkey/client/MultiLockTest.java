@@ -33,7 +33,7 @@ class MultiLockTest extends ClientTestBase {
 
     private void awaitEmpty(String... names) throws Exception {
         for (String name : names) {
-            until("nobody in the queue of " + name, () -> bench.queued(name) == 0);
+            until("no entry remains in the queue of " + name, () -> bench.queued(name) == 0);
         }
     }
 
@@ -76,14 +76,14 @@ class MultiLockTest extends ClientTestBase {
         assertThat(Duration.ofNanos(System.nanoTime() - before)).isBetween(Duration.ofMillis(299), Waiting.BOUND);
         until("only the holder is left", () -> bench.queued("a") + bench.queued("b") + bench.queued("c") == 1);
         CompletableFuture<MultiLease> waiting = queueUp(client.all("a", "b", "c"));
-        until("it waits", () -> bench.queued("b") == 2);
+        until("the request is waiting", () -> bench.queued("b") == 2);
         assertThat(other.lock("a").tryAcquire()).isEmpty();
         b.close();
         get(waiting).close();
         awaitEmpty("a", "b", "c");
         LockLease c = other.lock("c").acquire();
         CompletableFuture<MultiLease> leaving = queueUp(client.all("c", "a"));
-        until("it waits", () -> bench.queued("c") == 2);
+        until("the request is waiting", () -> bench.queued("c") == 2);
         leaving.cancel(false);
         awaitEmpty("a");
         c.close();
@@ -100,8 +100,8 @@ class MultiLockTest extends ClientTestBase {
         for (String[] order : orders) {
             acquireRepeatedly(bench.direct().all(order), 100, inside, overlaps, done);
         }
-        until("all have had their turns", () -> done.getCount() == 0);
-        assertThat(overlaps).as("all of them need b").hasValue(0);
+        until("all waiters have held the lock", () -> done.getCount() == 0);
+        assertThat(overlaps).as("every multi-lock includes b").hasValue(0);
     }
 
     private static void acquireRepeatedly(
@@ -166,7 +166,7 @@ class MultiLockTest extends ClientTestBase {
         LockClient other = bench.direct();
         LockLease b = other.lock("b").acquire();
         CompletableFuture<MultiLease> waiting = queueUp(bench.direct().all("a", "b"));
-        until("it waits", () -> bench.queued("b") == 2);
+        until("the request is waiting", () -> bench.queued("b") == 2);
         get(other.lock("a").inspectAsync());
         bench.server.remove("/locks/a/" + bench.server.children("/locks/a").get(0));
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(LockUnavailableException.class);
@@ -218,7 +218,7 @@ class MultiLockTest extends ClientTestBase {
         CompletableFuture<MultiLease> waiting = client.all("a", "b")
                 .acquireAsync(AcquireOptions.waitForever().withMaxHold(maxHold))
                 .toCompletableFuture();
-        until("it waits", () -> bench.queued("b") == 2);
+        until("the request is waiting", () -> bench.queued("b") == 2);
         LockLease timekeeper = client.lock("c")
                 .tryAcquire(AcquireOptions.waitForever().withMaxHold(maxHold.multipliedBy(2)))
                 .orElseThrow();

@@ -26,7 +26,7 @@ class NestedWaitTest extends ClientTestBase {
 
     private void assertSelfDeadlockDetected(Callable<?> nested) throws Exception {
         Future<?> result = runOnNewThread(nested);
-        bench.clock.fastForwardUntil("it has ended", result::isDone);
+        bench.clock.fastForwardUntil("the call has completed", result::isDone);
         assertThatThrownBy(result::get)
                 .isInstanceOf(ExecutionException.class)
                 .hasCauseInstanceOf(LockUnavailableException.class)
@@ -73,7 +73,7 @@ class NestedWaitTest extends ClientTestBase {
             return lock.acquire();
         });
         LockLease first = get(handed);
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         assertThat(first.isValid()).isTrue();
         assertStillWaitingAfterLongWait(second);
         first.close();
@@ -94,7 +94,7 @@ class NestedWaitTest extends ClientTestBase {
             return lock.acquire();
         });
         LockLease first = get(kept);
-        until("two in the queue", () -> bench.queued("door") == 2);
+        until("the queue has two entries", () -> bench.queued("door") == 2);
         assertStillWaitingAfterLongWait(second);
         first.close();
         second.get().close();
@@ -102,7 +102,7 @@ class NestedWaitTest extends ClientTestBase {
 
     private void assertStillWaitingAfterLongWait(Future<?> waiting) throws Exception {
         long end = bench.clock.nanos() + 40_000_000_000L;
-        bench.clock.fastForwardUntil("long enough", () -> bench.clock.nanos() > end);
+        bench.clock.fastForwardUntil("the detection delay has elapsed", () -> bench.clock.nanos() > end);
         assertThat(waiting).isNotDone();
     }
 }

@@ -27,7 +27,7 @@ class OutageRetryTest extends ClientTestBase {
                 client.semaphore("seats", 1).throughOutages().acquireAsync(1, FOREVER);
         CompletionStage<MultiLease> both =
                 client.all("door", "other").throughOutages().acquireAsync(FOREVER);
-        until("all wait", () -> bench.queued("door") == 3);
+        until("all waiters are queued", () -> bench.queued("door") == 3);
         long first = client.core.session().serverSession().id();
         bench.server.expire(first);
         until(
@@ -53,10 +53,10 @@ class OutageRetryTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         CompletableFuture<LockLease> waiting =
                 client.lock("door").throughOutages().acquireAsync(FOREVER).toCompletableFuture();
-        until("it waits", () -> bench.queued("door") == 2);
+        until("the request is waiting", () -> bench.queued("door") == 2);
         bench.server.expire(client.core.session().serverSession().id());
         waiting.cancel(false);
-        until("one is left", () -> bench.queued("door") == 1);
+        until("one entry remains", () -> bench.queued("door") == 1);
         held.close();
         client.lock("door").throughOutages().acquire().close();
     }
@@ -68,7 +68,7 @@ class OutageRetryTest extends ClientTestBase {
         LockClient client = bench.behindProxy(clock);
         CompletionStage<LockLease> waiting =
                 client.lock("door").throughOutages().acquireAsync(AcquireOptions.within(Duration.ofHours(1)));
-        until("it waits", () -> bench.queued("door") == 2);
+        until("the request is waiting", () -> bench.queued("door") == 2);
         clock.jump(Duration.ofHours(2)); // both the session and the wait time out
         assertThatThrownBy(() -> get(waiting))
                 .hasCauseInstanceOf(LockUnavailableException.class)

@@ -109,7 +109,7 @@ class PartitionedServerTest {
         ServerSession first = session.serverSession();
         assertThat(first.alive()).isTrue();
         client.core.onLoop(() -> readAgain(session, first));
-        clock.fastForwardUntil("it is not known to live any more", () -> !first.alive());
+        clock.fastForwardUntil("the session is no longer known to be alive", () -> !first.alive());
         assertThat(reads.get()).isGreaterThan(10);
     }
 
@@ -128,7 +128,7 @@ class PartitionedServerTest {
         until("a session is open", () -> session.serverSession() != null);
         ServerSession first = session.serverSession();
         client.core.onLoop(() -> deleteAgain(session, first));
-        clock.fastForwardUntil("a ping comes, or the session is over", () -> pings.get() > 0 || !first.alive());
+        clock.fastForwardUntil("a ping arrives or the session expires", () -> pings.get() > 0 || !first.alive());
         assertThat(first.alive()).isTrue();
     }
 }

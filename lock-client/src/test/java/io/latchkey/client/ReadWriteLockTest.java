@@ -21,7 +21,7 @@ class ReadWriteLockTest extends ClientTestBase {
         int before = bench.queued("door");
         CompletableFuture<LockLease> waiting =
                 lock.acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
-        until("one more in the queue", () -> bench.queued("door") == before + 1);
+        until("the request is queued", () -> bench.queued("door") == before + 1);
         return waiting;
     }
 
@@ -35,7 +35,7 @@ class ReadWriteLockTest extends ClientTestBase {
         LockLease second = other.readLock().tryAcquire().orElseThrow();
         assertThat(other.writeLock().tryAcquire()).isEmpty();
         CompletableFuture<LockLease> writer = queueUp(other.writeLock());
-        assertThat(lock.readLock().tryAcquire()).as("a writer is before it").isEmpty();
+        assertThat(lock.readLock().tryAcquire()).as("a writer is queued ahead").isEmpty();
         List<CompletableFuture<LockLease>> readers = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             readers.add(queueUp((i % 2 == 0 ? lock : other).readLock()));
@@ -85,7 +85,7 @@ class ReadWriteLockTest extends ClientTestBase {
         assertThat(writer.isValid()).isFalse();
         assertThat(downgraded.token()).isEqualTo(writer.token());
         get(downgraded.verify());
-        assertThat(get(writer.releaseAsync())).as("it went on as another").isTrue();
+        assertThat(get(writer.releaseAsync())).as("the lease was downgraded").isTrue();
         LockLease otherReader = get(reader);
         assertThat(rival).isNotDone();
         assertThat(get(otherReader.releaseAsync())).isTrue();
@@ -100,7 +100,7 @@ class ReadWriteLockTest extends ClientTestBase {
         assertThat(late).isNotDone();
         next.close();
         get(late).close();
-        until("nobody in the queue", () -> bench.queued("door") == 0);
+        until("the queue is empty", () -> bench.queued("door") == 0);
     }
 
     @Test
@@ -163,7 +163,7 @@ class ReadWriteLockTest extends ClientTestBase {
             LockLease writer = lock.writeLock().acquire();
             bench.proxy.holdNextRequest(FaultProxy.MULTI);
             CompletableFuture<LockLease> reader = lock.downgradeAsync(writer).toCompletableFuture();
-            until("it is under way", bench.proxy::held);
+            until("the request is in flight", bench.proxy::held);
             switch (i) {
                 case 0 -> reader.cancel(false);
                 case 1 -> reader.completeExceptionally(new TimeoutException("as orTimeout does"));
@@ -183,7 +183,7 @@ class ReadWriteLockTest extends ClientTestBase {
         LockLease writer = lock.writeLock().acquire();
         bench.proxy.holdNextRequest(FaultProxy.MULTI);
         CompletableFuture<LockLease> reader = lock.downgradeAsync(writer).toCompletableFuture();
-        until("it is under way", bench.proxy::held);
+        until("the request is in flight", bench.proxy::held);
         CompletableFuture<Void> closed = CompletableFuture.runAsync(client::close);
         until("the client closes", () -> client.state() == ConnectionState.CLOSED);
         bench.proxy.heal();

@@ -32,7 +32,7 @@ class ReleaseTest {
                             .publish()))
                     .hasCauseInstanceOf(ConfigConflictException.class);
             get(client.release().remove("orders/db").put("orders/x", "2", 0).publish());
-            Waiting.until("all is there", () -> view.snapshot().equals(Map.of("db/url", "a", "x", "2")));
+            Waiting.until("the release is delivered", () -> view.snapshot().equals(Map.of("db/url", "a", "x", "2")));
         }
     }
 }

@@ -35,7 +35,7 @@ class RenewalTest extends ClientTestBase {
         assertThat(shared.isValid()).isTrue();
         assertThat(others.tryAcquire()).isEmpty();
         assertThat(get(shared.releaseAsync())).isTrue();
-        until("it is free", () -> bench.queued("door") == 0);
+        until("the lock is free", () -> bench.queued("door") == 0);
         others.acquire().close();
     }
 
@@ -63,7 +63,7 @@ class RenewalTest extends ClientTestBase {
         interruptWaiter(client.lock("door"));
         CompletableFuture<LockLease> cancelled =
                 client.lock("door").acquireAsync(FOREVER).toCompletableFuture();
-        until("it waits", () -> bench.queued("door") == 2);
+        until("the request is waiting", () -> bench.queued("door") == 2);
         cancelled.cancel(false);
         assertThat(client.lock("door").tryAcquire(Duration.ofMillis(50))).isEmpty();
         until("only the holder is left", () -> bench.queued("door") == 1);
@@ -89,7 +89,7 @@ class RenewalTest extends ClientTestBase {
         LockClient another = bench.open(bench.options(bench.server.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
                 .clock(clock));
         advanceSessionTimeouts(2, another, clock); // a closed client that still ran would ping in this time
-        assertThat(bench.proxy.pings()).as("and then not even that").isEqualTo(pings);
+        assertThat(bench.proxy.pings()).as("a closed client sends no pings").isEqualTo(pings);
     }
 
     private void interruptWaiter(DLock lock) throws Exception {
@@ -102,10 +102,10 @@ class RenewalTest extends ClientTestBase {
             }
         });
         waiter.start();
-        until("it waits", () -> bench.queued("door") == 2);
+        until("the request is waiting", () -> bench.queued("door") == 2);
         waiter.interrupt();
         assertThat(get(interrupted)).isTrue();
-        until("its place is gone", () -> bench.queued("door") == 1);
+        until("the entry is removed", () -> bench.queued("door") == 1);
     }
 
     @Test
@@ -143,7 +143,7 @@ class RenewalTest extends ClientTestBase {
         shared.onLost(reason -> notifications.add("shared"), Runnable::run);
         ServerSession old = client.core.session().serverSession();
         fault.inject(client);
-        clock.fastForwardUntil("it is lost", () -> !lease.isValid());
+        clock.fastForwardUntil("the message is dropped", () -> !lease.isValid());
         // the server may report the entry's deletion before it closes the expired session's connection
         assertThat(get(lease.lost())).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
         assertThat(shared.isValid()).isFalse();
@@ -151,7 +151,7 @@ class RenewalTest extends ClientTestBase {
         assertThat(List.of(notifications.take(), notifications.take())).containsExactlyInAnyOrder("lease", "shared");
         bench.proxy.heal();
         // a client that saw only the entry's deletion may not have noticed the session expiry yet
-        until("another session", () -> client.core.session().serverSession() != old);
+        until("a new session is open", () -> client.core.session().serverSession() != old);
         client.lock("door").acquire().close();
         assertThat(get(lease.releaseAsync())).isFalse();
         assertThat(notifications).isEmpty();

@@ -49,7 +49,7 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     private void assertAllFree(int max) throws Exception {
-        until("nobody holds or waits", () -> held() == 0 && waiting() == 0);
+        until("no holder or waiter remains", () -> held() == 0 && waiting() == 0);
         LockLease all = pool(bench.direct(), max).acquire(max);
         assertThat(get(all.releaseAsync())).isTrue();
     }
@@ -64,12 +64,12 @@ class SemaphoreTest extends ClientTestBase {
         assertThat(theirs.availablePermits()).isZero(); // another client's view may lag
         assertThat(pool.tryAcquire()).isEmpty();
         assertThat(pool.tryAcquire(Duration.ofMillis(50))).isEmpty();
-        until("that has left the queue", () -> waiting() == 0);
+        until("the request has left the queue", () -> waiting() == 0);
         List<CompletableFuture<LockLease>> others = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             int position = i + 1;
             others.add(queueUp(pool, 1));
-            until("it waits", () -> waiting() == position);
+            until("the request is waiting", () -> waiting() == position);
         }
         LockLease holder = first;
         for (CompletableFuture<LockLease> next : others) {
@@ -90,11 +90,11 @@ class SemaphoreTest extends ClientTestBase {
         DSemaphore pool = pool(bench.direct(), 3);
         LockLease two = pool.acquire(2);
         CompletableFuture<LockLease> three = queueUp(pool, 3);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         CompletableFuture<LockLease> one = queueUp(pool, 1);
-        until("both wait", () -> waiting() == 2);
+        until("both requests are waiting", () -> waiting() == 2);
         assertThat(pool.tryAcquire())
-                .as("one is free, but others have asked before")
+                .as("a permit is free, but earlier requests are waiting")
                 .isEmpty();
         assertThat(pool.availablePermits()).isEqualTo(1);
         two.close();
@@ -112,7 +112,7 @@ class SemaphoreTest extends ClientTestBase {
         DSemaphore pool = pool(bench.direct(), 1);
         LockLease first = pool.acquire();
         CompletableFuture<LockLease> waiting = queueUp(pool, 1);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         pool(bench.direct(), 1).setMax(2);
         LockLease second = get(waiting);
         pool.setMax(1);
@@ -124,7 +124,7 @@ class SemaphoreTest extends ClientTestBase {
         get(second.verify());
         assertThat(get(first.releaseAsync())).isTrue();
         CompletableFuture<LockLease> third = queueUp(pool, 1);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         assertThat(pool.tryAcquire()).isEmpty();
         assertThat(third).isNotDone();
         assertThat(get(second.releaseAsync())).isTrue();
@@ -143,7 +143,7 @@ class SemaphoreTest extends ClientTestBase {
             assertThat(count.getCount()).isEqualTo(1);
             LockLease first = pool.acquire();
             CompletableFuture<LockLease> waiting = queueUp(pool, 1);
-            until("it waits", () -> waiting() == 1);
+            until("the request is waiting", () -> waiting() == 1);
             count.setCount(2);
             get(waiting).close();
             first.close();
@@ -157,7 +157,7 @@ class SemaphoreTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         LockLease lost = pool(client, 2).acquire(2);
         CompletableFuture<LockLease> waiting = queueUp(pool(bench.direct(), 2), 2);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         bench.server.expire(client.core.session().serverSession().id());
         get(waiting).close();
         assertThat(get(lost.lost())).isNotEqualTo(LossReason.CLIENT_CLOSED);
@@ -189,7 +189,7 @@ class SemaphoreTest extends ClientTestBase {
         DSemaphore pool = pool(bench.direct(), 1);
         LockLease lease = pool.acquire();
         CompletableFuture<LockLease> waiting = queueUp(pool, 1);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         bench.server.remove("/locks/pool/locks/"
                 + bench.server.children("/locks/pool/locks").get(0));
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(LockUnavailableException.class);
@@ -216,7 +216,7 @@ class SemaphoreTest extends ClientTestBase {
     }
 
     private void assertNoEntries() throws Exception {
-        until("nobody holds or waits", () -> held() == 0 && waiting() == 0);
+        until("no holder or waiter remains", () -> held() == 0 && waiting() == 0);
     }
 
     // ---- aborts
@@ -263,7 +263,7 @@ class SemaphoreTest extends ClientTestBase {
         bench.proxy.dropNextReplyTo(request);
         CompletableFuture<LockLease> acquiring = queueUp(pool(client, 2), 2);
         CompletableFuture<Void> granted = acquiring.thenAccept(LockLease::close);
-        until("it is lost, or nobody sent such a thing", () -> bench.proxy.dropped() || granted.isDone());
+        until("the message is dropped or the request completes", () -> bench.proxy.dropped() || granted.isDone());
         acquiring.cancel(true);
         assertAllFree(2);
     }
@@ -283,23 +283,23 @@ class SemaphoreTest extends ClientTestBase {
             }
         });
         waiter.start();
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         waiter.interrupt();
         waiter.join();
         assertThat(interrupted).hasValue(1);
-        until("it has left", () -> waiting() == 0);
+        until("the waiter has left the queue", () -> waiting() == 0);
         CompletableFuture<LockLease> cancelled = queueUp(pool, 1);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         cancelled.cancel(false);
-        until("it has left", () -> waiting() == 0);
+        until("the waiter has left the queue", () -> waiting() == 0);
         CompletableFuture<LockLease> late =
                 pool.acquireAsync(AcquireOptions.within(Duration.ofSeconds(2))).toCompletableFuture();
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         bench.proxy.refuse();
         bench.proxy.cut();
         assertThatThrownBy(() -> get(late)).hasCauseInstanceOf(LockUnavailableException.class);
         bench.proxy.heal();
-        until("it has left", () -> waiting() == 0);
+        until("the waiter has left the queue", () -> waiting() == 0);
         holder.close();
         assertAllFree(1);
     }
@@ -310,7 +310,7 @@ class SemaphoreTest extends ClientTestBase {
         LockClient client = bench.behindProxy();
         LockLease holder = pool(bench.direct(), 1).acquire();
         CompletableFuture<LockLease> waiting = queueUp(pool(client, 1), 1);
-        until("it waits", () -> waiting() == 1);
+        until("the request is waiting", () -> waiting() == 1);
         bench.server.expire(client.core.session().serverSession().id());
         holder.close();
         assertThatThrownBy(() -> get(waiting)).hasCauseInstanceOf(LockUnavailableException.class);
@@ -344,7 +344,7 @@ class SemaphoreTest extends ClientTestBase {
         assertThat(ours.tryAcquire()).isEmpty();
         assertThat(theirs.acquire(50, TimeUnit.MILLISECONDS)).isNull();
         CompletableFuture<LockLease> waiting = queueUp(ours, 1);
-        until("we wait", () -> waiting() == 1);
+        until("the Latchkey client is waiting", () -> waiting() == 1);
         theirs.returnLease(lease);
         LockLease second = get(waiting);
         CompletableFuture<Void> next = new CompletableFuture<>();
@@ -357,7 +357,7 @@ class SemaphoreTest extends ClientTestBase {
             }
         });
         thread.start();
-        until("they wait, with a lease of their own already", () -> held() == 3);
+        until("the Curator client is waiting and has created its lease znode", () -> held() == 3);
         assertThat(next).isNotDone();
         second.close();
         get(next);

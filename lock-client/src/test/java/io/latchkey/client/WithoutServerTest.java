@@ -58,8 +58,8 @@ class WithoutServerTest {
                     ConfigView view = client.view("orders").ready(Waiting.BOUND)) {
                 get(client.publish("orders/max", "1"));
                 get(client.publish("orders/gone", "later"));
-                until("both are here", () -> view.keys().size() == 2);
-                until("both are kept", () -> snapshotValues().size() == 2);
+                until("both keys are delivered", () -> view.keys().size() == 2);
+                until("both keys are in the snapshot", () -> snapshotValues().size() == 2);
                 assertThat(view.snapshotTime()).isEmpty();
             }
             server.stop();
@@ -76,7 +76,7 @@ class WithoutServerTest {
                 BlockingQueue<String> received = new LinkedBlockingQueue<>();
                 view.onChange(change -> received.add(change.key() + "=" + change.after()));
                 server.start();
-                until("a server has answered", () -> view.state() == ConfigView.State.LIVE);
+                until("a server has responded", () -> view.state() == ConfigView.State.LIVE);
                 assertThat(view.snapshotTime()).isEmpty();
                 get(client.publish("orders/max", "2"));
                 assertThat(take(received)).isEqualTo("max=2");
@@ -115,7 +115,7 @@ class WithoutServerTest {
             assertThat(take(received)).isEqualTo("other");
             assertThat(view.getInt("max", 0)).isEqualTo(5);
             until(
-                    "the snapshot has what was published",
+                    "the snapshot has the published values",
                     () -> snapshotValues().equals(Map.of("max", "2", "other", "y")));
         }
     }
@@ -130,7 +130,7 @@ class WithoutServerTest {
             get(client.publish("orders/max", "1"));
             ConfigView view = client.view("orders").ready(Waiting.BOUND);
             assertThat(view.getInt("max", 0)).isEqualTo(1);
-            until("it is told", () -> !log.messages().isEmpty());
+            until("the warning is logged", () -> !log.messages().isEmpty());
             assertThat(log.messages().get(0)).contains(file.toString(), "cannot write");
         }
     }

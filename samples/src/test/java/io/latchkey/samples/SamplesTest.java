@@ -25,7 +25,7 @@ class SamplesTest {
     private static String usageError(String... arguments) {
         StringWriter err = new StringWriter();
         int exitCode = Samples.commandLine().setErr(new PrintWriter(err)).execute(arguments);
-        assertThat(exitCode).as("exit code; it said %s", err).isEqualTo(2);
+        assertThat(exitCode).as("exit code, with this output: %s", err).isEqualTo(2);
         return err.toString();
     }
 }

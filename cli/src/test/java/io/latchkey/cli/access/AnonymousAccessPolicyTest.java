@@ -58,7 +58,7 @@ class AnonymousAccessPolicyTest {
         };
         String[] withKey = {"--admin-key-file", key.toString()};
         closeWithoutUsers = CliRun.of("access", "close", "--yes", "--api", cluster.api());
-        Waiting.until("all servers have said that they know users", () -> {
+        Waiting.until("all servers report support for users", () -> {
             firstUserAdded = CliRun.of(concat(add, withKey));
             return firstUserAdded.exitCode() != ExitCode.CONFLICT;
         });
@@ -181,7 +181,7 @@ class AnonymousAccessPolicyTest {
         }
         expectServed(authenticated);
         assertThat(authenticated.exists("/mine", false))
-                .as("stays until its session ends")
+                .as("the ephemeral znode remains until its session ends")
                 .isNotNull();
         CliRun status = runAsAnn("", "access", "status");
         assertThat(status.exitCode()).isZero();

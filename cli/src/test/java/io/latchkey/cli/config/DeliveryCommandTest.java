@@ -181,7 +181,7 @@ class DeliveryCommandTest {
 
     private static void awaitDelivery(String api, String expected) throws Exception {
         Waiting.until(
-                api + " says " + expected,
+                api + " reports " + expected,
                 () -> CliRun.of("delivery", "orders", "--api", api).out().contains(expected));
     }
 
@@ -195,7 +195,7 @@ class DeliveryCommandTest {
                     .contains("1 of 1", "version 1");
             CliRun gray = CliRun.of("gray", "start", "orders/pool.max", "50", "--address", "127.0.0.1", "--api", api);
             assertThat(gray.out()).as(gray.err()).contains("gray release 1", "1 instance");
-            Waiting.until("it has it", () -> shop.view().getInt("pool.max", 0) == 50);
+            Waiting.until("the instance has the gray value", () -> shop.view().getInt("pool.max", 0) == 50);
             assertThat(CliRun.of("gray", "list", "orders", "--api", api).out()).contains("pool.max", "127.0.0.1");
             CliRun other = CliRun.of("put", "orders/pool.max", "30", "--wait", WAIT_TIMEOUT, "--api", api);
             assertThat(other.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -204,14 +204,16 @@ class DeliveryCommandTest {
             assertThat(CliRun.of("gray", "widen", "orders", "1", "--label", "zone=b", "--api", api)
                             .out())
                     .contains("0 instances");
-            Waiting.until("it has what is published", () -> shop.view().getInt("pool.max", 0) == 30);
+            Waiting.until(
+                    "the instance has the published value", () -> shop.view().getInt("pool.max", 0) == 30);
             assertThat(CliRun.of("gray", "promote", "orders", "1", "--api", api).exitCode())
-                    .as("30 came meanwhile")
+                    .as("the key was updated concurrently")
                     .isEqualTo(ExitCode.CONFLICT);
             assertThat(CliRun.of("gray", "promote", "orders", "1", "--force", "--api", api)
                             .out())
                     .contains("orders release 3");
-            Waiting.until("it has it again", () -> shop.view().getInt("pool.max", 0) == 50);
+            Waiting.until(
+                    "the instance has the promoted value", () -> shop.view().getInt("pool.max", 0) == 50);
             shop.client().close();
         }
     }

@@ -142,7 +142,7 @@ class GitRolloutTest {
                     .doesNotHaveDuplicates();
             assertThat(server.runOk("get", "orders/max")).isEqualTo("1\n");
             Waiting.until(
-                    "the chat has the rollback",
+                    "the chat webhook receives the rollback",
                     () -> messages.stream().anyMatch(text -> text.contains("rolled back")));
 
             commit("orders", "2");

@@ -95,7 +95,9 @@ class RecursiveRmTest {
         server.runOk("rm", "bank/", "-r", "--yes");
         assertThat(server.runOk("namespace", "bank")).contains("ours");
         undo(server.runOk("rm", "bank", "-r", "--yes"));
-        assertThat(server.runOk("namespace", "bank")).as("without keys too").contains("ours");
+        assertThat(server.runOk("namespace", "bank"))
+                .as("a namespace without keys is also restored")
+                .contains("ours");
     }
 
     @Test

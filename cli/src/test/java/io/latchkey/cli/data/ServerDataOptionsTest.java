@@ -65,7 +65,7 @@ class ServerDataOptionsTest {
                         "start the service, for example with: systemctl start latchkey"));
         assertThat(find("--config", installed.toString())).isEqualTo(find());
         assertThat(find("--data-dir", home + "/data"))
-                .as("who types the directory need not know of the other one")
+                .as("--data-dir also selects the matching log directory")
                 .isEqualTo(find());
     }
 

@@ -171,7 +171,7 @@ class ImportExportTest {
         files("git", Map.of("blue/limits.json", "{\"max\": 1}", "red/app.yaml", "a: ["));
         assertFails(server.run(apply), ExitCode.FAILED, "red: 'app.yaml'", "YAML", "line 1");
         assertThat(server.runOk("get", "blue/limits.json"))
-                .as("all are tried before the first")
+                .as("all namespaces are validated before the first write")
                 .isEqualTo("{}\n");
         files("git", Map.of("blue/limits.json", "{}", "red/app.yaml", "a: 2\n"));
         Files.delete(directory.resolve("red/db/url"));

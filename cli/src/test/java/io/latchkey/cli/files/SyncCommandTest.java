@@ -132,7 +132,7 @@ class SyncCommandTest {
                 int expected = exec.equals("exit 9") ? 0 : exec.charAt(exec.length() - 1) - '0';
                 assertThat(server.run("sync", "web", conf.toString(), "--once", "--exec", exec)
                                 .exitCode())
-                        .as("it runs until it has succeeded: %s", exec)
+                        .as("the command is retried until it succeeds: %s", exec)
                         .isEqualTo(expected);
             }
         }
@@ -224,7 +224,8 @@ class SyncCommandTest {
                     "--exec",
                     "! grep -q fatal " + file));
             Waiting.until(
-                    "it is an instance", () -> server.runOk("delivery", "web").contains("1 applied"));
+                    "sync is registered as an instance",
+                    () -> server.runOk("delivery", "web").contains("1 applied"));
 
             CliRun invalid = server.run("put", "web/site.conf", "invalid", "--wait", "300s");
             assertFails(invalid, ExitCode.FAILED, "(web-1): refused: site.conf", "--check");
@@ -237,7 +238,7 @@ class SyncCommandTest {
 
             server.runOk("gray", "start", "web/site.conf", "canary", "--label", "zone=a");
             Waiting.until(
-                    "it has applied the gray value",
+                    "sync has applied the gray value",
                     () -> server.runOk("delivery", "web").contains("1 with a gray value"));
             assertThat(file).hasContent("canary");
 
@@ -249,7 +250,7 @@ class SyncCommandTest {
             assertThat(sync.get().err()).contains("replaced the gray values with the published ones");
             assertThat(file).hasContent("two");
             Waiting.until(
-                    "it has deregistered",
+                    "sync has deregistered",
                     () -> !server.runOk("delivery", "web").contains("web-1"));
             CliRun strict = server.run("put", "web/site.conf", "three", "--wait", "300s", "--strict");
             assertThat(strict.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -380,7 +381,7 @@ class SyncCommandTest {
             Files.writeString(gate, run + "\n");
             assertThat(readLine(runs)).isEqualTo(run);
         }
-        assertThat(hook.await()).as("a third would wait at the gate for ever").isZero();
+        assertThat(hook.await()).as("a third run would block indefinitely").isZero();
         assertThat(warnings).isEmpty();
     }
 
@@ -422,7 +423,7 @@ class SyncCommandTest {
             String[] once = {"sync", "web/conf/app.yaml", file.toString(), "--once", "--exec", "exit 3"};
             assertThat(server.run(once).exitCode()).isEqualTo(3);
             assertThat(server.run(once).exitCode())
-                    .as("it has not succeeded yet")
+                    .as("the command has not succeeded yet")
                     .isEqualTo(3);
             assertThat(file).content().isEqualTo("a: 1");
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

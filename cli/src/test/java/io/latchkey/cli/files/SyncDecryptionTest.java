@@ -96,7 +96,7 @@ class SyncDecryptionTest {
             Future<CliRun> sync = background.submit(() ->
                     CliRun.of("sync", "web", conf.toString(), "--api", server.api(), "--label=zone=a", keyOption));
             Waiting.until(
-                    "the value is refused at startup",
+                    "the value is rejected at startup",
                     () -> server.run("delivery", "web").out().contains("key 'password' cannot be decrypted"));
             assertThat(file).content().isEqualTo("tiger1");
             assertThat(conf.resolve("user")).content().isEqualTo("ann");

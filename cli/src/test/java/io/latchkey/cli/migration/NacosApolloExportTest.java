@@ -90,7 +90,7 @@ class NacosApolloExportTest {
         assertThat(apollo(files, SHOP, "", "PRO")).hasSize(5);
         assertThat(apollo(files, KeyName.parsePrefix("new"), "bill", "")).containsOnlyKeys("new+mysql");
         assertThat(apollo(files, KeyName.parsePrefix("bill"), "", ""))
-                .as("has one environment alone")
+                .as("the application has only one environment")
                 .containsOnlyKeys("bill+mysql");
         assertThat(apollo(files, KeyName.parsePrefix("new"), "/shop/PRO/default/db/", ""))
                 .containsOnlyKeys("new");
@@ -180,7 +180,9 @@ class NacosApolloExportTest {
                 "PAY/limits", "{}",
                 "PAY/note", "x",
                 "PAY/a.json", "no json");
-        assertThat(NacosExport.isExport(files.keySet())).as("as before Nacos 2").isTrue();
+        assertThat(NacosExport.isExport(files.keySet()))
+                .as("the export format before Nacos 2")
+                .isTrue();
         assertThat(NacosExport.read(files, SHOP, "").formats()).isEmpty();
         files.putAll(files(".metadata.yml", """
                 metadata:
@@ -222,7 +224,7 @@ class NacosApolloExportTest {
         SortedMap<String, byte[]> files = new ApolloArchive("shop", "PRO", "default", namespaces).files();
         assertThat(files).containsKey("apollo/shop/PRO/shop+default+db.properties");
         assertThat(new String(files.getOrDefault("shop+db.appnamespace.metadata", new byte[0]), UTF_8))
-                .as("without a comment, the portal refuses it")
+                .as("the Apollo portal requires the comment field")
                 .contains("\"comment\":\"\"");
         assertThat(apollo(files, null, "", ""))
                 .isEqualTo(Map.of(

@@ -162,7 +162,7 @@ class ServerArgumentsTest {
                     .as("%s", line)
                     .isEqualTo(plain);
         } catch (ParameterException e) {
-            throw new AssertionError(line + " is refused: " + e.getMessage(), e);
+            throw new AssertionError(line + " was rejected: " + e.getMessage(), e);
         }
         return true;
     }

@@ -69,7 +69,7 @@ class AuditEventRecorderTest {
         assertThat(written.stream()
                         .mapToLong(AuditEventRecorder.FailedSignIns::count)
                         .sum())
-                .as("none is forgotten but those that come next")
+                .as("only the pending failures are not yet recorded")
                 .isGreaterThan(attempts * 9 / 10);
     }
 }

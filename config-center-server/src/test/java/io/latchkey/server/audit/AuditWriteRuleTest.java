@@ -120,7 +120,7 @@ class AuditWriteRuleTest {
         List<AuditRecord> all = AuditTrail.after(busy.tree(), AuditPosition.START, Integer.MAX_VALUE);
         assertThat(all.subList(0, 4))
                 .extracting(record -> record.number() + " " + record.target())
-                .as("what is gone is told")
+                .as("evicted records are reported as a gap")
                 .containsExactly("0 audit trail", "1 user ben", "2 user cid", "11 audit trail");
         assertThat(all.get(3).json().getString("result")).isEqualTo("records 3 to 11 are no longer retained");
         assertThat(AuditTrail.after(busy.tree(), AuditPosition.of(all.get(all.size() - 3)), Integer.MAX_VALUE))

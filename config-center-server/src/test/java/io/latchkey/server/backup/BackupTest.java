@@ -65,7 +65,7 @@ class BackupTest {
     @Test
     void files_restored_by_root_belong_to_the_directory_owner() throws IOException {
         Path home = Files.createDirectory(dir.resolve("home"));
-        assumeTrue(Files.getAttribute(home, "unix:uid").equals(0), "needs root");
+        assumeTrue(Files.getAttribute(home, "unix:uid").equals(0), "requires root");
         Path zooKeeperDir = Files.createDirectories(home.resolve("data/version-2"));
         for (Path own : List.of(home, zooKeeperDir.getParent())) {
             Files.setAttribute(own, "unix:uid", 65_534);
@@ -84,7 +84,7 @@ class BackupTest {
                             .containsOnly(65_534));
         }
         assertThat(Files.getAttribute(zooKeeperDir, "unix:uid"))
-                .as("of ZooKeeper")
+                .as("owner of the ZooKeeper directory")
                 .isEqualTo(0);
     }
 
@@ -119,7 +119,7 @@ class BackupTest {
                 OfflineServerData.read(dir.resolve("one"), null), OfflineServerData.read(dir.resolve("two"), null));
         assertThat(both)
                 .extracting(data -> data.journal().epochs().acceptedEpoch() - one.epoch())
-                .as("a later time, so that the leader's zxids never come again")
+                .as("a later restore uses a higher epoch, so zxids are never reused")
                 .containsExactly(0L, 240L);
         assertThat(both).allSatisfy(data -> {
             assertThat(data.files().problem()).isNull();

@@ -13,7 +13,7 @@ class ActiveAlertsTest {
     @Test
     void alert_stays_active_until_it_is_cleared() {
         assertThat(alerts.raise("disk", "full")).isTrue();
-        assertThat(alerts.raise("disk", "full")).as("the same again").isFalse();
+        assertThat(alerts.raise("disk", "full")).as("duplicate alert").isFalse();
         nanos += TimeUnit.DAYS.toNanos(1);
         assertThat(alerts.active()).containsExactly("full");
         assertThat(alerts.clear("disk")).isTrue();

@@ -27,7 +27,7 @@ class EventLoopTransportTest {
 
         @Override
         public Throwable unavailabilityCause() {
-            throw new AssertionError("it is available");
+            throw new AssertionError("the transport is unexpectedly available");
         }
 
         @Override

@@ -46,7 +46,9 @@ class FileDescriptorBudgetTest {
         assertThat(descriptors.hasCapacity(false)).isFalse();
         others = -2;
         descriptors.measure();
-        assertThat(descriptors.hasCapacity(false)).as("could not be counted").isFalse();
+        assertThat(descriptors.hasCapacity(false))
+                .as("the descriptor count is unavailable")
+                .isFalse();
         others = 100;
         descriptors.measure();
         assertThat(descriptors.hasCapacity(false)).isTrue();

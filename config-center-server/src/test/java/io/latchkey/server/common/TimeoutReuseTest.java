@@ -76,7 +76,7 @@ class TimeoutReuseTest {
 
         @Override
         public void wakeup() {
-            throw new AssertionError("nobody wakes it");
+            throw new AssertionError("unexpected wakeup");
         }
 
         @Override
@@ -134,7 +134,7 @@ class TimeoutReuseTest {
         ring.fireTimeout();
         assertThat(submittedAfter(later + 1)).isEqualTo(3);
         loop.prepareToDestroy();
-        assertThat(ring.submitted).as("the last one is taken back").isEqualTo(4);
+        assertThat(ring.submitted).as("the last timeout is cancelled").isEqualTo(4);
         assertThat(ring.deadlines).containsOnly((long) NONE);
     }
 

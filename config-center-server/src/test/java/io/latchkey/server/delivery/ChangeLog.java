@@ -69,7 +69,7 @@ final class ChangeLog {
         return committed.stream()
                 .filter(one -> one.zxid() == zxid)
                 .findFirst()
-                .orElseThrow(() -> new AssertionError("nothing has happened at " + Zxid.toString(zxid)))
+                .orElseThrow(() -> new AssertionError("no change at " + Zxid.toString(zxid)))
                 .tree();
     }
 

@@ -44,10 +44,10 @@ class DeliveryGossipTest {
         gossip();
         assertThat(only(second)).isEqualTo(only(first));
         assertThat(firstGossip.pendingMessages(2, LINK))
-                .as("nothing is told twice")
+                .as("no update is sent twice")
                 .isEmpty();
         assertThat(firstGossip.pendingMessages(2, LINK + 1))
-                .as("but all of it on another link")
+                .as("a new link receives the full state")
                 .hasSize(2);
     }
 

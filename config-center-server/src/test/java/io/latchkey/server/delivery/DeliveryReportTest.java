@@ -81,7 +81,7 @@ class DeliveryReportTest {
                 .isEqualTo(DeliveryState.APPLIED);
         assertThat(of(client(
                         3, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("web/url", 1, "no URL"))))
-                .as("of a key that nobody asks for")
+                .as("a rejection of a key outside the query")
                 .isEqualTo(DeliveryState.APPLIED);
     }
 
@@ -169,11 +169,11 @@ class DeliveryReportTest {
         assertThat(only(entry).gray()).containsEntry("db/url", 2);
         assertThat(of(client(
                         7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -3, "no URL"))))
-                .as("it can't use the gray value")
+                .as("the instance rejected the gray value")
                 .isEqualTo(DeliveryState.REFUSED);
         assertThat(of(client(
                         7, "db", SubscriberPresence.CONNECTED, CHANGED, new RejectedValue("db/url", -4, "no URL"))))
-                .as("it could not use that of another gray release")
+                .as("the rejection concerns another gray release")
                 .isEqualTo(DeliveryState.GRAY);
     }
 
@@ -208,12 +208,12 @@ class DeliveryReportTest {
         now.set(CHANGED_MS + 30);
         table.acknowledge(subscriber, CHANGED, 10, List.of());
         assertThat(only(table.of(DataTree.empty(), "shop").get(0)).sinceMs())
-                .as("at once")
+                .as("applied immediately")
                 .isEqualTo(CHANGED_MS);
         now.set(90_000);
         table.acknowledge(subscriber, CHANGED + 1, 10, List.of(), true);
         assertThat(only(table.of(DataTree.empty(), "shop").get(0)).sinceMs())
-                .as("it was frozen, and may have taken this change then too")
+                .as("a paused instance may also have received this change")
                 .isEqualTo(90_000);
     }
 
@@ -232,7 +232,7 @@ class DeliveryReportTest {
         table.joined(successor, 3);
         table.unregister(successor, false);
         assertThat(table.of(DataTree.empty(), "shop"))
-                .as("of two that were lost, the last")
+                .as("only the latest of two lost instances is retained")
                 .hasSize(2);
         table.joined(successor, 4);
         assertThat(table.of(DataTree.empty(), "shop"))
@@ -240,7 +240,7 @@ class DeliveryReportTest {
                 .containsExactlyInAnyOrder(2L, 3L);
         table.unregister(successor, true);
         assertThat(table.of(DataTree.empty(), "shop"))
-                .as("nor does he come back when his successor has left")
+                .as("a replaced instance does not reappear after its successor leaves")
                 .extracting(each -> each.who().client())
                 .containsExactly(2L);
     }

@@ -124,7 +124,7 @@ class DeliveryScheduleTest {
                 exchanges.get(a).onPeerLost(b);
             }
             assertThat(tables.get(b).of(DataTree.empty(), "shop"))
-                    .as("whom server %s believes at server %s, which it can't reach", b, a)
+                    .as("clients that server %s lists on the unreachable server %s", b, a)
                     .noneMatch(each -> each.server() == a && each.receipt().presence() == SubscriberPresence.CONNECTED);
         }
 
@@ -164,17 +164,15 @@ class DeliveryScheduleTest {
                             .as("client %s at server %s", client, server)
                             .isEqualTo(SubscriberPresence.CONNECTED);
                     assertThat(entry.receipt().zxid())
-                            .as("what client %s has, as server %s says", client, server)
+                            .as("zxid of client %s reported by server %s", client, server)
                             .isEqualTo(actual.zxid());
                 } else if (entry != null) {
                     assertThat(entry.receipt().presence())
-                            .as("client %s, which is nowhere, at server %s", client, server)
+                            .as("disconnected client %s at server %s", client, server)
                             .isEqualTo(SubscriberPresence.LOST);
                 }
             });
-            assertThat(known)
-                    .as("clients that never were, at server %s", server)
-                    .isEmpty();
+            assertThat(known).as("unknown clients at server %s", server).isEmpty();
         }
     }
 

@@ -85,7 +85,7 @@ final class SimulatedServer {
         }
         List<Sync> pendingSyncs = List.copyOf(syncs);
         syncs.clear();
-        pendingSyncs.forEach(sync -> sync.done().fail("the server does not serve"));
+        pendingSyncs.forEach(sync -> sync.done().fail("the server is not serving"));
         hub.onCaughtUp(LOOKING);
     }
 

@@ -103,7 +103,7 @@ final class SimulatedSubscriber implements ChangeSubscriber {
     }
 
     private ChangeSubscription feed() {
-        assertThat(feed).as("somebody is connected").isNotNull();
+        assertThat(feed).as("the subscriber is connected").isNotNull();
         return feed;
     }
 
@@ -112,7 +112,7 @@ final class SimulatedSubscriber implements ChangeSubscriber {
         if (failure != null) {
             throw failure;
         }
-        assertThat(values).as("in the end").isEqualTo(ChangeLog.values(log.tree(log.size()), prefix));
+        assertThat(values).as("final values").isEqualTo(ChangeLog.values(log.tree(log.size()), prefix));
     }
 
     private void expose(long zxid) {
@@ -124,7 +124,7 @@ final class SimulatedSubscriber implements ChangeSubscriber {
             }
         });
         parts.clear();
-        assertThat(zxid).as("time goes on").isGreaterThanOrEqualTo(exposedZxid);
+        assertThat(zxid).as("the zxid never decreases").isGreaterThanOrEqualTo(exposedZxid);
         held = zxid;
         exposedZxid = zxid;
         check(zxid);
@@ -159,9 +159,11 @@ final class SimulatedSubscriber implements ChangeSubscriber {
 
     private void receive(ChangeSet changes) {
         assertThat(pendingSnapshot)
-                .as("nothing is told before all values are there")
+                .as("no change is delivered before the snapshot is complete")
                 .isNull();
-        assertThat(changes.zxid()).as("in order, and once").isGreaterThan(receivedZxid);
+        assertThat(changes.zxid())
+                .as("changes are delivered in order, exactly once")
+                .isGreaterThan(receivedZxid);
         receivedZxid = changes.zxid();
         if (full) {
             return; // dropped

@@ -119,7 +119,7 @@ class AdminKeyTest {
         }
         assertThat(server.tree().node("/latchkey/access/users")).isNull();
         assertThat(server.get("/api/v1/namespaces").statusCode())
-                .as("nobody signs in")
+                .as("unauthenticated request")
                 .isEqualTo(200);
     }
 

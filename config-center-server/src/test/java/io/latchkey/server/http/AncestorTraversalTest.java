@@ -146,7 +146,7 @@ class AncestorTraversalTest extends AuthenticatedServerTestBase {
         }
         assertThat(server.tree().node("/config/orders/made").data()).isNull();
         assertThat(get("/api/v1/namespaces/orders/history/made", admin).statusCode())
-                .as("it never was a key")
+                .as("the ancestor was never a key")
                 .isEqualTo(404);
     }
 

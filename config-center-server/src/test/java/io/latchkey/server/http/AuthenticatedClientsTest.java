@@ -262,7 +262,7 @@ class AuthenticatedClientsTest {
             reaper.run();
             assertThat(lease.lost().toCompletableFuture().join()).isNotNull();
             assertThat(events.filter(line -> line.startsWith("data: ")).toList())
-                    .as("to its end")
+                    .as("the complete event stream")
                     .singleElement()
                     .asString()
                     .contains("sign-in-required", "expired");
@@ -296,7 +296,9 @@ class AuthenticatedClientsTest {
             client.create("/seen", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             put("/api/v1/access/roles/anonymous", rules("read path:/", "write path:/app", "write path:/seen"));
             client.setData("/seen", new byte[] {1}, -1);
-            assertThat(seen.take()).as("not before it was allowed").isEqualTo("/seen");
+            assertThat(seen.take())
+                    .as("no event before the permission was granted")
+                    .isEqualTo("/seen");
             assertThat(seen).isEmpty();
         } finally {
             put("/api/v1/access/roles/anonymous", rules("read path:/app", "write path:/app"));
@@ -313,7 +315,7 @@ class AuthenticatedClientsTest {
         try (HttpTestServer strict = new HttpTestServer(settings)) {
             ClientOptions.Builder superUser = options(strict.clientPort()).digest("super", "top");
             assertThat(publish(superUser, "first", "1"))
-                    .as("before there are users")
+                    .as("before any user exists")
                     .isEqualTo(1);
             String ann = user("admin").encode();
             assertThat(strict.put("/api/v1/access/users/ann", ann, "Content-Type", "application/json")
@@ -343,7 +345,9 @@ class AuthenticatedClientsTest {
             }
             Socket last = silent.get(silent.size() - 1);
             last.setSoTimeout((int) HttpTestServer.REQUEST_TIMEOUT.toMillis());
-            assertThat(last.getInputStream().read()).as("closed at once").isEqualTo(-1);
+            assertThat(last.getInputStream().read())
+                    .as("the connection is closed immediately")
+                    .isEqualTo(-1);
         } finally {
             for (Socket socket : silent) {
                 socket.close();
@@ -429,7 +433,7 @@ class AuthenticatedClientsTest {
         try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), server.tlsPort())) {
             plain.getOutputStream().write(connectRequest);
             assertThat(plain.getInputStream().readAllBytes())
-                    .as("an alert at most")
+                    .as("at most a TLS alert")
                     .hasSizeLessThan(16);
         }
         try (Socket overTls =

@@ -47,7 +47,7 @@ class ChangePollTest {
         assertThat(second.getJsonArray("changes").getJsonObject(0).getString("key"))
                 .isEqualTo("y");
         assertThat(poll("poll", "?after=" + after).getJsonArray("changes"))
-                .as("what has happened already needs no waiting")
+                .as("past changes are returned immediately")
                 .hasSize(1);
         assertThat(poll("poll", "?after=" + second.getString("zxid")).getJsonArray("changes"))
                 .isEmpty();

@@ -182,7 +182,7 @@ class ConfigApiTest {
         assertThat(json(server.get(NS + "lost/deleted")).getJsonArray("keys")).hasSize(3);
         assertThat(server.post(NS + "lost/rollback/kept", new JsonObject().put("version", 1))
                         .statusCode())
-                .as("with its namespace")
+                .as("the rollback re-creates the namespace")
                 .isEqualTo(201);
     }
 
@@ -350,7 +350,7 @@ class ConfigApiTest {
         assertThat(response.headers().firstValue("traceparent")).hasValue(trace);
         assertThat(server.put(KEY + "traced", "two", "traceparent", "00-nonsense")
                         .statusCode())
-                .as("a malformed one is ignored")
+                .as("a malformed traceparent is ignored")
                 .isEqualTo(200);
         JsonArray revisions = json(server.get(APP + "/history/traced")).getJsonArray("revisions");
         assertThat(revisions.getJsonObject(1).getString("traceparent")).isEqualTo(trace);

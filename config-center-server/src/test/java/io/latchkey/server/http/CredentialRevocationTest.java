@@ -184,7 +184,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         String rate = "/api/v1/namespaces/billing/keys/rate";
         String max = "/api/v1/namespaces/orders/keys/pool.max";
         assertThat(get(rate, bearer(created)).statusCode())
-                .as("so may its maker")
+                .as("the token's creator also has this permission")
                 .isEqualTo(200);
 
         JsonObject other = createToken(admin, roles("wide"));
@@ -224,7 +224,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         JsonObject login = createToken(admin, personal().put("expiresInMs", hourMs));
         assertThat(createToken(bearer(login), personal()).getLong("expiresMs")).isEqualTo(login.getLong("expiresMs"));
         assertThat(createToken(bearer(login), roles("viewer")).getLong("expiresMs"))
-                .as("what a user makes for an application")
+                .as("an application token may outlive the login")
                 .isGreaterThan(login.getLong("expiresMs"));
         JsonObject nonExpiring = createToken(bearer(own), roles("viewer").put("neverExpires", true));
         assertThat(nonExpiring.getLong("expiresMs")).isEqualTo(own.getLong("expiresMs"));
@@ -269,7 +269,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
                     .isEqualTo(403);
             HttpResponse<String> done = post(USERS + "max/sign-out", new JsonObject(), admin);
             assertThat(done.statusCode()).as(done.body()).isEqualTo(200);
-            assertThat(done.body()).as("what goes on").contains(application.getString("id"));
+            assertThat(done.body()).as("tokens that remain valid").contains(application.getString("id"));
             next.lock("orders/18").acquire().close();
             assertThat(lease.lost().toCompletableFuture().join()).isNotNull();
         }
@@ -316,7 +316,7 @@ class CredentialRevocationTest extends AuthenticatedServerTestBase {
         JsonObject gone = json(get(TOKENS + "?makerGone=true", admin));
         assertThat(gone.encode()).contains(left.getString("id")).doesNotContain(used.getString("id"));
         assertThat(json(get(TOKENS + "?unusedDays=90", admin)).getJsonArray("tokens"))
-                .as("uses are noted since today")
+                .as("usage tracking started today")
                 .isEmpty();
         long today = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(2);
         JsonObject listed = json(get(TOKENS, admin)).getJsonArray("tokens").stream()

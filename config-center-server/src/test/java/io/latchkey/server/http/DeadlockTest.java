@@ -52,7 +52,7 @@ class DeadlockTest {
 
     /** Waits until the queue has this many entries, and returns their names. */
     private List<String> awaitQueue(String lock, int size) throws TimeoutException {
-        Waiting.until("a queue of " + size, () -> queue(lock).size() >= size);
+        Waiting.until("the queue length reaches " + size, () -> queue(lock).size() >= size);
         return queue(lock);
     }
 

@@ -125,7 +125,7 @@ final class EventStreamReader implements AutoCloseable {
         try {
             body.close(); // closing the reader would block on the current read
         } catch (IOException e) {
-            throw new AssertionError("could not be closed", e);
+            throw new AssertionError("cannot close the stream", e);
         }
     }
 }

@@ -57,7 +57,7 @@ class ExpiryOnThreeServersTest {
         HttpTestServer first = servers.get(0);
         String ann = AuthenticatedServerTestBase.user("admin").encode();
         Waiting.until(
-                "all servers have said that they know users",
+                "all servers report support for users",
                 () -> first.put("/api/v1/access/users/ann", ann, "Content-Type", "application/json")
                                 .statusCode()
                         == 200);
@@ -94,11 +94,13 @@ class ExpiryOnThreeServersTest {
             assertThat(servers).allMatch(server -> status(server, "Bearer " + token) == 200);
             assertThat(lease.isValid()).isTrue();
             nanos.addAndGet(TimeUnit.HOURS.toNanos(1));
-            Waiting.until("whoever leads has looked", () -> {
+            Waiting.until("the leader has checked for expired tokens", () -> {
                 reapers.forEach(Runnable::run);
                 return lease.lost().toCompletableFuture().isDone();
             });
-            assertThat(events.reduce("", String::concat)).as("to its end").contains("sign-in-required", "expired");
+            assertThat(events.reduce("", String::concat))
+                    .as("the complete event stream")
+                    .contains("sign-in-required", "expired");
         }
         assertThat(servers).allMatch(server -> status(server, "Bearer " + token) == 401);
     }

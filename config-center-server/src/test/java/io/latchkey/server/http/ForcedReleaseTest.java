@@ -84,7 +84,9 @@ class ForcedReleaseTest {
         assertThat(queue("a")).hasSize(2);
         assertThat(forceRelease(requestBody).statusCode()).isEqualTo(200);
         assertThat(queue("a")).containsExactly("lock-0000000001");
-        assertThat(forceRelease(requestBody).statusCode()).as("again").isEqualTo(404);
+        assertThat(forceRelease(requestBody).statusCode())
+                .as("repeated request")
+                .isEqualTo(404);
         assertThat(queue("a")).containsExactly("lock-0000000001");
     }
 
@@ -187,7 +189,7 @@ class ForcedReleaseTest {
         }
         assertThat(server.post(ADDRESS, requestBody, "Origin", "http://elsewhere.example")
                         .statusCode())
-                .as("a page of others")
+                .as("cross-origin request")
                 .isEqualTo(403);
         assertThat(queue("c")).hasSize(1);
         assertThat(forceRelease(requestBody.put("reason", "x".repeat(500))).statusCode())

@@ -131,7 +131,7 @@ class GeneratedClientsTest {
     private static List<String> argumentsOf(String function, String source) {
         Matcher definition =
                 Pattern.compile("def " + function + "\\(self, (.*)\\):").matcher(source);
-        assertThat(definition.find()).as("there is a function " + function).isTrue();
+        assertThat(definition.find()).as("definition of function " + function).isTrue();
         return List.of(definition.group(1).split(", "));
     }
 

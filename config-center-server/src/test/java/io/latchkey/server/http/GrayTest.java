@@ -85,7 +85,7 @@ class GrayTest {
             await(inA, "new", "x");
             assertThat(inB.snapshot()).hasToString("{pool.max=10}");
             Waiting.until(
-                    "its clients are counted",
+                    "the gray release's instances are counted",
                     () -> HttpTestServer.json(server.get(path("first", "")))
                                     .getJsonArray("gray")
                                     .getJsonObject(0)
@@ -117,7 +117,7 @@ class GrayTest {
             assertThat(HttpTestServer.json(server.get(path("first", ""))).getJsonArray("gray"))
                     .isEmpty();
             Waiting.until(
-                    "both have it",
+                    "both instances have the value",
                     () -> HttpTestServer.json(server.get("/api/v1/namespaces/first/delivery"))
                                     .getInteger("applied")
                             == 2);
@@ -127,7 +127,7 @@ class GrayTest {
     /** Waits for the only client's state, both in the delivery report and in the client list. */
     private static void awaitState(String namespace, String state) throws Exception {
         for (String endpoint : List.of("/delivery", "/clients")) {
-            Waiting.until(endpoint + " says " + state, () -> {
+            Waiting.until(endpoint + " reports " + state, () -> {
                 JsonObject report = HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + endpoint));
                 JsonArray clients = report.getJsonArray("clients");
                 return clients.size() == 1
@@ -173,7 +173,7 @@ class GrayTest {
                     "{\"priority\": 5, \"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"2\"}]}");
             startGray("both", "{\"labels\": {\"zone\": \"a\"}, \"changes\": [{\"key\": \"x\", \"value\": \"3\"}]}");
             await(view, "x", "2");
-            Waiting.until("the second is known not to count", () -> {
+            Waiting.until("the second gray release is reported as not applying", () -> {
                 JsonArray both =
                         HttpTestServer.json(server.get(path("both", ""))).getJsonArray("gray");
                 return both.getJsonObject(0).getInteger("applied") == 1
@@ -194,7 +194,9 @@ class GrayTest {
             await(view, "gone", "nothing");
             try (ConfigClient late = client("a-2", "a");
                     ConfigView lateView = late.view("back").ready(LONG)) {
-                assertThat(lateView.snapshot()).as("at the start too").hasToString("{x=2}");
+                assertThat(lateView.snapshot())
+                        .as("a new instance also receives the gray value")
+                        .hasToString("{x=2}");
             }
             assertThat(server.delete(path("back", "/" + gray.getInteger("number")))
                             .statusCode())
@@ -218,14 +220,14 @@ class GrayTest {
                 .getInteger("matching");
         assertThat(matching).isBetween(1, 15);
         int number = startGray("part", requestBody.replace("true", "false")).getInteger("number");
-        Waiting.until("they have it", () -> count(views, "2") == matching);
+        Waiting.until("the matching instances have the gray value", () -> count(views, "2") == matching);
         List<ConfigView> before = views.stream()
                 .filter(view -> view.get("x").orElse("").equals("2"))
                 .toList();
         assertThat(server.put(path("part", "/" + number), "{\"percent\": 80}", "Content-Type", "application/json")
                         .statusCode())
                 .isEqualTo(200);
-        Waiting.until("more have it", () -> count(views, "2") > matching);
+        Waiting.until("more instances have the gray value", () -> count(views, "2") > matching);
         assertThat(before).allMatch(view -> view.get("x").orElse("").equals("2"));
         clients.forEach(ConfigClient::close);
     }

@@ -115,7 +115,9 @@ class Http2Test {
         try (EventStreamReader one = EventStreamReader.open(server, "app", "");
                 EventStreamReader two = EventStreamReader.open(server, "app", "");
                 EventStreamReader three = EventStreamReader.open(server, "app", "")) {
-            assertThat(server.get("/livez").statusCode()).as("from the reserve").isEqualTo(200);
+            assertThat(server.get("/livez").statusCode())
+                    .as("health checks use the reserve")
+                    .isEqualTo(200);
             HttpResponse<String> more = server.get("/api/v1/namespaces");
             assertProblem(more, 503, "overloaded", "3 concurrent requests");
         }

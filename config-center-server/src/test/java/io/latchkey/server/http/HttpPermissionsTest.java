@@ -79,7 +79,7 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
                             .isEqualTo(group.signedIn());
                 }
                 assertThat(send(request, permitted).status())
-                        .as("%s by who may %s", request, group.rule())
+                        .as("%s by a caller with %s", request, group.rule())
                         .isNotIn(401, 403, 500);
                 assertThat(send(request, viewer).status() != 403)
                         .as("%s by a viewer", request)

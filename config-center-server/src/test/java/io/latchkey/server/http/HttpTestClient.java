@@ -72,7 +72,7 @@ abstract class HttpTestClient implements AutoCloseable {
         try {
             return sender.send(request.build(), TEXT);
         } catch (IOException | InterruptedException e) {
-            throw new AssertionError("no answer", e);
+            throw new AssertionError("no response", e);
         }
     }
 

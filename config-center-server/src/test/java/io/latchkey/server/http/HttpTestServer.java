@@ -26,7 +26,7 @@ final class HttpTestServer extends HttpTestClient {
         try {
             nodes.start(id, settings);
         } catch (Exception e) {
-            throw new AssertionError("the server does not start", e);
+            throw new AssertionError("the server did not start", e);
         }
     }
 
@@ -68,7 +68,7 @@ final class HttpTestServer extends HttpTestClient {
         try {
             nodes.close();
         } catch (Exception e) {
-            throw new AssertionError("the server does not stop", e);
+            throw new AssertionError("the server did not stop", e);
         }
     }
 }

@@ -116,6 +116,6 @@ class IdleConnectionsTest {
                 }
             }
         }
-        assertThat(log.messages()).as("nobody was refused").isEmpty();
+        assertThat(log.messages()).as("no connection was rejected").isEmpty();
     }
 }

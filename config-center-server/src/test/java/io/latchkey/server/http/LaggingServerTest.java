@@ -36,7 +36,7 @@ class LaggingServerTest {
                     new Request.SetData("/latchkey/access", null, Request.ANY_VERSION),
                     new Request.Delete("/latchkey/access/tokens/" + token.getString("id"), Request.ANY_VERSION))));
             assertThat(status(server, "/api/v1/namespaces", robot))
-                    .as("it has not heard of it")
+                    .as("the lagging server has not applied the change")
                     .isEqualTo(200);
             assertThat(server.delete(USERS + "/root", "Authorization", robot).statusCode())
                     .isEqualTo(401);

@@ -117,7 +117,7 @@ class LockApiTest {
     }
 
     private static void awaitTree(Predicate<DataTree> condition) throws TimeoutException {
-        Waiting.until("the tree is as it should become", () -> condition.test(server.tree()));
+        Waiting.until("the tree reaches the expected state", () -> condition.test(server.tree()));
     }
 
     private static int queued(DataTree tree, String lock) {

@@ -23,7 +23,7 @@ class MemoryLimitsTest {
             server.namespace("app");
             String key = "/api/v1/namespaces/app/keys/a";
             assertThat(server.put(key, "x".repeat(2 * BYTES_MAX)).statusCode())
-                    .as("a single one may be longer")
+                    .as("a single request may exceed the limit")
                     .isEqualTo(201);
             try (Socket slow = new Socket("127.0.0.1", server.port())) {
                 OutputStream out = slow.getOutputStream();
@@ -31,11 +31,11 @@ class MemoryLimitsTest {
                                 + BYTES_MAX + "\r\nExpect: 100-continue\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII));
                 assertThat(slow.getInputStream().read())
-                        .as("the server has its headers")
+                        .as("the server has received the headers")
                         .isEqualTo('H');
                 assertThat(server.put(key, "y".repeat(10_000)).statusCode()).isEqualTo(503);
                 assertThat(server.get(key).statusCode())
-                        .as("what has no body passes")
+                        .as("a request without a body is accepted")
                         .isEqualTo(200);
             }
             awaitPut(key);

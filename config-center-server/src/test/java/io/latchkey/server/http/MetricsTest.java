@@ -118,7 +118,9 @@ class MetricsTest {
         }
         try (Socket first = new Socket("127.0.0.1", clientPort);
                 Socket second = new Socket("127.0.0.1", clientPort)) {
-            assertThat(second.getInputStream().read()).as("refused").isEqualTo(-1);
+            assertThat(second.getInputStream().read())
+                    .as("the connection is rejected")
+                    .isEqualTo(-1);
             assertThat(first.isConnected()).isTrue();
         }
         Map<String, Double> held = await("latchkey_locks_waiting", 2);

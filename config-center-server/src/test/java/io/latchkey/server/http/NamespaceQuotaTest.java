@@ -96,7 +96,7 @@ class NamespaceQuotaTest {
         for (String key : List.of("k1", "k2")) {
             assertThat(server.delete(NS + "wild/keys/" + key).statusCode()).isEqualTo(200);
         }
-        assertThat(put(keys).statusCode()).as("there is room again").isEqualTo(201);
+        assertThat(put(keys).statusCode()).as("capacity is available again").isEqualTo(201);
     }
 
     @Test

@@ -69,7 +69,8 @@ class NamespaceRemovalTest {
 
     private static void await(ConfigView view, String value) throws Exception {
         Waiting.until(
-                "it is " + value, () -> view.get("pool.max").orElse("gone").equals(value));
+                "the value is " + value,
+                () -> view.get("pool.max").orElse("gone").equals(value));
     }
 
     @Test
@@ -97,7 +98,9 @@ class NamespaceRemovalTest {
             assertThat(server.get(API + "shop/settings").statusCode()).isEqualTo(404);
             server.publish("shop", "pool.max", "11");
             await(view, "11");
-            assertThat(summary("shop")).as("of another of that name").isEqualTo(" warn 0 0");
+            assertThat(summary("shop"))
+                    .as("a re-created namespace has default settings")
+                    .isEqualTo(" warn 0 0");
 
             ok(server.put(API + "shop" + WITH_SETTINGS, ""));
             await(view, "50");

@@ -249,7 +249,7 @@ class OidcSignInTest {
                 .isEqualTo(401);
         assertThat(me(session).getString("kind")).isEqualTo("NOBODY");
         assertThat(signIn("olga", "dev", CLIENT, key).statusCode())
-                .as("she is back")
+                .as("the user can sign in again")
                 .isEqualTo(200);
     }
 
@@ -298,7 +298,9 @@ class OidcSignInTest {
         assertThat(name("another ann", "ann")).isEqualTo("ann-2@127.0.0.1");
         assertThat(name("ann at the provider", "ann")).isEqualTo("ann@127.0.0.1");
         assertThat(name("fay", "fay")).isEqualTo("fay");
-        assertThat(name("fay", "fay-married")).as("the name changed there").isEqualTo("fay");
+        assertThat(name("fay", "fay-married"))
+                .as("the name changed at the provider")
+                .isEqualTo("fay");
         assertThat(name("who came later", "fay")).isEqualTo("fay@127.0.0.1");
     }
 
@@ -332,7 +334,7 @@ class OidcSignInTest {
                 .isEqualTo(204);
         assertThat(Objects.requireNonNull(server.tree().node("/latchkey/access/accounts"))
                         .childNames())
-                .as("nothing is left of who goes")
+                .as("a deleted user leaves no account record")
                 .hasSizeLessThan(accounts.childNames().size());
         assertThat(name("gia", "gia")).isEqualTo("gia");
     }
@@ -368,7 +370,9 @@ class OidcSignInTest {
         assertThat(name("ida", "ida")).isEqualTo("ida");
         server.submit(new Request.Delete(path, Request.ANY_VERSION));
         assertThat(put("ida", roles("admin")).statusCode()).isEqualTo(200);
-        assertThat(name("ida", "ida")).as("that is a program now").isEqualTo("ida@127.0.0.1");
+        assertThat(name("ida", "ida"))
+                .as("the name now belongs to a service account")
+                .isEqualTo("ida@127.0.0.1");
         assertThat(name("ida", "ida")).isEqualTo("ida@127.0.0.1");
     }
 
@@ -415,7 +419,7 @@ class OidcSignInTest {
             HttpResponse<String> callback = signIn(other, "flo", "dev", CLIENT, key, builder -> {});
             assertThat(callback.statusCode()).as(callback.body()).isEqualTo(200);
             assertThat(cookie(callback, "latchkey-sign-in"))
-                    .as("what the browser would need to do it twice")
+                    .as("the sign-in cookie is cleared to prevent a replay")
                     .isEqualTo("latchkey-sign-in=");
         }
     }

@@ -110,7 +110,9 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
 
         assertThat(user("joe", sameAs(ivyOidc)).getJsonArray("samePerson")).containsExactly("ivy", ivyOidc);
         HttpResponse<String> late = publish();
-        assertThat(late.statusCode()).as("it has turned out since who joe is").isEqualTo(409);
+        assertThat(late.statusCode())
+                .as("joe's accounts were linked after the approval")
+                .isEqualTo(409);
         user("joe", sameAs(null));
         user("ann", sameAs("joe"));
         HttpResponse<String> selfUnlink = put(USERS + "ann", sameAs("ann"), admin);
@@ -123,7 +125,7 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         assertThat(user(ivyOidc, sameAs(ivyOidc)).getJsonArray("samePerson")).isEmpty();
         assertThat(draft(browser, "998").statusCode()).isEqualTo(200);
         assertThat(approve(ivy).statusCode())
-                .as("another ivy, as an administrator says")
+                .as("an administrator marked the accounts as different people")
                 .isEqualTo(200);
         JsonObject release = json(publish());
         assertThat(release.getJsonArray("draftedBy")).containsExactly(ivyOidc);
@@ -145,12 +147,12 @@ class OidcUsersTest extends AuthenticatedServerTestBase {
         String meg = nameOf(signIn("23", "meg", Map.of()));
         assertThat(meg).isEqualTo("meg@127.0.0.1");
         assertThat(linkedAccounts("kay")).containsExactly("u4711");
-        assertThat(linkedAccounts("lee")).as("anybody may call himself so").isEmpty();
+        assertThat(linkedAccounts("lee"))
+                .as("a self-chosen name does not link accounts")
+                .isEmpty();
         assertThat(linkedAccounts("meg")).containsExactly(meg);
         signIn("21", "renamed", Map.of());
-        assertThat(linkedAccounts("kay"))
-                .as("who has got another name stays the same")
-                .containsExactly("u4711");
+        assertThat(linkedAccounts("kay")).as("a renamed user stays linked").containsExactly("u4711");
     }
 
     private List<Object> linkedAccounts(String name) {

@@ -178,7 +178,9 @@ class OpenApiTest {
 
     private static void resolveAll(Object any) {
         if (any instanceof JsonObject object) {
-            assertThat(object.getMap()).as("a text that a comma has cut").doesNotContainValue(null);
+            assertThat(object.getMap())
+                    .as("an unquoted comma has split a YAML string")
+                    .doesNotContainValue(null);
             resolve(object);
             object.forEach(field -> resolveAll(field.getValue()));
         } else if (any instanceof JsonArray array) {

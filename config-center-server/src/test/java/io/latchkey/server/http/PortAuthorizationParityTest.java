@@ -121,7 +121,7 @@ class PortAuthorizationParityTest extends AuthenticatedServerTestBase {
                         .count();
             }
         }
-        assertThat(denied).as("both happen often").isBetween(CALLERS * 5, CALLERS * 35);
+        assertThat(denied).as("both allowed and denied requests are frequent").isBetween(CALLERS * 5, CALLERS * 35);
     }
 
     @Test

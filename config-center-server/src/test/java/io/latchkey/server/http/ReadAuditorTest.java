@@ -61,14 +61,14 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
         String rita = createUserWithRules("rita", "read orders/", "read billing/");
         String sam = createUserWithRules("sam", "read billing/");
         assertThat(get("/api/v1/namespaces/orders/keys/pool.max", rita).body()).contains("17");
-        assertThat(reads("rita")).as("nobody has asked for it").isEmpty();
+        assertThat(reads("rita")).as("read auditing is not enabled").isEmpty();
 
         assertThat(put(settings, new JsonObject().put("auditReads", true), admin)
                         .statusCode())
                 .isEqualTo(200);
         assertThat(call(HttpMethod.PUT, settings, "{\"description\": \"ours\"}", "Authorization", admin)
                         .body())
-                .as("a program that does not know it leaves it on")
+                .as("omitting auditReads leaves it enabled")
                 .contains("\"auditReads\":true");
         for (int i = 0; i < 3; i++) {
             get("/api/v1/namespaces/orders/keys/pool.max", rita);

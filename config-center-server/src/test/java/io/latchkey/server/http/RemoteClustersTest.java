@@ -52,7 +52,7 @@ class RemoteClustersTest extends AuthenticatedServerTestBase {
         assertThat(cookie)
                 .startsWith("latchkey-session-staging=")
                 .contains("HTTPOnly", "SameSite=Strict", "Max-Age=")
-                .as("browsers then send it to what is below this cluster's name alone")
+                .as("without Path, browsers send the cookie only under this cluster's prefix")
                 .doesNotContain("Path=");
         return cookie.substring(0, cookie.indexOf(';'));
     }

@@ -163,7 +163,7 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
     void a_dry_run_returns_the_reach_of_each_step() throws Exception {
         fleet("sized", 4);
         Waiting.until(
-                "all subscribe",
+                "all instances are subscribed",
                 () -> ok(start("sized", "'steps': ['1'], 'dryRun': true"))
                                 .getJsonObject("reach")
                                 .getInteger("total")

@@ -425,7 +425,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
             assertThat(pending.getString("reviewEndAskedBy")).isEqualTo("ben");
         }
         assertThat(putSettings("rent", "Bearer " + KEY, end).getBoolean("review"))
-                .as("ben may have the key")
+                .as("the admin key does not count as a second user")
                 .isTrue();
         assertThat(putSettings("rent", ben, end).getBoolean("review")).isTrue();
         JsonObject bot = new JsonObject().put("name", "bot").put("roles", new JsonArray().add("of-ben"));
@@ -433,7 +433,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertProblem(put(API + "rent/settings", end, token), 409, "review-needed", "two users");
         putSettings("rent", ben, new JsonObject().put("reviewOverlays", false));
         assertThat(putSettings("rent", amy, end).getBoolean("review"))
-                .as("ben has agreed to less")
+                .as("ben's request covered a smaller change")
                 .isTrue();
         putSettings("rent", ben, new JsonObject()); // resets the pending request
         putSettings("rent", ben, end);

@@ -63,7 +63,7 @@ class RolloutApiTest extends RolloutApiTestBase {
                 .containsEntry("rollout", 1)
                 .containsEntry("comment", "rollout 1 rolled back: " + canary + " rejected max");
         Waiting.until(
-                "the warning",
+                "the rollback alert is raised",
                 () -> get("/readyz?verbose", admin).body().contains("rollout 1 of namespace 'bad' was rolled back"));
         assertThat(get("/metrics", admin).body())
                 .containsPattern("latchkey_rollouts\\{state=\"rolled-back\"} [1-9]")

@@ -107,7 +107,7 @@ abstract class RolloutApiTestBase extends AuthenticatedServerTestBase {
     }
 
     static void awaitValue(List<ConfigView> views, String value) throws TimeoutException {
-        Waiting.until("all have " + value, () -> count(views, value) == views.size());
+        Waiting.until("all instances have " + value, () -> count(views, value) == views.size());
     }
 
     static long count(List<ConfigView> views, String value) {

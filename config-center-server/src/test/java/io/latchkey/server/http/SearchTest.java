@@ -46,7 +46,7 @@ class SearchTest extends AuthenticatedServerTestBase {
         assertThat(found("über weather", admin)).containsExactly("weather/app.yaml:2");
         assertThat(found("friday yaml 3", admin)).containsExactly("weather/app.yaml:3");
         assertThat(found("FRIDAY url nowhere", admin)).isEmpty();
-        assertThat(found("we-ather yaml", admin)).as("with a hyphen or without").containsExactly("weather/app.yaml:0");
+        assertThat(found("we-ather yaml", admin)).as("hyphens are ignored").containsExactly("weather/app.yaml:0");
         JsonObject line = search("needle", "", admin).getJsonArray("found").getJsonObject(0);
         assertThat(line.getString("text")).contains("needle").hasSizeLessThanOrEqualTo(200);
     }

@@ -143,7 +143,7 @@ class SecretsInLogsTest {
     }
 
     private void assertNoSecretLogged() {
-        assertThat(logged).as("what was logged").isNotEmpty().noneMatch(this::leaksSecret);
+        assertThat(logged).as("log output").isNotEmpty().noneMatch(this::leaksSecret);
     }
 
     @Test

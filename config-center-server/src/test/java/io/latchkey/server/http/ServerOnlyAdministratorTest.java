@@ -54,7 +54,7 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
                 "administer server");
         assertThat(call(HttpMethod.HEAD, "/api/v1/cluster/backup", "", "Authorization", all)
                         .statusCode())
-                .as("who may all that the role allows")
+                .as("a caller with all permissions of the role")
                 .isEqualTo(200);
     }
 
@@ -133,7 +133,9 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
         assertProblem(rejected, 403, "not-allowed", "role anonymous", "role admin");
         assertThat(put(ANONYMOUS, rules("write path:/"), ops).statusCode()).isEqualTo(403);
         assertThat(get(ROLES, admin).body()).contains("read path:/app");
-        assertThat(put(ANONYMOUS, rules(), ops).statusCode()).as("less for all").isEqualTo(200);
+        assertThat(put(ANONYMOUS, rules(), ops).statusCode())
+                .as("narrowing the role is allowed")
+                .isEqualTo(200);
         assertThat(delete(ANONYMOUS, admin).statusCode()).isEqualTo(204);
     }
 

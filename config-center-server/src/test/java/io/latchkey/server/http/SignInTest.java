@@ -87,10 +87,12 @@ class SignInTest extends AuthenticatedServerTestBase {
                 .toList();
         assertThat(statuses).startsWith(401).endsWith(429);
         assertThat(statuses.stream().filter(status -> status == 401))
-                .as("passwords that were looked at")
+                .as("passwords that were verified")
                 .hasSizeLessThan(20);
         assertThat(guess("una", PASSWORD, "192.0.2.66")).isEqualTo(429);
-        assertThat(guess("una", PASSWORD, "192.0.2.1")).as("from her own desk").isEqualTo(200);
+        assertThat(guess("una", PASSWORD, "192.0.2.1"))
+                .as("from the user's usual address")
+                .isEqualTo(200);
     }
 
     @Test
@@ -204,7 +206,7 @@ class SignInTest extends AuthenticatedServerTestBase {
             put(USERS + "jim", new JsonObject().put("disabled", true), admin);
             assertThat(next(stream)).contains("sign-in-required");
             assertThat(stream.readLine()).isEmpty();
-            assertThat(stream.readLine()).as("the end").isNull();
+            assertThat(stream.readLine()).as("end of stream").isNull();
         }
     }
 
@@ -265,11 +267,13 @@ class SignInTest extends AuthenticatedServerTestBase {
         String cookie = cookie("ola");
         int before = uses();
         assertThat(withCookie(cookie, "Latchkey-Unattended", "true")).isEqualTo(200);
-        assertThat(uses()).as("the page by itself").isEqualTo(before);
+        assertThat(uses()).as("background requests do not count as activity").isEqualTo(before);
         for (int i = 0; i < 3; i++) {
             assertThat(withCookie(cookie, "Accept", "application/json")).isEqualTo(200);
         }
-        assertThat(uses()).as("not one for each request").isBetween(before + 1, before + 2); // one per event loop
+        assertThat(uses())
+                .as("activity is not recorded for every request")
+                .isBetween(before + 1, before + 2); // one per event loop
         elapsedMs.set(IDLE_MS / 2);
         reaper.run();
         assertThat(withCookie(cookie, "Latchkey-Unattended", "true")).isEqualTo(200);

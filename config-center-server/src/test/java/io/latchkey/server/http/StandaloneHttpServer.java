@@ -92,7 +92,7 @@ final class StandaloneHttpServer extends HttpTestClient {
     }
 
     private static ServerReport withoutClientPort(LocalTreeView view) {
-        throw new AssertionError("there is no client port that could tell of itself");
+        throw new AssertionError("this server has no client port");
     }
 
     /** Delivers the status of another member. */

@@ -137,7 +137,7 @@ class SubscriptionTest {
                 () -> a.page(json("{'waitMs': 50000}")), task -> new Thread(task).start());
         CompletableFuture<JsonObject> waitingB = CompletableFuture.supplyAsync(
                 () -> b.page(json("{'waitMs': 50000}")), task -> new Thread(task).start());
-        Waiting.until("both are polling", () -> delivery("gray").getInteger("applied") == 2);
+        Waiting.until("both instances are polling", () -> delivery("gray").getInteger("applied") == 2);
 
         server.post(
                 path("gray", "gray"),
@@ -231,7 +231,7 @@ class SubscriptionTest {
         server.publish("anonymous", "max", "1");
         ZooKeeper zooKeeper = new ZooKeeper("127.0.0.1:" + server.clientPort(), 40_000, event -> {});
         try {
-            Waiting.until("it is connected", () -> zooKeeper.getState().isConnected());
+            Waiting.until("the client is connected", () -> zooKeeper.getState().isConnected());
             zooKeeper.getData("/config/anonymous/max", true, null);
             zooKeeper.getChildren("/config/anonymous", true);
             server.publish("anonymous", "max", "2");
@@ -239,7 +239,7 @@ class SubscriptionTest {
         } finally {
             zooKeeper.close();
         }
-        Waiting.until("it is gone", () -> delivery("anonymous").getInteger("anonymous") == 0);
+        Waiting.until("the client is removed", () -> delivery("anonymous").getInteger("anonymous") == 0);
         try (InputStream events = server.client()
                 .send(server.request(path("anonymous", "events")).build(), HttpResponse.BodyHandlers.ofInputStream())
                 .body()) {

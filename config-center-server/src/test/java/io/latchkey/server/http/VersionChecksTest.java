@@ -286,7 +286,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
                         .filter(endpoint -> endpoint.template().startsWith("/api/v1/"))
                         .filter(endpoint -> !isLockOperation(endpoint))
                         .map(endpoint -> endpoint.method() + " " + endpoint.template()))
-                .as("each change is in the table, and no other")
+                .as("the table lists exactly the write endpoints")
                 .containsExactlyInAnyOrderElementsOf(changes.keySet());
         staleWrites.forEach((operation, one) -> {
             HttpResponse<String> response = one.change().get();

@@ -34,7 +34,7 @@ class WrongSchemeTest {
     }
 
     private void awaitLine(String... parts) throws Exception {
-        Waiting.until("the log tells of it", () -> !log.messages().isEmpty());
+        Waiting.until("the mismatch is logged", () -> !log.messages().isEmpty());
         assertThat(log.messages()).singleElement().asString().contains(parts);
     }
 

@@ -153,7 +153,7 @@ class DeadlockFinderTest {
         assertThat(deadlocks.update(found())).isEmpty();
         assertThat(deadlocks.state().now()).hasSize(1);
         assertThat(deadlocks.state().visibleTo(path -> path.endsWith("a")).now())
-                .as("for who may see one of the locks")
+                .as("a caller who can see only one of the locks")
                 .isEmpty();
         assertThat(deadlocks.state().total()).isEqualTo(1);
         locks.delete(BOB, last);
@@ -161,7 +161,7 @@ class DeadlockFinderTest {
         assertThat(deadlocks.state().now()).isEmpty();
         locks.join(BOB, "a");
         assertThat(deadlocks.update(found()))
-                .as("another circle, of another entry")
+                .as("a new cycle with a different entry")
                 .isEmpty();
         assertThat(deadlocks.update(found())).hasSize(1);
         assertThat(deadlocks.state().total()).isEqualTo(2);

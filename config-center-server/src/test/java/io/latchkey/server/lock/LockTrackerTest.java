@@ -31,7 +31,7 @@ class LockTrackerTest {
         String first = locks.join(ANN, "a");
         String second = locks.join(BOB, "a");
         locks.idle(40);
-        assertThat(locks.grantedMs(second)).as("waits").isNull();
+        assertThat(locks.grantedMs(second)).as("still waiting").isNull();
         assertThat(locks.grantedMs(first))
                 .isEqualTo(locks.tree().node(first).stat().ctime());
         locks.delete(ANN, first);
@@ -41,7 +41,7 @@ class LockTrackerTest {
         assertThat(locks.stats().holds().sumSeconds()).isEqualTo(0.042);
         locks.idle(10);
         assertThat(locks.grantedMs(second))
-                .as("granted when the first went")
+                .as("granted when the first entry was removed")
                 .isEqualTo(locks.tree().node(second).stat().ctime() + 41);
         locks.delete(BOB, second);
         assertThat(locks.stats().holds().sumSeconds()).isEqualTo(0.053);
@@ -77,7 +77,9 @@ class LockTrackerTest {
         entry = locks.join(ANN, "a");
         locks.submit(ANN, new Request.SetData(entry, marker, -1));
         locks.delete(BOB, entry);
-        assertThat(ended(ReleaseCause.REMOVED)).as("whatever it says").isEqualTo(1);
+        assertThat(ended(ReleaseCause.REMOVED))
+                .as("deleted by another session, despite the marker")
+                .isEqualTo(1);
     }
 
     @Test

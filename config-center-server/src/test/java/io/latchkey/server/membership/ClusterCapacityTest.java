@@ -40,7 +40,7 @@ class ClusterCapacityTest {
         long own = capacity.bytesMax(MEMBERS);
         ClusterStatus cluster = new ClusterStatus(
                 () -> {
-                    throw new AssertionError("nobody asks for the status");
+                    throw new AssertionError("unexpected status request");
                 },
                 capacity,
                 new FeatureLevels(1));

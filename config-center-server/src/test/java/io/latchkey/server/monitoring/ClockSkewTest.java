@@ -22,7 +22,7 @@ class ClockSkewTest {
                             third -> assertThat(third)
                                     .startsWith("the clock of server 3 is 11 seconds behind this server's"));
             assertThat(clocks.maxSkewMs()).isEqualTo(TimeUnit.HOURS.toMillis(75) + 1);
-            assertThat(log.messages()).as("each once").hasSize(2);
+            assertThat(log.messages()).as("each change is logged once").hasSize(2);
         }
         clocks.compare(2, 40);
         clocks.forget(3);

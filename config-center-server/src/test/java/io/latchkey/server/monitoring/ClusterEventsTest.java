@@ -113,7 +113,7 @@ class ClusterEventsTest {
                         "DOWN 3 [1, 2]", "LEADER 2 [1, 2]", "STARTED 2 [2]", "LEADER 3 [1, 2]", "STARTED 1 [1]");
         one.gossipTo(two, 1); // sends the events that it has just received
         assertThat(one.exchange.pendingMessages(2, 1))
-                .as("nothing is told twice")
+                .as("no update is sent twice")
                 .isEmpty();
 
         Server three = new Server(3); // starts with an empty event log

@@ -32,7 +32,7 @@ class EditPresenceTrackerTest {
         assertThat(remote.otherEditors(3, KEY)).containsExactly("ann", "li");
         assertThat(remote.otherEditors(3, "shop/other")).isEmpty();
         assertThat(remote.otherEditors(1, KEY))
-                .as("a window that asks another server now")
+                .as("an editor that has moved to another server")
                 .containsExactly("li");
     }
 

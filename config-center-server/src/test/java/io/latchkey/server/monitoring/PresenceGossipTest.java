@@ -76,7 +76,7 @@ class PresenceGossipTest {
         assertThat(remoteClients.find(2)).isNotNull();
         assertThat(remoteClients.find(12_000)).isNotNull();
         connected.remove(2L);
-        assertThat(gossip(LINK)).as("then only of changes again").hasSize(1);
+        assertThat(gossip(LINK)).as("later messages contain only changes").hasSize(1);
         assertThat(remoteClients.find(2)).isNull();
     }
 

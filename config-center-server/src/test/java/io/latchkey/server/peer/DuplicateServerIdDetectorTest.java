@@ -51,8 +51,12 @@ class DuplicateServerIdDetectorTest extends PeerSocketTestBase {
                 FRAME_MAX,
                 original.unsentBytesMax(),
                 original.timing()));
-        Waiting.until("the server with a lower id tells", () -> !one.alerts().isEmpty());
-        Waiting.until("the server with a higher id tells", () -> !three.alerts().isEmpty());
+        Waiting.until(
+                "the server with the lower ID raises an alert",
+                () -> !one.alerts().isEmpty());
+        Waiting.until(
+                "the server with the higher ID raises an alert",
+                () -> !three.alerts().isEmpty());
         assertThat(one.alerts())
                 .singleElement()
                 .asString()

@@ -125,7 +125,8 @@ class MutualTlsTest extends PeerSocketTestBase {
             start(config(1, trusting("theirs", "theirs"), 1, 2), new RecordingListener());
             start(config(2, new PeerCredentials("blue", null, trusting, false), 1, 2), new RecordingListener());
             Predicate<String> dialed = line -> line.contains("server 1 at " + address(1));
-            Waiting.until("the refusal is logged", () -> log.messages().stream().anyMatch(REJECTED.and(dialed)));
+            Waiting.until(
+                    "the rejection is logged", () -> log.messages().stream().anyMatch(REJECTED.and(dialed)));
             assertThat(log.messages().stream().filter(REJECTED))
                     .allSatisfy(
                             line -> assertThat(line).contains(ours.certificate().toString(), "which expires at 20"));

@@ -69,7 +69,7 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             noProof.send(hello("blue", true));
             noProof.send(vote);
             assertThat(noProof.in.readAllBytes())
-                    .as("at most a welcome, then the end")
+                    .as("at most a welcome frame before the close")
                     .hasSizeLessThan(200);
         }
         try (FakePeer wrongProof = fakePeer(1)) {

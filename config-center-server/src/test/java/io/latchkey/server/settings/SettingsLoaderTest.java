@@ -50,7 +50,7 @@ class SettingsLoaderTest {
         } catch (ConfigException e) {
             return e.getMessage();
         }
-        throw new AssertionError("this should be refused: " + text);
+        throw new AssertionError("expected a rejection of: " + text);
     }
 
     private static Map<Integer, MemberSpec> serversOf(String text) throws Exception {

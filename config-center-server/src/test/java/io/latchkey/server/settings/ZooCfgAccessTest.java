@@ -120,7 +120,7 @@ class ZooCfgAccessTest {
                 .isEqualTo(2182);
         assertThat(read("secureClientPort=2281\nserver.1=a.example:2888:3888;2183")
                         .find(Settings.CLIENT_PORT))
-                .as("as the line of the server says")
+                .as("the port from the server line")
                 .isEqualTo(2183);
         assertThat(read("secureClientPort=2281", Map.of("LATCHKEY_CLIENT_PORT", "2184"))
                         .find(Settings.CLIENT_PORT))

@@ -43,7 +43,7 @@ class ZooCfgFilesTest {
         } catch (ConfigException e) {
             return e.getMessage();
         }
-        throw new AssertionError("this should be refused: " + text);
+        throw new AssertionError("expected a rejection of: " + text);
     }
 
     @Test

@@ -26,7 +26,9 @@ class AdmissionTest {
         nanos.addAndGet(500_000_000);
         assertThat(admitted(admission, 500)).isEqualTo(50);
         nanos.addAndGet(60_000_000_000L);
-        assertThat(admitted(admission, 500)).as("a pause saves up one second").isEqualTo(100);
+        assertThat(admitted(admission, 500))
+                .as("the burst is limited to one second of admissions")
+                .isEqualTo(100);
         assertThat(admission.rejected()).isEqualTo(400 + 450 + 400);
     }
 

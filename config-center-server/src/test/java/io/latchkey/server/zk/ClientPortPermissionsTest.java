@@ -86,7 +86,9 @@ class ClientPortPermissionsTest {
                 described.add(request);
                 OpCode op = OpCode.valueOf(request.replaceAll("([A-Z])", "_$1").toUpperCase(Locale.ROOT));
                 boolean unrestricted = line.rule().isEmpty();
-                assertThat(isDenied(op, null)).as("%s by nobody", request).isEqualTo(!unrestricted);
+                assertThat(isDenied(op, null))
+                        .as("%s by an unauthenticated client", request)
+                        .isEqualTo(!unrestricted);
                 assertThat(isDenied(op, other))
                         .as("%s by another team", request)
                         .isEqualTo(!unrestricted);
@@ -94,7 +96,7 @@ class ClientPortPermissionsTest {
                         .as("%s by a viewer", request)
                         .isEqualTo(!unrestricted && !line.rule().startsWith("read"));
                 assertThat(!unrestricted && isDenied(op, permitted))
-                        .as("%s by who may %s", request, line.rule())
+                        .as("%s by a caller with %s", request, line.rule())
                         .isFalse();
             }
         }

@@ -294,7 +294,9 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
                     basic("una", PASSWORD),
                     "X-Forwarded-For",
                     "192.0.2.1");
-            assertThat(json(owner).getString("name")).as("from her own desk").isEqualTo("una");
+            assertThat(json(owner).getString("name"))
+                    .as("from the user's usual address")
+                    .isEqualTo("una");
         }
     }
 }

@@ -26,7 +26,7 @@ final class FourLetterWordObservations {
             word("gtmk", "N"),
             word("srst", "Server stats reset."),
             word("crst", "Connection stats reset."),
-            on("a word with a line break behind it", "imok", port -> sendWord(port, "ruok\n")));
+            on("a four-letter word followed by a line break", "imok", port -> sendWord(port, "ruok\n")));
 
     private FourLetterWordObservations() {}
 

@@ -30,32 +30,35 @@ final class FrameObservations {
                 // Frame lengths
                 sent("a length of -1", "closed", "ffffffff"),
                 sent("the smallest length", "closed", "80000000"),
-                sent("the greatest length", "closed", "7fffffff"),
+                sent("the largest length", "closed", "7fffffff"),
                 sent("a length beyond jute.maxbuffer", "closed", "00100000"),
-                sent("a frame of nothing", "closed", "00000000"),
+                sent("an empty frame", "closed", "00000000"),
                 sent("a frame that ends within its header", "closed", "00000004" + "00000001"),
                 on("the longest frame", "reply to 1 err 0; open", port -> longFrame(port, FRAME_BYTES_MAX)),
                 on("a frame that is a byte longer", "closed", port -> longFrame(port, FRAME_BYTES_MAX + 1)),
                 // Malformed records
-                sent("a path that ends behind its frame", "reply to 7 err -5; open", frame(3, "7fffffff" + "00")),
+                sent("a path that extends past its frame", "reply to 7 err -5; open", frame(3, "7fffffff" + "00")),
                 sent("a path of a length below -1", "", frame(3, "fffffffe" + "00")),
                 sent("a path that is not UTF-8", "", frame(3, "00000002" + "2fff" + "00")),
-                sent("bytes behind a record", "reply to 7 err -101; open", frame(3, "00000002" + "2f61" + "00" + "99")),
+                sent(
+                        "trailing bytes after a record",
+                        "reply to 7 err -101; open",
+                        frame(3, "00000002" + "2f61" + "00" + "99")),
                 sent("a flag of 2", "reply to 7 err -101; open", frame(3, "00000002" + "2f61" + "02")),
                 sent(
-                        "data that ends behind its frame",
+                        "data that extends past its frame",
                         "reply to 7 err -5; open",
                         frame(5, "00000002" + "2f61" + "7fffffff")),
                 sent(
-                        "more ACL entries than there are",
+                        "an ACL count above the number of entries",
                         "reply to 7 err -5; open",
                         frame(1, "00000002" + "2f61" + "00000000" + "7fffffff")),
-                sent("a multi without its end", "reply to 7 err -5; open", frame(14, "")),
+                sent("a multi without its terminator", "reply to 7 err -5; open", frame(14, "")),
                 sent(
                         "a multi in a multi",
                         "",
                         frame(14, "0000000e" + "00" + "ffffffff" + "ffffffff" + "01" + "ffffffff")),
-                sent("a multi of a request that there is not", "", frame(14, "000003e7" + "00" + "ffffffff")),
+                sent("a multi with an unknown opcode", "", frame(14, "000003e7" + "00" + "ffffffff")),
                 sent("a ping with a body", "open", frame(11, "0102")),
                 // Internal and unknown request types
                 sent("request 0", "reply to 7 err -6; closed", frame(0, "")),
@@ -73,19 +76,19 @@ final class FrameObservations {
                                 "reply to 7 err -6; closed", "deleteContainer and createSession from a client"),
                 // Ordering and xids
                 on(
-                        "any number is answered, twice too",
+                        "any xid is accepted, including a duplicate",
                         "reply to -77 err -101; reply to -77 err -101; open",
                         port -> withXids(port, -77, -77)),
                 on(
-                        "requests are answered in their order",
+                        "responses are in request order",
                         "reply to 3 err -101; reply to 2 err -101; open",
                         port -> withXids(port, 3, 2)),
                 on("200 times a write, a ping and a read", "in order", FrameObservations::pipelined),
-                on("a frame that comes byte by byte", "reply to 5 err -101; open", FrameObservations::byteByByte),
+                on("a frame that arrives byte by byte", "reply to 5 err -101; open", FrameObservations::byteByByte),
                 // Other protocols
                 first("an HTTP request", "closed", "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"),
-                first("a word that there is not", "closed", "abcd"),
-                first("a word in capitals", "closed", "RUOK"),
+                first("an unknown four-letter word", "closed", "abcd"),
+                first("an uppercase four-letter word", "closed", "RUOK"),
                 first("a TLS client", "closed", "\u0016\u0003\u0001\u0002")));
         int[] types = {1, 2, 3, 4, 5, 6, 7, 8, 9, 12, 15, 16, 17, 18, 19, 21, 22, 101, 103, 104, 105, 106};
         for (int type : types) {

@@ -48,7 +48,7 @@ class LockEntriesTest {
         @Override
         public void onEntry(LockEntry entry, long zxid) {
             assertThat(notified.put(entry.path(), entry.state()))
-                    .as("told once of %s", entry)
+                    .as("exactly one notification for %s", entry)
                     .isNull();
         }
     }
@@ -163,7 +163,7 @@ class LockEntriesTest {
         entries.fire(new Committed(leader.tree().zxid(), txn, leader.tree(), result, leader.changes(), null));
         connections.forEach(c -> {
             if (leader.tree().session(c.session) == null) {
-                assertThat(c.notified).as("nobody is left to tell").isEmpty();
+                assertThat(c.notified).as("no subscriber remains").isEmpty();
                 c.known.clear();
             } else if (c.session == session) {
                 c.known.keySet().removeIf(path -> leader.tree().node(path) == null);

@@ -125,7 +125,7 @@ final class LockRecords {
                 entries.add(entry(in));
             }
             if (in.available() > 0) {
-                throw new AssertionError(in.available() + " bytes too many");
+                throw new AssertionError(in.available() + " trailing bytes");
             }
             return entries;
         } catch (IOException e) {
@@ -135,7 +135,7 @@ final class LockRecords {
 
     static Entry pushed(RawClient.Reply push) {
         if (push.xid() != PUSH_XID || push.err() != 0) {
-            throw new AssertionError("no push: " + push);
+            throw new AssertionError("expected a push: " + push);
         }
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(push.body()))) {
             return entry(in);

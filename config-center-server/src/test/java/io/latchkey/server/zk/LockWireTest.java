@@ -357,7 +357,7 @@ class LockWireTest {
                 RawClient.Reply tried = client.raw().read();
                 RawClient.Reply written = client.raw().read();
                 assertThat(List.of(freed.xid(), tried.xid(), written.xid())).containsExactly(free, attempt, write);
-                assertThat(tried.err()).as("it is free behind the delete").isZero();
+                assertThat(tried.err()).as("the lock is free after the delete").isZero();
                 assertThat(List.of(freed.zxid(), tried.zxid(), written.zxid()))
                         .isSorted()
                         .doesNotHaveDuplicates();

@@ -130,7 +130,7 @@ class MisbehavingClientsTest {
                 selector.selectedKeys().clear();
                 sent += nonReading.write(frame.rewind());
                 assertThat(sent)
-                        .as("bytes that the server takes without an end")
+                        .as("bytes that the server accepts before backpressure")
                         .isLessThan(64 << 20);
             }
             assertThat(key.isValid()).isTrue();
@@ -174,7 +174,7 @@ class MisbehavingClientsTest {
             while (node.server().connections().size() > 1) {
                 writer.call(OpCode.SET_DATA, new SetDataRequest(path, new byte[0], -1));
                 assertThat(++writes)
-                        .as("events that are kept for a deaf client")
+                        .as("events queued for a client that does not read")
                         .isLessThan(20_000);
             }
             work(writer, 10);

@@ -20,40 +20,43 @@ import org.jspecify.annotations.Nullable;
 /** Conformance cases for multi: effects, per-operation results and atomicity. */
 final class MultiObservations {
     static final List<Observation> ALL = List.of(
-            observe("a multi of nothing", "err 0, zxid step 1: []", multi()),
-            observe("a create in a multi tells its path", "\n      1 /a", multi(createOp("/a"))),
+            observe("an empty multi", "err 0, zxid step 1: []", multi()),
+            observe("a create in a multi returns its path", "\n      1 /a", multi(createOp("/a"))),
             observe(
                     "two creates have one zxid",
                     "created by step 1",
                     multi(createOp("/a"), createOp("/a/b")),
                     exists("/a/b")),
             observe("later requests see earlier ones", "\n      1 /a/b", multi(createOp("/a"), createOp("/a/b"))),
-            observe("a write in a multi tells the Stat", "versions 1 0 0", create("/a"), multi(setDataOp("/a", -1))),
+            observe("a write in a multi returns the Stat", "versions 1 0 0", create("/a"), multi(setDataOp("/a", -1))),
             observe(
-                    "two writes to one node",
+                    "two writes to one znode",
                     "versions 2 0 0",
                     create("/a"),
                     multi(setDataOp("/a", 0), setDataOp("/a", 1))),
-            observe("a delete in a multi tells nothing", "\n      2 ]", create("/a"), multi(deleteOp("/a"))),
+            observe("a delete in a multi returns no body", "\n      2 ]", create("/a"), multi(deleteOp("/a"))),
             observe(
                     "a delete and a create of one path",
                     "\n      1 /a",
                     create("/a"),
                     multi(deleteOp("/a"), createOp("/a"))),
-            observe("a check that holds", "\n      13 ]", create("/a"), multi(Op.check("/a", 0))),
+            observe("a successful check", "\n      13 ]", create("/a"), multi(Op.check("/a", 0))),
             observe("a check of any version", "\n      13 ]", create("/a"), multi(Op.check("/a", -1))),
-            observe("a check of another version", "\n      -1 -103", create("/a"), multi(Op.check("/a", 3))),
-            observe("a check of what is not there", "\n      -1 -101", multi(Op.check("/a", -1))),
-            observe("a multi that fails has no error in its header", "err 0, zxid step 1", multi(deleteOp("/a"))),
-            observe("a multi that fails alone", "\n      -1 -101]", multi(deleteOp("/a"))),
+            observe("a check of a wrong version", "\n      -1 -103", create("/a"), multi(Op.check("/a", 3))),
+            observe("a check of a missing znode", "\n      -1 -101", multi(Op.check("/a", -1))),
+            observe("a failed multi has no error in its header", "err 0, zxid step 1", multi(deleteOp("/a"))),
+            observe("a multi whose only operation fails", "\n      -1 -101]", multi(deleteOp("/a"))),
             observe(
-                    "what was before the failure",
+                    "results before the failed operation",
                     "\n      -1 0, \n      -1 -101",
                     multi(createOp("/a"), deleteOp("/b"))),
-            observe("what comes after the failure", "-1 -101, \n      -1 -2", multi(deleteOp("/b"), createOp("/a"))),
-            observe("a multi that fails does nothing", "err -101", multi(createOp("/a"), deleteOp("/b")), exists("/a")),
-            observe("a multi that fails uses up one zxid", "created by step 2", multi(deleteOp("/b")), create("/a")),
-            observe("a create of what is there", "\n      -1 -110", create("/a"), multi(createOp("/a"))),
+            observe(
+                    "results after the failed operation",
+                    "-1 -101, \n      -1 -2",
+                    multi(deleteOp("/b"), createOp("/a"))),
+            observe("a failed multi does nothing", "err -101", multi(createOp("/a"), deleteOp("/b")), exists("/a")),
+            observe("a failed multi consumes one zxid", "created by step 2", multi(deleteOp("/b")), create("/a")),
+            observe("a create of an existing znode", "\n      -1 -110", create("/a"), multi(createOp("/a"))),
             observe(
                     "a delete with children in a multi",
                     "\n      -1 -111",
@@ -72,7 +75,7 @@ final class MultiObservations {
             observe("a null ACL in a multi", "err -5", multi(createOp("/a", null)))
                     .withKnownDifference("-1 -114", "A null ACL in a multi fails"),
             observe(
-                    "a right that lacks in a multi",
+                    "a missing permission in a multi",
                     "\n      -1 -102",
                     create("/a", acl(1, "world", "anyone")),
                     multi(createOp("/a/b"))),
@@ -92,37 +95,37 @@ final class MultiObservations {
                     create("/q"),
                     multi(sequentialOp(), sequentialOp())),
             observe(
-                    "sequence numbers go on after a multi",
+                    "sequence numbers continue after a multi",
                     "/q/a0000000002",
                     create("/q"),
                     multi(sequentialOp(), sequentialOp()),
                     create("/q/a", SEQUENTIAL)),
             observe(
-                    "a multi that fails takes no sequence number",
+                    "a failed multi consumes no sequence number",
                     "/q/a0000000000",
                     create("/q"),
                     multi(sequentialOp(), deleteOp("/b")),
                     create("/q/a", SEQUENTIAL)),
             observe("a container in a multi", "err 0", multi(Op.create("/a", null, OPEN, CreateMode.CONTAINER))),
             observe(
-                    "a time to live in a multi",
+                    "a TTL in a multi",
                     "err 0",
                     multi(Op.create("/a", null, OPEN, CreateMode.PERSISTENT_WITH_TTL, 60_000))),
             observe(
-                    "a time to live of 0 in a multi",
+                    "a TTL of 0 in a multi",
                     "\n      -1 -8",
                     multi(Op.create("/a", null, OPEN, CreateMode.PERSISTENT_WITH_TTL.toFlag(), 0))),
             observe(
-                    "a time to live that is too long in a multi",
+                    "a TTL that is too long in a multi",
                     "\n      -1 -8",
                     multi(Op.create("/a", null, OPEN, CreateMode.PERSISTENT_WITH_TTL.toFlag(), 1L << 40))),
             observe(
-                    "a time to live that is left out in a multi",
+                    "a missing TTL in a multi",
                     "err -5",
                     multi(Op.create("/a", null, OPEN, CreateMode.PERSISTENT_WITH_TTL))),
             observe("a read in a multi", "err -5", create("/a"), multi(Op.getData("/a"))),
             // multiRead
-            observe("a multiRead of nothing", "err 0", multiRead()),
+            observe("an empty multiRead", "err 0", multiRead()),
             observe("data in a multiRead", "\n      4 [120]", create("/a", "x"), multiRead(Op.getData("/a"))),
             observe(
                     "children in a multiRead",
@@ -130,21 +133,21 @@ final class MultiObservations {
                     create("/a"),
                     create("/a/b"),
                     multiRead(Op.getChildren("/a"))),
-            observe("what is not there in a multiRead", "\n      -1 -101", multiRead(Op.getData("/a"))),
+            observe("a missing znode in a multiRead", "\n      -1 -101", multiRead(Op.getData("/a"))),
             observe(
-                    "a multiRead goes on behind an error",
+                    "a multiRead continues after an error",
                     "-1 -101, \n      4 [120]",
                     create("/a", "x"),
                     multiRead(Op.getData("/b"), Op.getData("/a"))),
             observe(
-                    "what may not be read in a multiRead",
+                    "an unreadable znode in a multiRead",
                     "\n      -1 -102",
                     create("/a", acl(30, "world", "anyone")),
                     multiRead(Op.getData("/a"))),
             observe("a write in a multiRead", "err -5, zxid start: body of 9", multiRead(createOp("/a")))
                     .withKnownDifference("err -5, zxid start: body of 0", "A multiRead that contains a write"),
             observe(
-                    "data of a multi is there behind it",
+                    "a multi's data is visible afterwards",
                     "[120]",
                     create("/a"),
                     multi(setDataOp("/a", -1)),

@@ -158,7 +158,7 @@ class NoPermissionsTest {
         } catch (EOFException e) {
             assertThat(replies).as("%s closes the connection", op).isNotEmpty();
         }
-        assertThat(replies.get(0).err() == 0).as("%s is answered", op).isEqualTo(probe.succeeds());
+        assertThat(replies.get(0).err() == 0).as("%s succeeds", op).isEqualTo(probe.succeeds());
         for (RawClient.Reply reply : replies) {
             assertThat(new String(reply.body(), StandardCharsets.ISO_8859_1))
                     .as("%s", op)

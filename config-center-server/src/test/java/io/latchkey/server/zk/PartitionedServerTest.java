@@ -60,14 +60,12 @@ class PartitionedServerTest {
                 RawClient client = RawClient.opened(node.port())) {
             PartitionedServer server = servers.get(0);
             client.sendFrame(RawClient.request(1, OpCode.EXISTS.type(), new ExistsRequest("/none", false)));
-            assertThat(client.read().xid())
-                    .as("a read is answered by any server")
-                    .isEqualTo(1);
+            assertThat(client.read().xid()).as("any server responds to a read").isEqualTo(1);
             assertThat(server.syncs).isEmpty();
             server.touchedSessions.clear();
             client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
             client.sendFrame(RawClient.request(2, OpCode.EXISTS.type(), new ExistsRequest("/none", false)));
-            Waiting.until("the ping asks the leader", () -> !server.syncs.isEmpty());
+            Waiting.until("the ping triggers a sync with the leader", () -> !server.syncs.isEmpty());
             assertThat(server.touchedSessions).as("before the sync").isNotEmpty();
             assertThat(server.real().sync(server.syncs.remove())).isTrue();
             assertThat(client.read().xid()).isEqualTo(-2);
@@ -89,7 +87,7 @@ class PartitionedServerTest {
             client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
             client.sendFrame(RawClient.request(1, OpCode.EXISTS.type(), new ExistsRequest("/later", false)));
             client.sendFrame(RawClient.request(2, OpCode.CREATE.type(), create("/later")));
-            Waiting.until("the ping asks the leader", () -> !server.syncs.isEmpty());
+            Waiting.until("the ping triggers a sync with the leader", () -> !server.syncs.isEmpty());
             for (int xid = 1; xid <= 3; xid++) { // Lets the pipelined write commit, if it has been submitted.
                 other.sendFrame(RawClient.request(xid, OpCode.CREATE.type(), create("/other" + xid)));
                 assertThat(other.read().err()).isZero();
@@ -127,7 +125,8 @@ class PartitionedServerTest {
                 }
             });
             connecting.start();
-            Waiting.until("it asks the leader, or answers", () -> !server.syncs.isEmpty() || response.isDone());
+            Waiting.until(
+                    "the server syncs with the leader or responds", () -> !server.syncs.isEmpty() || response.isDone());
             assertThat(response).isNotDone();
             assertThat(server.real().sync(server.syncs.remove())).isTrue();
             assertThat(Waiting.get(response)).endsWith(0, 0, 0, BEHIND);

@@ -206,7 +206,7 @@ class PushTest {
         set("/config/shop/a", "3");
         try (RawClient client = subscriber()) {
             Push first = subscribe(client, "/config/shop", held);
-            assertThat(first.flags()).as("more belongs to it").isZero();
+            assertThat(first.flags()).as("more parts follow").isZero();
             assertThat(first.keys()).hasToString("[b@2=2]");
             Push second = push(client);
             assertThat(second.flags()).isEqualTo(LAST);
@@ -303,7 +303,7 @@ class PushTest {
                 parts++;
                 for (Key key : push.keys()) {
                     assertThat(key.version())
-                            .as("%s goes on in order", key.name())
+                            .as("versions of %s increase", key.name())
                             .isGreaterThan(versions.getOrDefault(key.name(), 0));
                     versions.put(key.name(), key.version());
                     held.put(key.name(), String.valueOf(key.value()));
@@ -325,7 +325,7 @@ class PushTest {
                     .isZero();
             set("/config/shop/a", "2");
             assertThat(client.call(OpCode.SYNC, new SyncRequest("/")).err())
-                    .as("no push came before")
+                    .as("no push precedes the response")
                     .isZero();
         }
     }

@@ -82,7 +82,7 @@ final class QuotaRequests {
             }
             List<String> used = used("/q");
             assertThat(used.get(1))
-                    .as("what our server says is used of the quota, and ZooKeeper's after it, in step %d", step)
+                    .as("quota usage in Latchkey (actual) and ZooKeeper (expected) in step %d", step)
                     .isEqualTo(used.get(0));
         }
         List<String> used = used("/q/a");

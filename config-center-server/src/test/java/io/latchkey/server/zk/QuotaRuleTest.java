@@ -35,7 +35,7 @@ class QuotaRuleTest {
     void only_writes_that_exceed_a_hard_quota_are_rejected() {
         Leader leader = limited(true, "count=-1,bytes=-1=;byteHardLimit=100;countHardLimit=2");
         assertThat(put(leader, "/a/b", 90)).isInstanceOf(Result.Created.class);
-        assertThat(put(leader, "/a/c", 0)).as("a third node").isEqualTo(EXCEEDED);
+        assertThat(put(leader, "/a/c", 0)).as("a third znode").isEqualTo(EXCEEDED);
         assertThat(leader.submit(new Request.SetData("/a", new byte[11], -1))).isEqualTo(EXCEEDED);
         assertThat(leader.submit(new Request.SetData("/a", new byte[10], -1))).isInstanceOf(Result.Updated.class);
         leader.delete("/a/b");

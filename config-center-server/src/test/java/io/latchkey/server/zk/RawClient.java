@@ -154,11 +154,9 @@ final class RawClient implements AutoCloseable {
     /** Asserts that the server closes the connection without sending more data. */
     void expectClosed() throws IOException {
         try {
-            assertThat(in.read())
-                    .as("a byte, where the connection should be closed")
-                    .isEqualTo(-1);
+            assertThat(in.read()).as("the connection is closed").isEqualTo(-1);
         } catch (SocketTimeoutException e) {
-            throw new AssertionError("the server should have closed the connection, and left it open", e);
+            throw new AssertionError("the server did not close the connection", e);
         } catch (EOFException | SocketException e) {
             assertThat(e.getMessage()).isNotEqualTo("Socket closed");
         }

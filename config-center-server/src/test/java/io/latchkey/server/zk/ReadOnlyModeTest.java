@@ -58,17 +58,17 @@ class ReadOnlyModeTest {
     @Test
     void read_only_client_keeps_its_session_and_can_write_once_there_is_a_leader() throws Exception {
         try (ZooKeeper zk = client(true)) {
-            Waiting.until("it is connected", () -> zk.getState() == States.CONNECTED);
+            Waiting.until("the client is connected", () -> zk.getState() == States.CONNECTED);
             zk.create("/known", new byte[] {7}, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             long session = zk.getSessionId();
             server.reportState(LEADERLESS);
-            Waiting.until("it only reads", () -> zk.getState() == States.CONNECTEDREADONLY);
+            Waiting.until("the client is connected read-only", () -> zk.getState() == States.CONNECTEDREADONLY);
             assertThat(zk.getSessionId()).isEqualTo(session);
             assertThat(zk.getData("/known", false, null)).containsExactly(7);
             assertThatThrownBy(() -> zk.setData("/known", null, -1))
                     .isInstanceOf(KeeperException.NotReadOnlyException.class);
             server.reportState(LEADING);
-            Waiting.until("it is connected again", () -> zk.getState() == States.CONNECTED);
+            Waiting.until("the client has reconnected", () -> zk.getState() == States.CONNECTED);
             assertThat(zk.setData("/known", null, -1).getVersion()).isEqualTo(1);
         }
     }
@@ -103,7 +103,7 @@ class ReadOnlyModeTest {
     void session_opened_in_read_only_mode_can_read_and_be_closed() throws Exception {
         server.reportState(LEADERLESS);
         ZooKeeper zk = client(true);
-        Waiting.until("it only reads", () -> zk.getState() == States.CONNECTEDREADONLY);
+        Waiting.until("the client is connected read-only", () -> zk.getState() == States.CONNECTEDREADONLY);
         assertThat(zk.getChildren("/", false)).containsExactly("zookeeper");
         zk.close();
         assertThat(zk.getState()).isEqualTo(States.CLOSED);

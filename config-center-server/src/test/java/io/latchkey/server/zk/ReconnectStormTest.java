@@ -51,7 +51,7 @@ class ReconnectStormTest {
             sessionRequests.forEach(Runnable::run);
             for (RawClient client : clients) {
                 assertThat(client.readFrame())
-                        .as("the answer to a client with a session")
+                        .as("the connect response for an existing session")
                         .hasSize(37);
                 client.close();
             }

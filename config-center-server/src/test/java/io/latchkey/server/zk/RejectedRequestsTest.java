@@ -73,10 +73,12 @@ class RejectedRequestsTest {
                 RawClient third = new RawClient(node.port())) {
             ConnectResponse old = first.connect(0, new byte[16], 30_000);
             ConnectResponse response = second.connect(Long.MAX_VALUE, old.getSessionId(), old.getPasswd(), 30_000);
-            assertThat(response.getTimeOut()).as("as of an expired session").isZero();
+            assertThat(response.getTimeOut())
+                    .as("the response for an expired session")
+                    .isZero();
             second.expectClosed();
             assertThat(third.connect(Long.MAX_VALUE, 0, new byte[16], 30_000).getTimeOut())
-                    .as("some clients don't forget what they have seen")
+                    .as("some clients retain their last zxid for a new session")
                     .isPositive();
         }
         assertThat(log.messages()).anyMatch(line -> line.startsWith("Refusing session request for client /127.0.0.1:"));

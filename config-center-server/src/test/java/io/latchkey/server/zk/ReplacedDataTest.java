@@ -87,7 +87,9 @@ class ReplacedDataTest {
                     .containsExactlyInAnyOrder("3 /config/shop/a", "2 /config/shop/gone", "4 /config/shop");
             assertThat(client.read().err()).isZero();
             client.send(OpCode.SET_WATCHES, new SetWatches(SAVED, paths.subList(0, 1), List.of(), List.of()));
-            assertThat(client.read().xid()).as("it had seen nothing else").isPositive();
+            assertThat(client.read().xid())
+                    .as("the client has seen no other data")
+                    .isPositive();
         }
     }
 

@@ -31,37 +31,34 @@ final class SessionObservations {
     }
 
     static final List<Observation> ALL = List.of(
-            on("the answer to a connect has 37 bytes", "37", port -> connectBytes(port, CONNECT_BYTES)),
-            on("without the last byte it has 36", "36", port -> connectBytes(port, CONNECT_BYTES - 1)),
-            on("a connect that is cut", "closed", port -> connectBytes(port, CONNECT_BYTES - 2)),
+            on("a connect response has 37 bytes", "37", port -> connectBytes(port, CONNECT_BYTES)),
+            on(
+                    "a connect response without the read-only flag has 36 bytes",
+                    "36",
+                    port -> connectBytes(port, CONNECT_BYTES - 1)),
+            on("a truncated connect", "closed", port -> connectBytes(port, CONNECT_BYTES - 2)),
             on("a connect of three bytes", "closed", port -> connectBytes(port, 3)),
-            on("a connect with bytes behind it", "37", port -> connectBytes(port, 99))
+            on("a connect with trailing bytes", "37", port -> connectBytes(port, 99))
                     .withKnownDifference("closed", "Unknown bytes after a connect request"),
             on("the shortest timeout", "4000", port -> timeout(port, 1)),
             on("a timeout within the limits", "5001", port -> timeout(port, 5_001)),
             on("a timeout of 0", "4000", port -> timeout(port, 0)),
             on("a timeout below 0", "4000", port -> timeout(port, -5)),
             on("the longest timeout", "3600000", port -> timeout(port, Integer.MAX_VALUE)),
-            on(
-                    "a session's number begins with the server's",
-                    "1",
-                    port -> connectField(port, s -> s.getSessionId() >>> 56)),
+            on("a session ID starts with the server ID", "1", port -> connectField(port, s -> s.getSessionId() >>> 56)),
             on("a password has 16 bytes", "16", port -> connectField(port, s -> s.getPasswd().length)),
             withTwoConnections(
-                    "two sessions have other numbers and passwords",
+                    "two sessions have different IDs and passwords",
                     "other number, other password",
                     (first, session, second) -> compare(session, second.connect(0, new byte[16], 30_000))),
             on("the protocol's version", "0", port -> connectField(port, ConnectResponse::getProtocolVersion)),
-            on(
-                    "a server that takes writes is not read-only",
-                    "false",
-                    port -> connectField(port, ConnectResponse::getReadOnly)),
+            on("a writable server is not read-only", "false", port -> connectField(port, ConnectResponse::getReadOnly)),
             on(
                     "a connect of another protocol version",
                     "",
                     port -> first(port, new ConnectRequest(7, 0, 9_000, 0, new byte[16], false))),
             on(
-                    "a connect that would do with read-only",
+                    "a connect that allows read-only mode",
                     "",
                     port -> first(port, new ConnectRequest(0, 0, 9_000, 0, new byte[16], true))),
             on(
@@ -77,31 +74,29 @@ final class SessionObservations {
                     "",
                     port -> first(port, new ConnectRequest(0, 0, 9_000, 0, new byte[99], false))),
             on(
-                            "a client that has seen what no server has",
+                            "a client that is ahead of every server",
                             "closed",
                             port -> first(port, new ConnectRequest(0, Long.MAX_VALUE, 9_000, 0, new byte[16], false)))
                     .withKnownDifference("timeout 9000", "A client that is ahead of all servers"),
             on(
-                    "a session that nobody knows",
+                    "an unknown session",
                     "timeout 0, session 0, password 0; closed",
                     port -> first(port, new ConnectRequest(0, 0, 9_000, 0x0100_0000_dead_beefL, new byte[16], false))),
             // Resuming a session
             withTwoConnections(
-                    "a session goes on with another connection",
-                    "same number, same password",
-                    (first, session, second) -> {
+                    "a session resumes on a new connection", "same number, same password", (first, session, second) -> {
                         return compare(session, second.connect(session.getSessionId(), session.getPasswd(), 30_000));
                     }),
             withTwoConnections("the older connection is closed", "closed", (first, session, second) -> {
                 second.connect(session.getSessionId(), session.getPasswd(), 30_000);
                 return next(first);
             }),
-            withTwoConnections("its ephemeral nodes stay", "err 0", (first, session, second) -> {
+            withTwoConnections("a resumed session retains its ephemeral znodes", "err 0", (first, session, second) -> {
                 first.call(OpCode.CREATE2, create("/a", EPHEMERAL).body());
                 second.connect(session.getSessionId(), session.getPasswd(), 30_000);
                 return "err " + second.call(OpCode.EXISTS, exists("/a").body()).err();
             }),
-            withTwoConnections("its watches go", "err -121", (first, session, second) -> {
+            withTwoConnections("a resumed session loses its watches", "err -121", (first, session, second) -> {
                 first.call(OpCode.EXISTS, watchExists("/a").body());
                 second.connect(session.getSessionId(), session.getPasswd(), 30_000);
                 return "err "
@@ -110,7 +105,7 @@ final class SessionObservations {
                                         Requests.checkWatches("/a", 3).body())
                                 .err();
             }),
-            withTwoConnections("its names go", "err -102", (first, session, second) -> {
+            withTwoConnections("a resumed session loses its identities", "err -102", (first, session, second) -> {
                 Command auth = Requests.auth("digest", "anna:secret");
                 first.sendFrame(RawClient.request(-4, auth.type(), auth.body()));
                 next(first);
@@ -123,7 +118,7 @@ final class SessionObservations {
                                 .err();
             }),
             withTwoConnections(
-                            "with another timeout",
+                            "resuming with a different timeout",
                             "20000",
                             (first, session, second) -> ""
                                     + second.connect(session.getSessionId(), session.getPasswd(), 20_000)
@@ -134,7 +129,7 @@ final class SessionObservations {
                     "timeout 0, session 0, password 0; closed",
                     (first, session, second) ->
                             describe(second.connect(session.getSessionId(), new byte[16], 30_000)) + next(second)),
-            withTwoConnections("a wrong password leaves the session as it is", "closed", (first, session, second) -> {
+            withTwoConnections("a wrong password leaves the session unchanged", "closed", (first, session, second) -> {
                         second.connect(session.getSessionId(), new byte[16], 30_000);
                         return connectionState(first);
                     })
@@ -148,7 +143,7 @@ final class SessionObservations {
                             return describe(third.connect(session.getSessionId(), session.getPasswd(), 30_000));
                         }
                     }),
-            withTwoConnections("a session that was ended", "timeout 0, session 0", (first, session, second) -> {
+            withTwoConnections("resuming a closed session", "timeout 0, session 0", (first, session, second) -> {
                 first.call(OpCode.CLOSE_SESSION);
                 return describe(second.connect(session.getSessionId(), session.getPasswd(), 30_000)) + next(second);
             }),
@@ -159,23 +154,26 @@ final class SessionObservations {
                 return "err " + second.call(OpCode.EXISTS, exists("/a").body()).err();
             }),
             // Closing a session
-            observe("closeSession is answered, then closed", "err 0, zxid step 1: [], then closed", closeSession()),
             observe(
-                    "closeSession deletes ephemeral nodes",
+                    "closeSession responds, then closes the connection",
+                    "err 0, zxid step 1: [], then closed",
+                    closeSession()),
+            observe(
+                    "closeSession deletes ephemeral znodes",
                     "err -101",
                     create("/a", EPHEMERAL),
                     closeSession(),
                     exists("/a")),
-            observe("closeSession leaves others", "err 0", create("/a"), closeSession(), exists("/a")),
+            observe("closeSession leaves other znodes", "err 0", create("/a"), closeSession(), exists("/a")),
             observe(
-                    "ephemeral nodes end in one transaction",
+                    "ephemeral znodes are deleted in one transaction",
                     "[step 5 deleted /a, step 5 deleted /b]",
                     create("/a", EPHEMERAL),
                     create("/b", EPHEMERAL),
                     watchExists("/a").by(1),
                     watchExists("/b").by(1),
                     closeSession()),
-            withTwoConnections("what comes behind closeSession is not done", "err -101", (first, session, second) -> {
+            withTwoConnections("requests after closeSession are ignored", "err -101", (first, session, second) -> {
                 first.send(OpCode.CLOSE_SESSION);
                 first.send(OpCode.CREATE2, create("/a").body());
                 String last = next(first);

@@ -149,7 +149,7 @@ class SlowReaderTest {
             await("/x", "2");
             assertThat(node.server().connections())
                     .filteredOn(c -> c.sessionId() == session)
-                    .as("what is not read is not written either")
+                    .as("the server stops sending to a client that does not read")
                     .allSatisfy(c -> assertThat(c.sent()).isLessThan(BIG_READS))
                     .hasSize(1);
 

@@ -217,7 +217,7 @@ public final class TestNode implements AutoCloseable {
         try {
             return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (Exception e) {
-            throw new AssertionError("did not come within " + TIMEOUT_SECONDS + " s", e);
+            throw new AssertionError("timed out after " + TIMEOUT_SECONDS + " s", e);
         }
     }
 
@@ -248,7 +248,7 @@ public final class TestNode implements AutoCloseable {
         await(vertx.close().toCompletionStage().toCompletableFuture());
         Throwable problem = fatal.get();
         if (problem != null) {
-            throw new AssertionError("the engine had to stop", problem);
+            throw new AssertionError("the engine failed", problem);
         }
     }
 }

@@ -23,7 +23,7 @@ class WatchMemoryTest {
 
         @Override
         public void onEvent(EventType type, String path, long zxid, @Nullable List<Acl> acl) {
-            throw new AssertionError("nothing changes");
+            throw new AssertionError("unexpected change");
         }
     }
 

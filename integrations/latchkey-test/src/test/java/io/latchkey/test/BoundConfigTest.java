@@ -73,18 +73,21 @@ class BoundConfigTest {
         try (ConfigView stock = service.view("stock").ready(Waiting.DEADLINE)) {
             ConfigValue<Range> range = stock.bind("range", Range.class);
             Waiting.get(admin.publish("stock/range.max", "a secret word"));
-            Waiting.until("it is refused", () -> !stock.refused().isEmpty());
-            Waiting.until("it is told", () -> delivery(server, "stock").contains("range.max is not a 32-bit integer"));
+            Waiting.until("the value is rejected", () -> !stock.refused().isEmpty());
+            Waiting.until(
+                    "the rejection is reported",
+                    () -> delivery(server, "stock").contains("range.max is not a 32-bit integer"));
             assertThat(delivery(server, "stock")).doesNotContain("secret");
             assertThat(range.get()).isEqualTo(new Range(5, 10));
 
             Waiting.get(admin.publish("stock/range.max", "4"));
             Waiting.until(
-                    "the reason is another", () -> delivery(server, "stock").contains("min is above max"));
+                    "the rejection reason changes",
+                    () -> delivery(server, "stock").contains("min is above max"));
             assertThat(range.get()).isEqualTo(new Range(5, 10));
 
             Waiting.get(admin.publish("stock/range.min", "3")); // this makes the rejected key valid
-            Waiting.until("nothing is refused", () -> stock.refused().isEmpty());
+            Waiting.until("no value is rejected", () -> stock.refused().isEmpty());
             assertThat(range.get()).isEqualTo(new Range(3, 4));
         }
     }
@@ -105,7 +108,8 @@ class BoundConfigTest {
         ConfigClient service = server.configClient("with-failover", options -> options.failoverFile(file));
         try (ConfigView view = service.view("fixed").ready(Waiting.DEADLINE)) {
             Waiting.get(admin.publish("fixed/max", "6"));
-            Waiting.until("it is told", () -> delivery(server, "fixed").contains("failover file"));
+            Waiting.until(
+                    "the rejection is reported", () -> delivery(server, "fixed").contains("failover file"));
             assertThat(view.getInt("max", 0)).isEqualTo(5);
         }
     }

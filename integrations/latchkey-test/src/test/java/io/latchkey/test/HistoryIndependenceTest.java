@@ -79,7 +79,7 @@ class HistoryIndependenceTest {
             BoundValues longLived = new BoundValues(open(service, namespace));
             for (int i = 0; i < RELEASES; i++) {
                 long zxid = release(admin, namespace, published, random, i);
-                Waiting.until("it is here", () -> longLived.view.zxid() >= zxid);
+                Waiting.until("the view has caught up", () -> longLived.view.zxid() >= zxid);
                 compare("seed " + seed + ", release " + i + ", " + published, longLived, other, namespace);
             }
             longLived.view.close();

@@ -143,7 +143,7 @@ class LatchkeyExtensionTest {
             recordSeen(Shared.class, carol);
             carol.lock("left").acquire();
             LockClient wholeClass = only(LockClient.class, seen(Shared.class)).get(0);
-            Waiting.until("the client of all is back", () -> wholeClass.state() == ConnectionState.CONNECTED);
+            Waiting.until("the shared client has reconnected", () -> wholeClass.state() == ConnectionState.CONNECTED);
             server.stop(); // deliberately not restarted
         }
 

@@ -113,7 +113,7 @@ class LatchkeyServerTest {
         assertThatThrownBy(server::start).hasMessageContaining("closed");
         assertThatThrownBy(() -> server.lockClient("bob")).hasMessageContaining("closed");
         Waiting.until(
-                "its threads end",
+                "the server's threads terminate",
                 () -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(thread -> thread.getName().startsWith("latchkey-engine")));
     }

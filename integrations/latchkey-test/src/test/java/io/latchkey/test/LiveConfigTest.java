@@ -62,15 +62,15 @@ class LiveConfigTest {
         Waiting.get(admin.publish("orders/limit", "1"));
         try (ConfigView orders = service.view("orders").ready(Waiting.DEADLINE)) {
             server.partition(service);
-            Waiting.until("it is noticed", () -> orders.state() == ConfigView.State.STALE);
+            Waiting.until("the view is stale", () -> orders.state() == ConfigView.State.STALE);
             Waiting.get(admin.publish("orders/limit", "2"));
             assertThat(orders.getInt("limit", 0)).isEqualTo(1);
             server.heal();
-            Waiting.until("it has caught up", () -> orders.getInt("limit", 0) == 2);
+            Waiting.until("the view has caught up", () -> orders.getInt("limit", 0) == 2);
             server.partition(service);
-            Waiting.until("it is noticed again", () -> orders.state() == ConfigView.State.STALE);
+            Waiting.until("the view is stale again", () -> orders.state() == ConfigView.State.STALE);
             server.heal();
-            Waiting.until("it has missed nothing", () -> orders.state() == ConfigView.State.LIVE);
+            Waiting.until("the view is live", () -> orders.state() == ConfigView.State.LIVE);
         }
     }
 

@@ -122,9 +122,9 @@ class LocksUnderFaultsTest {
     void lock_survives_a_short_partition(LatchkeyServer server, LockClient alice) throws Exception {
         LockLease lease = aliceHolds(alice, "short");
         server.partition(alice);
-        Waiting.until("it is noticed", () -> alice.state() == ConnectionState.SUSPENDED);
+        Waiting.until("alice is suspended", () -> alice.state() == ConnectionState.SUSPENDED);
         server.heal();
-        Waiting.until("it is over", () -> alice.state() == ConnectionState.CONNECTED);
+        Waiting.until("alice has reconnected", () -> alice.state() == ConnectionState.CONNECTED);
         Waiting.get(lease.verify());
         assertThat(lease.isValid()).isTrue();
     }

@@ -25,9 +25,10 @@ class RejectedValuesTest {
             view.value("limit", Duration.class, Duration.ZERO);
             Waiting.get(admin.publish("types/limit", "5s"));
             Waiting.until(
-                    "it is refused", () -> view.refused().equals(Map.of("limit", "cannot be converted to Integer")));
+                    "the value is rejected",
+                    () -> view.refused().equals(Map.of("limit", "cannot be converted to Integer")));
             Waiting.get(admin.remove("types/limit"));
-            Waiting.until("nothing is refused", () -> view.refused().isEmpty());
+            Waiting.until("no value is rejected", () -> view.refused().isEmpty());
         }
     }
 
@@ -45,10 +46,10 @@ class RejectedValuesTest {
                     .put("told/range.max", "9")
                     .put("told/other", "1")
                     .publish());
-            Waiting.until("both are refused", () -> view.refused().size() == 2);
+            Waiting.until("both values are rejected", () -> view.refused().size() == 2);
             assertThat(view.refused()).containsOnlyKeys("range.min", "range.max");
             Waiting.get(admin.publish("told/range.min", "6"));
-            Waiting.until("both are in use", () -> view.refused().isEmpty());
+            Waiting.until("both values are applied", () -> view.refused().isEmpty());
         }
     }
 
@@ -66,7 +67,7 @@ class RejectedValuesTest {
             view.refuse("pool.max", "more than the database takes");
             Waiting.get(admin.publish("own/pool.max", "10"));
             Waiting.until(
-                    "it has counted for the other value", () -> view.refused().isEmpty());
+                    "a new value clears the rejection", () -> view.refused().isEmpty());
         }
     }
 }

@@ -65,12 +65,15 @@ class ShutdownHookTest {
                 .redirectOutput(new File(dir.toFile(), "log"))
                 .start();
         try {
-            Waiting.until("it follows", () -> deliveryStatus(server).contains("\"instance\":\"program\""));
+            Waiting.until(
+                    "the instance is subscribed", () -> deliveryStatus(server).contains("\"instance\":\"program\""));
             program.destroy();
-            Waiting.until("it has said goodbye", () -> !deliveryStatus(server).contains("\"instance\":\"program\""));
+            Waiting.until(
+                    "the instance has deregistered",
+                    () -> !deliveryStatus(server).contains("\"instance\":\"program\""));
             assertThat(program.isAlive()).isTrue();
             assertThat(other.lock("work").tryAcquire())
-                    .as("somebody works under it")
+                    .as("the lock is still in use")
                     .isEmpty();
             Files.createFile(exitFile);
             assertThat(program.waitFor(Waiting.DEADLINE.toSeconds(), TimeUnit.SECONDS))

@@ -37,7 +37,8 @@ class StockApolloTest {
     @BeforeEach
     void start(@TempDir Path cache) throws Exception {
         server = LatchkeyServer.builder().servers(3).start();
-        Waiting.until("the servers know each other, as the first user needs it", this::allServersHaveReported);
+        Waiting.until(
+                "all servers have reported their status, which creating a user requires", this::allServersHaveReported);
         server.addUser("ann", PASSWORD, "admin");
         admin = server.configClient("ann", options -> options.credentials("ann", PASSWORD));
         settings = Map.of(
@@ -73,7 +74,7 @@ class StockApolloTest {
                     .send(request.build(), BodyHandlers.ofString())
                     .body();
         } catch (IOException | InterruptedException e) {
-            throw new AssertionError("no answer", e);
+            throw new AssertionError("no response", e);
         }
     }
 

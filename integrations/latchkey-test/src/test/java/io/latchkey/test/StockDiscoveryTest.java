@@ -74,20 +74,20 @@ class StockDiscoveryTest {
             ServiceInstance<String> stays = shop(8081);
             discovery(dying).registerService(stays);
             awaitFound(found, stays);
-            until("the cache has the first", () -> cache.getInstances().equals(List.of(stays)));
+            until("the cache has the first instance", () -> cache.getInstances().equals(List.of(stays)));
             assertThat(cache.getInstances())
                     .extracting(ServiceInstance::getPayload)
                     .containsExactly("zone-a");
 
             ServiceInstance<String> leaves = shop(8082);
             second.registerService(leaves);
-            until("the cache has both", () -> cache.getInstances().size() == 2);
+            until("the cache has both instances", () -> cache.getInstances().size() == 2);
             second.unregisterService(leaves);
-            until("the second is gone", () -> cache.getInstances().equals(List.of(stays)));
+            until("the second instance is removed", () -> cache.getInstances().equals(List.of(stays)));
 
             dying.close(); // without deregistering
-            until("the first is gone", () -> cache.getInstances().isEmpty());
-            until("the provider has none", () -> instance(provider) == null);
+            until("the first instance is removed", () -> cache.getInstances().isEmpty());
+            until("the provider has no instances", () -> instance(provider) == null);
         }
     }
 

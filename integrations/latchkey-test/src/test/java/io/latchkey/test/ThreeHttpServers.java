@@ -55,7 +55,7 @@ final class ThreeHttpServers implements AutoCloseable {
 
     /** Publishes through one server as soon as it is ready. */
     void publish(int server, String namespace, String key, String value) throws IOException, InterruptedException {
-        Waiting.until("server " + server + " serves", () -> statusOf(address(server) + "/readyz") == 200);
+        Waiting.until("server " + server + " is serving", () -> statusOf(address(server) + "/readyz") == 200);
         HttpRequest put = HttpRequest.newBuilder(
                         URI.create(address(server) + "/api/v1/namespaces/" + namespace + "/keys/" + key))
                 .PUT(BodyPublishers.ofString(value))
@@ -74,7 +74,7 @@ final class ThreeHttpServers implements AutoCloseable {
             return client.send(HttpRequest.newBuilder(URI.create(address)).build(), BodyHandlers.discarding())
                     .statusCode();
         } catch (IOException | InterruptedException e) {
-            throw new AssertionError("no answer", e);
+            throw new AssertionError("no response", e);
         }
     }
 

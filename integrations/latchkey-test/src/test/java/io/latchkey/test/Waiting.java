@@ -26,7 +26,7 @@ final class Waiting {
         long deadline = System.nanoTime() + DEADLINE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new AssertionError("never happened: " + what);
+                throw new AssertionError("timed out waiting until: " + what);
             }
             LockSupport.parkNanos(STEP_NANOS);
         }

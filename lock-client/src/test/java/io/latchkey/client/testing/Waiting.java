@@ -28,7 +28,7 @@ public final class Waiting {
     public static <T> T take(BlockingQueue<T> queue) throws InterruptedException, TimeoutException {
         T next = queue.poll(BOUND.toNanos(), TimeUnit.NANOSECONDS);
         if (next == null) {
-            throw new TimeoutException("nothing came");
+            throw new TimeoutException("timed out waiting for an element");
         }
         return next;
     }
@@ -39,7 +39,7 @@ public final class Waiting {
         long pauseNanos = PAUSE_NANOS_MIN;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                throw new TimeoutException("never happened: " + description);
+                throw new TimeoutException("timed out waiting until: " + description);
             }
             LockSupport.parkNanos(pauseNanos);
             pauseNanos = Math.min(PAUSE_NANOS_MAX, pauseNanos + pauseNanos / 4); // polling may load the server

@@ -107,7 +107,7 @@ class TxnFormatTest {
         assertThat(changes(new Txn.Multi(List.of(create(), create())))).isEqualTo(2);
         assertThat(changes(new Txn.Extended(close, List.of(create())))).isGreaterThanOrEqualTo(5);
         assertThat(changes(new Txn.CloseCrowdedSession(5, true, List.of())))
-                .as("unknown, but many")
+                .as("an unknown count is estimated as large")
                 .isGreaterThan(1_000);
     }
 

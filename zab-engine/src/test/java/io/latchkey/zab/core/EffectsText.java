@@ -26,7 +26,7 @@ final class EffectsText implements Effects {
     }
 
     private void write(long ticket, String description) {
-        Invariants.that(ticket == lastTicket + 1, "tickets rise by one");
+        Invariants.that(ticket == lastTicket + 1, "tickets increase by one");
         lastTicket = ticket;
         lines.add("write " + ticket + ": " + description);
     }

@@ -78,7 +78,7 @@ class HistoryTest {
         assertThat(large.floor()).isEqualTo(zxid(1, 5));
         large.limitMemory(0);
         assertThat(large.floor()).isEqualTo(large.committed()).isEqualTo(zxid(1, 8));
-        assertThat(large.last()).as("what is not committed stays").isEqualTo(zxid(1, 10));
+        assertThat(large.last()).as("uncommitted proposals are retained").isEqualTo(zxid(1, 10));
     }
 
     @Test
@@ -91,7 +91,7 @@ class HistoryTest {
         assertThat(history.floorOf(zxid(1, 1))).isNegative();
         assertThat(history.floorOf(zxid(1, 9))).isEqualTo(zxid(1, 2));
         history.compact(zxid(1, 1), 0, Long.MAX_VALUE);
-        assertThat(history.floor()).as("one below the floor says nothing").isEqualTo(zxid(1, 2));
+        assertThat(history.floor()).as("a zxid below the floor is ignored").isEqualTo(zxid(1, 2));
         assertViolates(
                 "a snapshot covers committed proposals only", () -> history.compact(zxid(4, 1), 0, Long.MAX_VALUE));
         assertViolates(

@@ -49,7 +49,7 @@ final class MessageText implements Message.Receiver {
             case "COMMITIFDURABLE" -> new CommitIfDurable(w.number("bond"), w.zxid("zxid"));
             case "ABDICATE" -> new Abdicate(w.number("bond"), (int) w.optionalNumber("to", Abdicate.NO_SUCCESSOR));
             case "PING" -> new Ping(w.number("bond"), w.optionalNumber("round", 0));
-            default -> throw new IllegalArgumentException("no message is called " + name);
+            default -> throw new IllegalArgumentException("unknown message " + name);
         };
     }
 

@@ -104,7 +104,7 @@ class OutboxTest {
         assertThat(drain()).hasSize(2);
         assertThat(out.isEmpty()).isTrue();
         append(2);
-        assertThat(drain()).as("the next one begins anew").hasSize(1);
+        assertThat(drain()).as("the outbox starts empty after a drain").hasSize(1);
     }
 
     @Test

@@ -55,7 +55,9 @@ class PackedProposalsTest {
             add(new Proposal(zxid, new byte[1 << 20]));
         }
         assertThat(packed.memoryBytes()).isEqualTo(10 << 20);
-        assertThat(packed.countToEvict(4 << 20)).as("they go in order").isEqualTo(106);
+        assertThat(packed.countToEvict(4 << 20))
+                .as("proposals are evicted in order")
+                .isEqualTo(106);
         drop(106);
         assertThat(packed.memoryBytes()).isEqualTo(4 << 20);
         compare(new Random(1));

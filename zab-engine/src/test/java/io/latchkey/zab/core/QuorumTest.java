@@ -31,7 +31,7 @@ class QuorumTest {
         assertThat(three.isVoter(7)).isTrue();
         assertThat(three.isVoter(8)).isFalse();
         assertThat(three.isVoter(7, 0)).isTrue();
-        assertThat(three.isVoter(7, 1)).as("another disk").isFalse();
+        assertThat(three.isVoter(7, 1)).as("a different disk label").isFalse();
         QuorumConfig withObserver = QuorumConfig.of(List.of(Member.voter(1, "a"), Member.observer(2, "b")));
         assertThat(withObserver.isVoter(2)).isFalse();
         assertThat(withObserver.member(2)).isEqualTo(Member.observer(2, "b"));
@@ -55,10 +55,10 @@ class QuorumTest {
         QuorumConfig joint = three.jointWith(List.of(Member.voter(1, ""), Member.voter(2, ""), Member.voter(3, "")));
         assertThat(joint.isJoint()).isTrue();
         assertThat(joint.isQuorum(m -> m.id() <= 2))
-                .as("only one of the outgoing")
+                .as("only one member of the old configuration")
                 .isFalse();
         assertThat(joint.isQuorum(m -> m.id() == 2 || m.id() >= 7))
-                .as("only one of the new")
+                .as("only one member of the new configuration")
                 .isFalse();
         assertThat(joint.isQuorum(m -> m.id() == 2 || m.id() == 3 || m.id() == 7))
                 .isTrue();
@@ -102,9 +102,9 @@ class QuorumTest {
         assertThat(tracker.ack(200, 0, 6)).isTrue();
         assertThat(tracker.commitPoint()).isEqualTo(6);
         assertThat(tracker.ack(200, 0, 6)).isFalse();
-        assertThat(tracker.ack(200, 0, 4)).as("a late one").isFalse();
+        assertThat(tracker.ack(200, 0, 4)).as("a late ack").isFalse();
         assertThat(tracker.acked(200)).isEqualTo(6);
-        assertThat(tracker.ack(7, 0, 3)).as("below what is committed").isFalse();
+        assertThat(tracker.ack(7, 0, 3)).as("an ack below the commit point").isFalse();
         assertThat(tracker.ack(7, 0, 7)).isTrue();
         assertThat(tracker.commitPoint()).isEqualTo(7);
     }
@@ -125,11 +125,11 @@ class QuorumTest {
     void ack_from_a_non_voter_or_a_replaced_disk_does_not_count() {
         CommitTracker tracker = new CommitTracker(three);
         tracker.ack(2, 0, 5);
-        assertThat(tracker.ack(3, 0, 5)).as("no member").isFalse();
-        assertThat(tracker.ack(7, 1, 5)).as("another disk").isFalse();
+        assertThat(tracker.ack(3, 0, 5)).as("a non-member").isFalse();
+        assertThat(tracker.ack(7, 1, 5)).as("a different disk label").isFalse();
         assertThat(tracker.acked(7)).isEqualTo(5);
         assertThat(tracker.ack(7, 0, 4))
-                .as("the right disk: what the other had is forgotten")
+                .as("the matching disk label discards acks of the other disk")
                 .isTrue();
         assertThat(tracker.commitPoint()).isEqualTo(4);
     }
@@ -141,8 +141,8 @@ class QuorumTest {
         tracker.ack(7, 0, 5);
         tracker.changeTo(three.jointWith(QuorumConfig.majorityOf(1, 2, 3).members()));
         assertThat(tracker.ack(2, 0, 6)).isFalse();
-        assertThat(tracker.ack(7, 0, 6)).as("a quorum of the outgoing").isFalse();
-        assertThat(tracker.ack(3, 0, 6)).as("and of the new").isTrue();
+        assertThat(tracker.ack(7, 0, 6)).as("a quorum of the old configuration").isFalse();
+        assertThat(tracker.ack(3, 0, 6)).as("a quorum of both configurations").isTrue();
         assertThat(tracker.commitPoint()).isEqualTo(6);
     }
 

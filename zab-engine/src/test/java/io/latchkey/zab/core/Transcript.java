@@ -46,7 +46,7 @@ final class Transcript {
             } else if (line.startsWith(">")) {
                 replayed.add(line);
                 if (transcript == null) {
-                    throw new IllegalArgumentException("a scenario begins with a server: " + line);
+                    throw new IllegalArgumentException("a scenario must start with a server: " + line);
                 }
                 transcript.step(new TranscriptTokens(line.substring(1)), replayed);
             }
@@ -116,7 +116,7 @@ final class Transcript {
             case "propose" -> {
                 long zxid = zab.nextZxid();
                 boolean proposed = zab.onPropose(new byte[0]);
-                Invariants.that(proposed == (zxid != Zxid.NONE), "nextZxid tells whether a proposal will be taken");
+                Invariants.that(proposed == (zxid != Zxid.NONE), "nextZxid predicts whether a proposal is accepted");
                 if (!proposed) {
                     effects.note("refused");
                 }
@@ -134,7 +134,7 @@ final class Transcript {
                 String from = w.next();
                 zab.onMessage(Integer.parseInt(from.substring(0, from.length() - 1)), MessageText.parse(w));
             }
-            default -> throw new IllegalArgumentException("nothing is called " + command);
+            default -> throw new IllegalArgumentException("unknown name " + command);
         }
     }
 

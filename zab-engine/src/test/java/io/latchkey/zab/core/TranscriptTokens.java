@@ -25,7 +25,7 @@ final class TranscriptTokens {
     String next() {
         String word = words.poll();
         if (word == null) {
-            throw new IllegalArgumentException("a word is missing at the end of: " + line);
+            throw new IllegalArgumentException("missing token at the end of: " + line);
         }
         return word;
     }

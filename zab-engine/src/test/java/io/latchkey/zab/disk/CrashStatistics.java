@@ -44,16 +44,14 @@ final class CrashStatistics {
 
     void check(ServerRun run) {
         assertThat(isLoss(run))
-                .as(
-                        "%s %d: write %d was acknowledged, and is not there. %s",
-                        crashKind, runs, lastAcknowledged, run.log())
+                .as("%s %d: acknowledged write %d is missing. %s", crashKind, runs, lastAcknowledged, run.log())
                 .isFalse();
     }
 
     void print() {
         System.out.printf(
                 "RESULT %d ends by a %s, %d of them before the server served: %d writes acknowledged, none lost; %d"
-                        + " servers could say why they stopped%n",
+                        + " servers reported why they stopped%n",
                 runs, crashKind, crashedBeforeServing, lastAcknowledged + 1, withStopReason);
     }
 }

@@ -80,7 +80,7 @@ public class RealDiskTest {
                     disk.mount();
                     try (ServerRun second = new ServerRun(server(), data)) {
                         assertThat(second.recovered())
-                                .as("after cut %d: %s", cut, second.log())
+                                .as("after power loss %d: %s", cut, second.log())
                                 .isGreaterThanOrEqualTo(acknowledged[0]);
                         second.kill();
                         second.await();
@@ -112,7 +112,7 @@ public class RealDiskTest {
                             statistics.add(run, acknowledged[0]);
                         }
                     } else {
-                        System.out.println("it can't start: " + run.stopReason());
+                        System.out.println("the server cannot start: " + run.stopReason());
                         lost = true;
                     }
                 }
@@ -147,7 +147,7 @@ public class RealDiskTest {
             run.awaitAcknowledged(run.recovered() + 1 + random.nextInt(WRITES_MAX));
         }
         assertThat(run.stopReason())
-                .as("it must not end by itself: %s", run.log())
+                .as("the server must not stop before it is killed: %s", run.log())
                 .isNull();
     }
 
@@ -168,7 +168,7 @@ public class RealDiskTest {
         try {
             return LoopDisk.create(dir, DISK_BYTES);
         } catch (IOException e) {
-            System.out.println("SKIPPED: no disk can be made here whose power can be cut: " + e.getMessage());
+            System.out.println("SKIPPED: cannot create a disk that simulates power loss: " + e.getMessage());
             throw new TestAbortedException(e.getMessage(), e);
         }
     }

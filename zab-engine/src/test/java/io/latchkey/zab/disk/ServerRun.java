@@ -45,7 +45,7 @@ final class ServerRun implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            IllegalStateException end = new IllegalStateException("it ended too early: " + stopReason);
+            IllegalStateException end = new IllegalStateException("the server exited early: " + stopReason);
             started.completeExceptionally(end);
             recovered.completeExceptionally(end);
             updateAndSignal(() -> ended = true);
@@ -86,7 +86,7 @@ final class ServerRun implements AutoCloseable {
                 left = change.awaitNanos(left);
             }
             if (acknowledged < number) {
-                throw new IllegalStateException("it acknowledged no more than " + acknowledged + ": " + stopReason);
+                throw new IllegalStateException("the server acknowledged only " + acknowledged + ": " + stopReason);
             }
         } finally {
             lock.unlock();
@@ -127,7 +127,7 @@ final class ServerRun implements AutoCloseable {
     /** Waits until the process has exited and all its output is read, and returns the exit code. */
     int await() throws InterruptedException {
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError("the process goes on and on");
+            throw new AssertionError("the process did not exit");
         }
         reader.join();
         return process.exitValue();

@@ -51,7 +51,7 @@ final class Writes {
         }
         long number = ByteBuffer.wrap(data).getLong();
         if (!Arrays.equals(data, data(number))) {
-            throw new IllegalStateException("write " + number + " is not as it was written");
+            throw new IllegalStateException("write " + number + " differs from the written value");
         }
         return number;
     }

@@ -102,7 +102,7 @@ class BlockWriterTest {
         try (BlockWriter buffered = BlockWriter.open(path, position, StandardOpenOption.WRITE)) {
             buffered.lendTo(loop);
             assertThat(buffered.canAppendWithoutBlocking(1))
-                    .as("only past the page cache")
+                    .as("requires direct I/O")
                     .isFalse();
         }
     }
@@ -115,7 +115,7 @@ class BlockWriterTest {
             assertThat(writer.canAppendWithoutBlocking(1)).isFalse();
             writer.lendTo(new StepwiseLoop());
             assertThat(writer.canAppendWithoutBlocking(1))
-                    .as("it is not tried again")
+                    .as("the write is not retried")
                     .isFalse();
             writer.write(ByteBuffer.wrap(new byte[] {7}));
             writer.force();

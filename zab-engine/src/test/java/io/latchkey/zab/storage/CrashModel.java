@@ -197,8 +197,8 @@ final class CrashModel {
                 return survived;
             }
         }
-        return Assertions.fail("recovered " + state + ", which is none of the states that can be, from " + inMemory(0)
-                + " to " + inMemory(unforced.size()));
+        return Assertions.fail("recovered " + state + ", which is not a legal state, from " + inMemory(0) + " to "
+                + inMemory(unforced.size()));
     }
 
     private DurableState inMemory(int survivors) throws IOException {

@@ -108,7 +108,7 @@ class DataDirTest {
     @Test
     void file_system_that_forbids_directories_is_reported() {
         Path proc = Path.of("/proc/latchkey");
-        assumeTrue(Files.isDirectory(proc.getParent()), "only Linux has such a place at hand");
+        assumeTrue(Files.isDirectory(proc.getParent()), "requires the /proc file system");
         assertThatIOException()
                 .isThrownBy(() -> DataDir.open(proc))
                 .withMessageContaining(
@@ -131,7 +131,7 @@ class DataDirTest {
     void unwritable_directory_is_reported() throws IOException {
         Path dir = Files.createDirectory(root.resolve("locked"));
         Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("r-x------"));
-        assumeFalse(Files.isWritable(dir), "this user may write everywhere, so nothing is unwritable");
+        assumeFalse(Files.isWritable(dir), "this user can write to any directory");
         assertThatIOException()
                 .isThrownBy(() -> DataDir.open(dir))
                 .withMessageContaining(dir.toString())

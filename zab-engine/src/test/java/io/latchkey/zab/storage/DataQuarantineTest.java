@@ -218,7 +218,7 @@ class DataQuarantineTest {
         assertThat(state.floor()).isEqualTo(Zxid.NONE);
         assertThat(state.snapshotZxid()).isEqualTo(Zxid.NONE);
         assertThat(state.acceptedEpoch())
-                .as("what tells that the ensemble is not a new one")
+                .as("the retained epoch shows that the cluster is not new")
                 .isEqualTo(1);
         assertThat(state.currentEpoch()).isZero();
         assertThat(state.disk()).isEqualTo(DurableState.UNLABELLED);

@@ -53,9 +53,7 @@ class DiskFullTest {
         } finally {
             child.destroyForcibly();
         }
-        assertThat(child.exitValue())
-                .as("a JVM that was killed by a signal exits otherwise")
-                .isZero();
+        assertThat(child.exitValue()).as("the JVM was not killed by a signal").isZero();
         assertThat(report).contains("No space left").contains("free disk space");
         long durable = Long.parseLong(report.substring(REPORT.length(), report.indexOf(':')));
         assertThat(durable).isGreaterThan(100);

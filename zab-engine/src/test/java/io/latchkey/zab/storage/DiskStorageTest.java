@@ -37,7 +37,7 @@ class DiskStorageTest {
 
     @Test
     void file_system_without_a_size_is_not_treated_as_full() {
-        assumeTrue(Files.isDirectory(Path.of("/proc")), "only Linux has such a place at hand");
+        assumeTrue(Files.isDirectory(Path.of("/proc")), "requires the /proc file system");
         assertThat(DiskStorage.freeBytes(Path.of("/proc"))).isEqualTo(Long.MAX_VALUE);
         assertThat(DiskStorage.freeBytes(Path.of("target"))).isBetween(1L, Long.MAX_VALUE - 1);
     }

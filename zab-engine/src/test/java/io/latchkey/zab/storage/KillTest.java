@@ -54,7 +54,9 @@ class KillTest {
             }
         }
         assertThat(child.waitFor(300, TimeUnit.SECONDS)).isTrue();
-        assertThat(acknowledged).as("the child went before it was killed").isGreaterThanOrEqualTo(counter);
+        assertThat(acknowledged)
+                .as("the child process exited before it was killed")
+                .isGreaterThanOrEqualTo(counter);
         return acknowledged;
     }
 

@@ -178,7 +178,7 @@ final class SegmentBytes {
                 // scan to the end
             }
         } catch (IOException e) {
-            throw new AssertionError("every version is read", e);
+            throw new AssertionError("every format version is readable", e);
         }
         return scan.position();
     }
@@ -188,7 +188,7 @@ final class SegmentBytes {
             return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getLong(start) == mark
                     && scan(Integer.MAX_VALUE, JournalBytes.PlantedBug.NONE).intactAt(start) != null;
         } catch (IOException e) {
-            throw new AssertionError("every version is read", e);
+            throw new AssertionError("every format version is readable", e);
         }
     }
 

@@ -85,7 +85,7 @@ class LockDelayTest {
         assertThat(leader.txn()).isEqualTo(new Txn.CloseSession(8, List.of(ENTRY), true, List.of(0)));
         assertThat(queue()).containsExactly(ZPath.name(TOMBSTONE), waiting);
         assertThat(leader.tree().node(ENTRY))
-                .as("whoever checks for it finds nothing")
+                .as("the expired entry no longer exists")
                 .isNull();
         ZNode tombstone = leader.tree().node(TOMBSTONE);
         assertThat(tombstone.kind()).isEqualTo(NodeKind.TOMBSTONE);
@@ -113,20 +113,20 @@ class LockDelayTest {
     void no_tombstone_for_closed_sessions_waiters_or_entries_without_a_delay() {
         enqueue(8, "_" + DELAYED);
         leader.submit(new Request.CloseSession(8));
-        assertThat(queue()).as("a session that is closed").isEmpty();
+        assertThat(queue()).as("a closed session").isEmpty();
 
         leader.open(8);
         enqueue(9, OTHER + "lock-");
         enqueue(8, "_" + DELAYED);
         expire(8);
-        assertThat(queue()).as("one that waits").containsExactly(OTHER + "lock-0000000001");
+        assertThat(queue()).as("an expired waiter").containsExactly(OTHER + "lock-0000000001");
 
         leader.open(8);
         enqueue(8, "_" + DELAYED);
         leader.submit(Submission.ofServer(new Request.CloseSession(8)));
         expire(9);
         assertThat(queue())
-                .as("one that an operator closes, one without a delay")
+                .as("a session closed by an operator, and an entry without a delay")
                 .isEmpty();
     }
 
@@ -174,7 +174,9 @@ class LockDelayTest {
         delays.add(TOMBSTONE, 1_000);
         assertThat(delays.due(1_000 + 76)).isEmpty();
         assertThat(delays.due(1_000 + 77)).containsExactly(TOMBSTONE);
-        assertThat(delays.due(1_000 + 78)).as("until it is gone").containsExactly(TOMBSTONE);
+        assertThat(delays.due(1_000 + 78))
+                .as("the tombstone is due until it is deleted")
+                .containsExactly(TOMBSTONE);
         delays.remove(TOMBSTONE);
         delays.remove(TOMBSTONE);
         assertThat(delays.due(2_000)).isEmpty();

@@ -60,7 +60,7 @@ class PermitsTest {
         assertThat(held()).isEqualTo(2);
         assertThat(waiting()).isEqualTo(1);
         take(A.replace('1', '3'), 1, 3);
-        assertThat(waiting()).as("nobody overtakes").isEqualTo(2);
+        assertThat(waiting()).as("waiters are served in FIFO order").isEqualTo(2);
     }
 
     @Test

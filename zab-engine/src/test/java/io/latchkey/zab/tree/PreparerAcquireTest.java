@@ -114,7 +114,9 @@ class PreparerAcquireTest {
         assertThat(leader.changes()).isEmpty();
         assertThat(leader.txn()).isEqualTo(new Txn.Noop());
         leader.delete("/locks/a/" + MINE + "lock-0000000000");
-        assertThat(retry(a, b)).as("what was taken away is not taken again").isEqualTo(new Result.Done());
+        assertThat(retry(a, b))
+                .as("a retry does not re-create a force-released entry")
+                .isEqualTo(new Result.Done());
         assertThat(leader.tree().queue("/locks/a").size()).isZero();
     }
 

@@ -129,10 +129,10 @@ class RestoreMarkerTest {
                 boolean invalidated = RestoreMarker.invalidatesCache(tree, copy.zxid());
                 if (!Objects.equals(copy.last(), transactions.get(copy.zxid()))) {
                     assertThat(invalidated || copy.zxid() > tree.zxid())
-                            .as("%s is noticed at %s", copy, Zxid.toString(tree.zxid()))
+                            .as("%s is detected at %s", copy, Zxid.toString(tree.zxid()))
                             .isTrue();
                 } else if (copy.restoreCount() == restores) {
-                    assertThat(invalidated).as("%s goes on", copy).isFalse();
+                    assertThat(invalidated).as("%s remains valid", copy).isFalse();
                     assertThat(RestoreMarker.invalidatesSession(tree, copy.zxid()))
                             .isFalse();
                 }
@@ -192,9 +192,9 @@ class RestoreMarkerTest {
         assertThat(RestoreMarker.invalidatesSession(tree, known + 1)).isTrue();
         assertThat(RestoreMarker.invalidatesSession(tree, Zxid.of(9, 1))).isFalse();
         assertThat(RestoreMarker.invalidatesCache(tree, known))
-                .as("of another Latchkey")
+                .as("a zxid from another cluster")
                 .isTrue();
-        assertThat(RestoreMarker.invalidatesCache(tree, 0)).as("of nothing").isFalse();
+        assertThat(RestoreMarker.invalidatesCache(tree, 0)).as("an empty cache").isFalse();
     }
 
     @Test

@@ -58,7 +58,7 @@ class RestoredTreeFactoryTest {
 
         assertThat(tree.node("/secret")).isNull();
         assertThat(tree.nodeCount())
-                .as("with the node of the beginning")
+                .as("including the restore marker")
                 .isEqualTo(DataTree.empty().nodeCount() + 1);
     }
 }

@@ -13,7 +13,7 @@ public record TestNodeSpec(byte @Nullable [] data, List<Acl> acl, NodeKind kind,
     /** Returns a loader for trees that consist only of such znodes. */
     public static TreeLoader loader(long zxid) {
         return new TreeLoader(zxid, (chunks, offset, count, each) -> {
-            throw new AssertionError("nothing is stored");
+            throw new AssertionError("unexpected write to storage");
         });
     }
 

@@ -87,7 +87,7 @@ class PointInTimeViewTest {
                 } catch (ConfigWriteException failure) {
                     assertThat(failure.reason()).isEqualTo(ConfigFailureReason.HISTORY_GONE);
                     assertThat(retainsAll)
-                            .as("all is kept: %s", failure.detail())
+                            .as("failure despite a complete history: %s", failure.detail())
                             .isFalse();
                 }
             }

@@ -55,7 +55,7 @@ class FailedSignInTest {
     void lagging_server_syncs_before_rejecting_a_new_user_or_password() {
         assertThat(checkWith(NO_USERS, policy)).isEqualTo(Outcome.RIGHT);
         assertThat(checkWith(with("old horse"), with(PASSWORD))).isEqualTo(Outcome.RIGHT);
-        assertThat(checker.audit().drainDue().count()).as("refused").isZero();
+        assertThat(checker.audit().drainDue().count()).as("rejected").isZero();
         assertThat(checkWith(NO_USERS, with("another horse"))).isEqualTo(Outcome.WRONG);
         assertThat(checker.audit().drainDue().count()).isEqualTo(1);
     }

@@ -72,7 +72,7 @@ class PasswordCheckerTest {
                 checker.check("unknown", policy, PASSWORD, "10.0.0.1", "http", 0),
                 checker.check("disabled", policy, PASSWORD, "10.0.0.2", "http", 0),
                 checker.check("billing", policy, "wrong horse", "10.0.0.3", "http", 0));
-        assertThat(rejected).as("they wait for a thread that hashes").noneMatch(Future::isComplete);
+        assertThat(rejected).as("the checks wait for a hashing thread").noneMatch(Future::isComplete);
         free.countDown();
         rejected.forEach(done -> done.toCompletionStage().toCompletableFuture().join());
         assertThat(rejected).extracting(Future::result).containsOnly(Outcome.WRONG);

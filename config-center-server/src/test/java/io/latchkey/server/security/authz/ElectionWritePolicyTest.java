@@ -78,7 +78,7 @@ class ElectionWritePolicyTest {
         assertThat(succeeds(new Request.SetAcl(entry(0), Acl.OPEN, Request.ANY_VERSION)))
                 .isFalse();
         assertThat(deletes("/elections/shop/a")).isFalse();
-        assertThat(deletes(entry(1))).as("his own").isTrue();
+        assertThat(deletes(entry(1))).as("the caller's own entry").isTrue();
     }
 
     @Test
@@ -104,7 +104,7 @@ class ElectionWritePolicyTest {
         assertThat(creates("/elections/shop/a/0-lock-", CreateMode.PERSISTENT_SEQUENTIAL))
                 .isFalse();
         assertThat(creates("/elections/shop/a/latch-", CreateMode.EPHEMERAL_SEQUENTIAL))
-                .as("as Curator does it")
+                .as("Curator's entry name")
                 .isTrue();
     }
 
@@ -126,10 +126,12 @@ class ElectionWritePolicyTest {
     void path_rules_of_earlier_releases_keep_their_meaning() {
         grant("lock path:/elections");
         leader.in(BEN);
-        assertThat(acquire("/elections/shop/a")).as("never allowed anything").isFalse();
+        assertThat(acquire("/elections/shop/a"))
+                .as("the rule never granted a permission")
+                .isFalse();
         grant("write path:/elections");
         leader.in(BEN);
-        assertThat(deletes(entry(0))).as("allows all").isTrue();
+        assertThat(deletes(entry(0))).as("the rule allows everything").isTrue();
     }
 
     /** Older servers fail on an unknown rule, so new rules must be stored separately. */
@@ -143,7 +145,7 @@ class ElectionWritePolicyTest {
         assertThat(AccessStore.read(leader.tree()).role("x").rules()).containsExactlyInAnyOrderElementsOf(role.rules());
         leader.setData(AccessStore.ROLES + "/x", "{\"rules\":[\"dance hall:1\",\"read orders/\"]}");
         assertThat(AccessStore.read(leader.tree()).role("x").rules())
-                .as("nor does a later one stop this")
+                .as("a later rule does not prevent loading the role")
                 .containsExactly(Permission.parse("read orders/"));
     }
 }

@@ -55,7 +55,7 @@ public final class PermissionTable {
                 }
             }
         }
-        throw new AssertionError("there is no " + page);
+        throw new AssertionError("missing " + page);
     }
 
     /** Replaces the placeholders in a documented permission. */

@@ -64,12 +64,14 @@ class ReadScopeTest {
                             .isEqualTo(expected);
                 }
                 assertThat(policy.decide(ANN, Action.READ, Resource.path(path)).allowed())
-                        .as("what explain says of %s: %s", own, path)
+                        .as("explain result for %s: %s", own, path)
                         .isEqualTo(httpScope.of(path) == Visibility.ALL);
                 allowed += expected == Visibility.ALL ? 1 : 0;
             }
         }
-        assertThat(allowed).as("both happen often").isBetween(CASES / 10, CASES - CASES / 10);
+        assertThat(allowed)
+                .as("both allowed and denied requests are frequent")
+                .isBetween(CASES / 10, CASES - CASES / 10);
     }
 
     @Test
@@ -92,7 +94,9 @@ class ReadScopeTest {
                 allowed += expected ? 1 : 0;
             }
         }
-        assertThat(allowed).as("both happen often").isBetween(CASES / 20, CASES - CASES / 10);
+        assertThat(allowed)
+                .as("both allowed and denied requests are frequent")
+                .isBetween(CASES / 20, CASES - CASES / 10);
     }
 
     private static AccessPolicy policy(List<Permission> own, List<Permission> anonymous) {

@@ -45,7 +45,7 @@ class TokenFormatTest {
         }
         assertThat(throttle.waitMs("ann", "10.0.0.9", 5)).isPositive();
         assertThat(throttle.waitMs("ann", "10.0.0.1", 5))
-                .as("from her own desk")
+                .as("from the user's usual address")
                 .isZero();
         assertThat(throttle.waitMs("ben", "10.0.0.9", 5)).isZero();
         for (int i = 0; i < 60; i++) {

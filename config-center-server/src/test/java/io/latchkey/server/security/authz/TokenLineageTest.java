@@ -85,7 +85,7 @@ class TokenLineageTest {
         change(change -> change.endExpired(NOW_MS + 6, NEVER));
         assertThat(valid()).containsExactly("other");
         assertThat(AccessStore.read(leader.tree()).tokens())
-                .as("people see for a while why an application is refused")
+                .as("expired tokens are retained for a while to explain rejections")
                 .hasSize(4);
     }
 

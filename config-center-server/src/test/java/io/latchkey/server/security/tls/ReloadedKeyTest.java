@@ -84,7 +84,7 @@ class ReloadedKeyTest {
         TestCertificate other = TestCertificate.create(dir, "three", "ip:127.0.0.1");
         Path key = Files.writeString(dir.resolve("rsa.key"), pem);
         assertThatThrownBy(() -> ReloadingKeyManager.of(new KeyStoreSource(other.certificate(), key, null)))
-                .as("read, and found to be of another certificate")
+                .as("the key is parsed, but belongs to another certificate")
                 .hasMessageContaining("does not match");
     }
 }

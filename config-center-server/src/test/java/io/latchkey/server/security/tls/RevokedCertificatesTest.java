@@ -101,7 +101,7 @@ class RevokedCertificatesTest {
         int port = listen(tls);
         SSLContext known = client(robot);
         assertThat(namesSeenByServer(port, known))
-                .as("only his own authority can revoke him")
+                .as("only the issuing CA can revoke a certificate")
                 .isEqualTo("[robot]");
 
         Files.write(robotCrl, TestRevocations.of(robot, TOMORROW, robot));
@@ -116,13 +116,13 @@ class RevokedCertificatesTest {
         Files.writeString(robotCrl, "half of a list");
         tls.refresh();
         assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
-                .as("the old list stays")
+                .as("the previous CRL stays in use")
                 .isInstanceOf(IOException.class);
         assertThat(tls.alert()).contains("cannot load", robotCrl.toString());
         Files.write(robotCrl, TestRevocations.of(sameSubject, TOMORROW));
         tls.refresh();
         assertThatThrownBy(() -> namesSeenByServer(port, client(robot)))
-                .as("a forged one too")
+                .as("a forged CRL is also ignored")
                 .isInstanceOf(IOException.class);
     }
 

@@ -35,7 +35,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
         assertThat(other.body()).doesNotContain("17", "secret-url", "pool.max");
         assertThat(get(path.replace("orders", "unheard-of"), basic("other", PASSWORD))
                         .statusCode())
-                .as("whether it exists or not")
+                .as("regardless of whether the namespace exists")
                 .isEqualTo(403);
         assertThat(get(path, createUserWithRules("viewer", "read config:")).body())
                 .contains("17", "secret-url");
@@ -54,7 +54,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
         CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
                 () -> call(HttpMethod.GET, path, "", "Authorization", authorization, "X-Config-State", state));
         Waiting.until(
-                "it waits",
+                "the request is waiting",
                 () -> get("/api/v1/namespaces/orders/delivery", admin).body().contains("\"orders@"));
         assertThat(put(USERS + "waiting", new JsonObject().put("disabled", true), admin)
                         .statusCode())

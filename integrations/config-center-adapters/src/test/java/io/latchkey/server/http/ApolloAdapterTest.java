@@ -159,7 +159,7 @@ class ApolloAdapterTest {
                 .isEqualTo(all)
                 .isPositive();
         assertThat(only(poll("held", "application", 0)).getLong("notificationId"))
-                .as("as Node's client begins")
+                .as("the initial poll of the Node.js client")
                 .isEqualTo(all);
         long file = only(poll("held", "rules.yaml", -1)).getLong("notificationId");
         long common = only(poll("held", "public", -1)).getLong("notificationId");
@@ -170,12 +170,12 @@ class ApolloAdapterTest {
         HttpResponse<String> response = waiting.join();
         assertThat(only(response).getString("namespaceName")).isEqualTo("public");
         assertThat(response.headers().firstValue("content-length"))
-                .as("begun when all of it is known: until then, a proxy can ask another server instead")
+                .as("the response starts only when complete, so a proxy can fail over until then")
                 .isPresent();
         assertThat(only(poll("held", "application", all, "rules.yaml", file)).getString("namespaceName"))
                 .isEqualTo("application");
         assertThat(only(poll("held", "rules.yaml", Long.MAX_VALUE)).getLong("notificationId"))
-                .as("who comes from another ensemble begins anew")
+                .as("a notification ID from another cluster is reset")
                 .isLessThan(Long.MAX_VALUE);
     }
 
@@ -191,7 +191,7 @@ class ApolloAdapterTest {
     void never_modified_namespace_has_a_positive_notification_id() {
         server.namespace("untouched");
         assertThat(only(poll("untouched", "application", 0)).getLong("notificationId"))
-                .as("Node's client reads nothing before it is told")
+                .as("the Node.js client reads only after a notification")
                 .isPositive();
     }
 

@@ -66,19 +66,19 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
         assertThat(signed(PATH, PATH, "orders", secret, now).body()).contains("secret-url");
         assertThat(signed(PATH, PATH.substring("/apollo".length()), "orders", secret, now)
                         .statusCode())
-                .as("as Python's client signs")
+                .as("the signature of the Python client")
                 .isEqualTo(200);
         assertThat(signed(PATH, PATH, "orders", secret, now - 600_000).statusCode())
-                .as("recorded long ago")
+                .as("an expired timestamp")
                 .isEqualTo(401);
         assertThat(signed(PATH.replace("orders", "billing"), PATH, "orders", secret, now)
                         .statusCode())
-                .as("of another address")
+                .as("a signature for another URL")
                 .isEqualTo(401);
         String billing = PATH.replace("orders", "billing");
         assertThat(signed(billing, billing, "orders", secret, now).statusCode()).isEqualTo(401);
         assertThat(get("/api/v1/namespaces/orders/keys", "Bearer " + secret).statusCode())
-                .as("it is good for nothing else")
+                .as("the secret is not an access token")
                 .isEqualTo(401);
         assertThat(server.tree()
                         .node("/latchkey/access/tokens/" + created.getString("id"))
@@ -134,7 +134,7 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
                 .contains("application")
                 .doesNotContain("billing");
         assertThat(get(PATH, createUserWithRules("viewer", "read config:")).statusCode())
-                .as("people may look too")
+                .as("user credentials are also accepted")
                 .isEqualTo(200);
     }
 }

@@ -79,7 +79,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                 server.send(server.request(CONFIGS + "?dataId=b&group=DEFAULT_GROUP&tenant=&content=" + encoded(text))
                         .header("Authorization", admin)
                         .POST(HttpRequest.BodyPublishers.noBody()));
-        assertThat(inQuery.body()).as("as Python's client").isEqualTo("true");
+        assertThat(inQuery.body()).as("the request format of the Python client").isEqualTo("true");
         assertThat(get("/api/v1/namespaces/public/keys/b?raw", admin).body()).isEqualTo(text);
         assertThat(get("/nacos/v1/ns/instance/list?serviceName=x", admin).body())
                 .contains("service discovery");
@@ -168,7 +168,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                 .hasValue("yaml");
         form(CONFIGS, flags + "&type=json&content=a", admin);
         assertThat(get(CONFIGS + "?" + flags, admin).headers().firstValue("Config-Type"))
-                .as("nobody gets past a check by another type")
+                .as("a different type cannot bypass validation")
                 .hasValue("yaml");
         form(CONFIGS, "dataId=words&group=DEFAULT_GROUP&tenant=typed&type=text&content=a", admin);
         assertThat(HttpTestServer.json(get("/api/v1/namespaces/typed/formats", admin))
@@ -212,7 +212,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
             assertThat(HttpTestServer.json(get(path, admin))
                             .getJsonObject("data")
                             .getString("content"))
-                    .as("what the last change has replaced")
+                    .as("the previous value")
                     .isEqualTo("1");
         }
         assertThat(HttpTestServer.json(get("/nacos/v2/cs/history/configs?namespaceId=found", admin))
@@ -278,7 +278,9 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
         createUserWithRules("reader", "read orders/");
         createUserWithRules("others", "read billing/", "write billing/");
         String byName = "&username=reader&password=" + encoded(PASSWORD);
-        assertThat(server.get(path + byName).body()).as("as Node's client").isEqualTo("17");
+        assertThat(server.get(path + byName).body())
+                .as("the request format of the Node.js client")
+                .isEqualTo("17");
         assertThat(server.get(path + byName.replace("reader", "others")).statusCode())
                 .isEqualTo(403);
         assertThat(server.get(path + byName + "x").statusCode()).isEqualTo(401);
@@ -291,7 +293,7 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
                 .isEqualTo(403);
         assertThat(server.send(server.request(path + "&accessToken=" + token).DELETE())
                         .statusCode())
-                .as("who reads can't delete")
+                .as("read permission does not allow deletion")
                 .isEqualTo(403);
         assertThat(server.send(server.request(CONFIGS + "?accessToken=" + token)
                                 .header("Content-Type", "application/x-www-form-urlencoded")

@@ -195,7 +195,7 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
             publish("none-9", "1");
             assertThat(subscriber.next()).isEqualTo(END);
         }
-        Waiting.until("it is no longer among those who follow", () -> delivery().getInteger("pending") == 0);
+        Waiting.until("the client is no longer subscribed", () -> delivery().getInteger("pending") == 0);
     }
 
     @Test

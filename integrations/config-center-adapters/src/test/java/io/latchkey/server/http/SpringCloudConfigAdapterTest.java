@@ -163,7 +163,7 @@ class SpringCloudConfigAdapterTest {
         server.publish("held-prod", "x", "2");
         assertThat(properties(waiting.join())).containsEntry("x", "1");
         assertThat(issuedMs(waiting.join().getString("state")) - issuedMs(state))
-                .as("it was the change, not the end of the time")
+                .as("the change ended the poll before its timeout")
                 .isLessThan(HOLD_MS);
         JsonObject second = fetch("held/prod", STATE, state);
         assertThat(properties(second)).containsEntry("x", "2");
@@ -179,7 +179,7 @@ class SpringCloudConfigAdapterTest {
         server.publish("calm", "x", "1");
         String changed = fetch("calm/default").getString("version");
         assertThat(fetch("calm/default", STATE, changed + ".1").getString("state"))
-                .as("the first has waited since long ago")
+                .as("the hold time of this state has elapsed")
                 .startsWith(changed + ".")
                 .isNotEqualTo(changed + ".1");
         assertThat(properties(fetch("calm/default", STATE, "from another server")))
@@ -221,13 +221,13 @@ class SpringCloudConfigAdapterTest {
         String state = fetch("told/default").getString("state");
         CompletableFuture<JsonObject> waiting =
                 CompletableFuture.supplyAsync(() -> fetch("told/default", STATE, state));
-        Waiting.until("it says what it has", () -> delivery("told").getInteger("applied") == 1);
+        Waiting.until("the client confirms its version", () -> delivery("told").getInteger("applied") == 1);
         assertThat(delivery("told").getJsonArray("clients").getJsonObject(0).getString("application"))
                 .isEqualTo("told");
         server.publish("told", "x", "2");
         waiting.join();
         assertThat(delivery("told").getInteger("pending"))
-                .as("it was sent, and the client has not said yet that it has it")
+                .as("the value was sent but is not yet confirmed")
                 .isEqualTo(1);
     }
 
@@ -243,7 +243,7 @@ class SpringCloudConfigAdapterTest {
         CompletableFuture<JsonObject> waiting =
                 CompletableFuture.supplyAsync(() -> fetch(stopping, "last/default", STATE, state));
         Waiting.until(
-                "it waits",
+                "the request is waiting",
                 () -> HttpTestServer.json(stopping.get("/api/v1/namespaces/last/delivery"))
                                 .getInteger("applied")
                         == 1);

@@ -40,7 +40,7 @@ class SerialExecutorTest {
                 }
             });
         }
-        assertThat(executor).as("turns under way").hasSize(1);
+        assertThat(executor).as("scheduled tasks").hasSize(1);
         while (!executor.isEmpty()) {
             try {
                 executor.remove().run();
@@ -72,14 +72,14 @@ class SerialExecutorTest {
         bad.add(change);
         stuck.await();
         good.add(change);
-        assertThat(bad.detectStuck(10)).as("at the first look").isFalse();
+        assertThat(bad.detectStuck(10)).as("first check").isFalse();
         assertThat(good.detectStuck(10)).isFalse();
         assertThat(received.getCount()).isEqualTo(2);
-        assertThat(bad.detectStuck(10)).as("at the second look").isTrue();
+        assertThat(bad.detectStuck(10)).as("second check").isTrue();
         serial.skipCurrent();
         good.add(change);
         received.await();
-        assertThat(bad.detectStuck(10)).as("said before").isFalse();
+        assertThat(bad.detectStuck(10)).as("already reported").isFalse();
         never.countDown();
     }
 

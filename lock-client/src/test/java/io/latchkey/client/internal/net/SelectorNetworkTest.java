@@ -100,7 +100,9 @@ class SelectorNetworkTest {
             for (int i = 0; i < 10; i++) { // more than the accept backlog
                 attempts.add(connect(loopback(full.getLocalPort()), 300));
             }
-            until("some are given up", () -> attempts.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+            until(
+                    "some attempts have failed",
+                    () -> attempts.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
         }
     }
 

@@ -52,7 +52,7 @@ class ClientCertificateReloadTest {
         install("two.crt", "own.crt");
         assertThat(presentedSubject(keyManager, () -> readers.remove().run())).isEqualTo("CN=one");
         assertThat(presentedSubject(keyManager, () -> {}))
-                .as("half of the change is there")
+                .as("only one of the two files was replaced")
                 .isEqualTo("CN=one");
         install("two.key", "own.key");
         assertThat(presentedSubject(keyManager, () -> readers.remove().run())).isEqualTo("CN=one");

@@ -124,7 +124,7 @@ class DialerTest {
         assertThat(timers).isEmpty();
         dial(dialer);
         assertThat(dialled).hasSize(4);
-        assertThat(timers).as("the pause").hasSize(1);
+        assertThat(timers).as("the backoff timer").hasSize(1);
     }
 
     @Test

@@ -82,7 +82,7 @@ class ConfigSnapshotFileTest {
         Path fresh = Files.writeString(dir.resolve("config%2Forders.snapshot124.tmp"), "half");
         new ConfigSnapshotFile(dir, "/config/orders").write(List.of());
         assertThat(old).doesNotExist();
-        assertThat(fresh).as("somebody may be writing it").exists();
+        assertThat(fresh).as("another process may be writing the file").exists();
     }
 
     @Test

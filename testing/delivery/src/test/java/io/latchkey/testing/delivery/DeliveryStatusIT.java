@@ -145,8 +145,8 @@ class DeliveryStatusIT {
         for (RunningInstance instance : running.values()) {
             String expected = expectedState(instance, instance.usesNow(), Set.of(key));
             assertThat(!put.err().contains(instance.name))
-                    .as(() ->
-                            "put says: " + put + ", but " + instance.name + ": " + expected + "\n" + describeHistory())
+                    .as(() -> "put reports: " + put + ", but " + instance.name + ": " + expected + "\n"
+                            + describeHistory())
                     .isEqualTo(expected.equals("applied"));
         }
         assertThat(put.exitCode() == 0).as(put::toString).isEqualTo(put.err().isEmpty());
@@ -369,7 +369,7 @@ class DeliveryStatusIT {
         String sentence = applied + " of " + states.size() + (states.size() == 1 ? " instance" : " instances")
                 + " applied the change";
         if (!shown.sentence().equals(sentence)) {
-            mismatches.add("the page says " + shown);
+            mismatches.add("the page shows " + shown);
         }
         checkStates("the page", shown.states(), KEYS, mismatches);
     }
@@ -398,13 +398,13 @@ class DeliveryStatusIT {
             String expected = expectedState(instance, instance.usesNow(), keys);
             String state = reported.remove(instance.name);
             if ("applied".equals(state) && !expected.equals("applied")) {
-                throw new AssertionError(where + " says that " + instance.name + " has " + keys + ", but: " + expected
-                        + "\n" + states + "\n" + describeHistory());
+                throw new AssertionError(where + " reports that " + instance.name + " has " + keys + ", but: "
+                        + expected + "\n" + states + "\n" + describeHistory());
             }
             boolean unresponsive = instance.isFrozen() && ("pending".equals(state) || "offline".equals(state));
             if (!expected.equals(state) && !unresponsive) {
                 mismatches.add(
-                        where + " says of " + instance.name + " " + state + ", but: " + expected + " of " + keys);
+                        where + " reports for " + instance.name + " " + state + ", but: " + expected + " of " + keys);
             }
         }
         killed.keySet().forEach(name -> {

@@ -69,7 +69,7 @@ final class RunningInstance {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
         while (uses().isEmpty()) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
-                throw new AssertionError(name + " does not start: " + output());
+                throw new AssertionError(name + " did not start: " + output());
             }
             Thread.sleep(5);
         }
@@ -111,7 +111,7 @@ final class RunningInstance {
                 return now;
             }
             if (!process.isAlive()) {
-                throw new AssertionError(name + " has ended: " + output());
+                throw new AssertionError(name + " has exited: " + output());
             }
             Thread.sleep(2);
         }
@@ -151,7 +151,7 @@ final class RunningInstance {
                 .start()
                 .waitFor();
         if (code != 0) {
-            throw new AssertionError("kill ends with " + code);
+            throw new AssertionError("kill exited with " + code);
         }
     }
 }

@@ -166,7 +166,7 @@ class AccessCommandsIT {
     void unauthenticated_and_unauthorized_commands_fail_with_advice() throws IOException {
         assertThat(run(withServer("put", "orders/a", "1"))).startsWith("1 ").contains("latchkey login --api " + api);
         assertThat(run(withServer("members")))
-                .as("whoever may read the key here")
+                .as("a local user who can read the admin key")
                 .startsWith("0 ");
         Path token = token("viewer");
         assertThat(run(withServer("ls", "--token-file", token))).startsWith("0 ");

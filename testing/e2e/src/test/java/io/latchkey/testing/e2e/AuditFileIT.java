@@ -113,7 +113,7 @@ class AuditFileIT {
             writers.forEach(Thread::start);
             for (int kill = 1; kill <= KILLS; kill++) {
                 int target = acknowledged.get() + WRITES_BETWEEN;
-                Waiting.until("people publish", server::output, () -> acknowledged.get() >= target);
+                Waiting.until("more writes are acknowledged", server::output, () -> acknowledged.get() >= target);
                 server.kill();
                 if (kill % 2 == 0) {
                     files.add(Files.move(file, file.resolveSibling("audit.json." + kill)));
@@ -130,7 +130,8 @@ class AuditFileIT {
                     .forEach(record -> auditLog.add(0, record));
             assertThat(auditLog).hasSizeGreaterThan(KILLS * WRITES_BETWEEN);
             files.add(file);
-            Waiting.until("the last record is there", () -> lines(files).contains(auditLog.get(auditLog.size() - 1)));
+            Waiting.until(
+                    "the last record is received", () -> lines(files).contains(auditLog.get(auditLog.size() - 1)));
             assertThat(lines(files)).isEqualTo(auditLog);
         } finally {
             stopping = true;

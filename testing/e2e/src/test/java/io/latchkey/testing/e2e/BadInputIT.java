@@ -81,7 +81,7 @@ class BadInputIT {
                 continue; // the server may respond before it closes
             }
         } catch (java.net.SocketTimeoutException e) {
-            throw new AssertionError("the server keeps a connection that sent nonsense", e);
+            throw new AssertionError("the server did not close a connection that sent invalid data", e);
         } catch (IOException e) {
             return; // a reset also counts as a disconnect
         }

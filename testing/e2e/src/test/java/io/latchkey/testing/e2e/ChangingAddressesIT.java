@@ -41,7 +41,7 @@ class ChangingAddressesIT {
     private String run(String... words) throws InterruptedException {
         try (Program program = script(Map.of(), words)) {
             int exitCode = program.awaitExit();
-            assumeTrue(exitCode != NO_HOSTS, "no network namespaces can be made");
+            assumeTrue(exitCode != NO_HOSTS, "cannot create network namespaces");
             assertThat(exitCode).as(program.output()).isZero();
             return program.output();
         }
@@ -49,7 +49,7 @@ class ChangingAddressesIT {
 
     @BeforeEach
     void createNetwork() throws Exception {
-        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        assumeTrue(System.getProperty("user.name").equals("root"), "requires root");
         run("up");
     }
 

@@ -59,7 +59,7 @@ final class ClassArchive {
         try (Program run = Program.start(output, command, Map.of())) {
             run.awaitExit();
             if (!Files.exists(fresh)) {
-                throw new IllegalStateException("no archive of classes came of " + command + ":\n" + run.output());
+                throw new IllegalStateException("no class archive was created by " + command + ":\n" + run.output());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

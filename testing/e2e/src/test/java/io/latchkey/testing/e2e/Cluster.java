@@ -288,7 +288,7 @@ public final class Cluster implements AutoCloseable {
 
     void awaitServing(int serverId) {
         Waiting.until(
-                "node " + serverId + " serves",
+                "server " + serverId + " is serving",
                 program(serverId)::output,
                 () -> !mode(serverId).isEmpty() && hasHttp(serverId));
     }
@@ -303,7 +303,7 @@ public final class Cluster implements AutoCloseable {
     /** Polls until there is a leader, and returns its ID. */
     public int leader() {
         List<Integer> leaders = new ArrayList<>();
-        Waiting.until("somebody leads", () -> {
+        Waiting.until("a leader is elected", () -> {
             leaders.clear();
             serverIds()
                     .filter(serverId -> program(serverId).running())

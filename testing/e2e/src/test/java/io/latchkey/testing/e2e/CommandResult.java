@@ -21,7 +21,7 @@ record CommandResult(int exitCode, String output) {
 
     /** Runs the command in this process, for cases where another test already covers it as a process. */
     static CommandResult inProcess(List<String> arguments) {
-        StringWriter said = new StringWriter();
+        StringWriter output = new StringWriter();
         ProcessContext context = new ProcessContext(
                 Map.of(),
                 "tester",
@@ -32,9 +32,9 @@ record CommandResult(int exitCode, String output) {
         String[] words = arguments.toArray(String[]::new);
         int exitCode = LatchkeyCommand.execute(
                 LatchkeyCommand.commandLine(context, words)
-                        .setOut(new PrintWriter(said, true))
-                        .setErr(new PrintWriter(said, true)),
+                        .setOut(new PrintWriter(output, true))
+                        .setErr(new PrintWriter(output, true)),
                 words);
-        return new CommandResult(exitCode, said.toString());
+        return new CommandResult(exitCode, output.toString());
     }
 }

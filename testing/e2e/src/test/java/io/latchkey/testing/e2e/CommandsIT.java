@@ -163,7 +163,7 @@ class CommandsIT {
             assertThat(full.output()).contains("cannot write to standard output: ");
         }
         try (Program closed = shell.startInScript("{ \"$@\"; echo code=$? >&2; } | head -n 1", "watch", "unread")) {
-            Waiting.until("it hears that nobody reads any more", closed::output, () -> {
+            Waiting.until("the command detects its closed output", closed::output, () -> {
                 shell.runInProcess("put", "unread/a", "1");
                 return closed.output().contains("code=");
             });
@@ -201,7 +201,10 @@ class CommandsIT {
         try (Program watch = shell.start("locks", "it/seen", "--watch")) {
             watch.awaitOutput("'it/seen' is free");
             followHolderAndWaiter(watch);
-            Waiting.until("it sees the end", watch::output, () -> watch.output().endsWith("and no waiters\n"));
+            Waiting.until(
+                    "the watch reports the release",
+                    watch::output,
+                    () -> watch.output().endsWith("and no waiters\n"));
         }
     }
 
@@ -235,7 +238,7 @@ class CommandsIT {
             var unusedOne = one.lock("it/y").acquireAsync(AcquireOptions.waitForever());
             var unusedTwo = two.lock("it/x").acquireAsync(AcquireOptions.waitForever());
             AtomicReference<String> output = new AtomicReference<>("");
-            Waiting.until("it is told", output::get, () -> {
+            Waiting.until("the deadlock is reported", output::get, () -> {
                 output.set(shell.runInProcess("locks", "--deadlocks")
                         .output()); // the report starts with the older session, which may be either
                 return output.get().contains(" holds it/x and waits for it/y")
@@ -285,7 +288,7 @@ class CommandsIT {
                                     "7",
                                     "--yes")
                             .exitCode())
-                    .as("another token than the holder's")
+                    .as("a fencing token other than the holder's")
                     .isEqualTo(3);
             assertThat(holder.running()).isTrue();
             CommandResult forced = shell.run(
@@ -324,7 +327,7 @@ class CommandsIT {
         assertThat(shell.runInProcess("get", "it/none")).satisfies(none -> {
             assertThat(none.exitCode()).isEqualTo(3);
             assertThat(none.output())
-                    .as("a command, no address of the HTTP API")
+                    .as("the advice is a command, not an API URL")
                     .endsWith("; see latchkey ls\n");
         });
         Path output = dir.resolve("nobody");

@@ -106,7 +106,7 @@ final class CountingClient implements AutoCloseable {
         stopping = true;
         writer.join();
         if (!inFlightPermits.tryAcquire(OUTSTANDING, BOUND_SECONDS, TimeUnit.SECONDS)) {
-            throw new AssertionError(path + ": " + acknowledged + " of " + sent + " writes were answered");
+            throw new AssertionError(path + ": " + acknowledged + " of " + sent + " writes were acknowledged");
         }
         return List.of(client.exists(path, false).getVersion(), sent);
     }

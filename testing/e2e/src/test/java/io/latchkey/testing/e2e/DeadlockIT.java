@@ -67,9 +67,9 @@ class DeadlockIT {
                     bob.lock(first).acquireAsync(FAIL_ON_DEADLOCK).toCompletableFuture();
             duringDeadlock.run();
             Throwable failure = catchThrowable(() -> Waiting.get(bobWaits));
-            assertThat(failure).as("the youngest").hasCauseInstanceOf(LockUnavailableException.class);
+            assertThat(failure).as("the youngest waiter").hasCauseInstanceOf(LockUnavailableException.class);
             annLease.ensureValid();
-            assertThat(annWaits).as("one is enough").isNotDone();
+            assertThat(annWaits).as("only one wait fails").isNotDone();
             bobLease.close();
             Waiting.get(annWaits).close();
             return failure.getCause().getMessage();
@@ -78,7 +78,7 @@ class DeadlockIT {
 
     private void awaitWaiting(String lock) {
         Waiting.until(
-                "somebody waits for " + lock, () -> ann.lock(lock).inspect().size() == 2);
+                "a waiter is queued for " + lock, () -> ann.lock(lock).inspect().size() == 2);
     }
 
     private List<String> reasons() throws Exception {
@@ -109,12 +109,12 @@ class DeadlockIT {
         int leader = cluster.leader();
         int before = deadlocksDetectedBy(leader);
         waitForEachOther("seen", () -> {
-            Waiting.until("the leader sees it", () -> deadlocksDetectedBy(leader) > before);
+            Waiting.until("the leader detects the deadlock", () -> deadlocksDetectedBy(leader) > before);
             cluster.kill(IntStream.of(leader));
         });
         assertThat(reasons())
                 .filteredOn(reason -> !others.contains(reason))
-                .as("one for each")
+                .as("one reason per deadlock")
                 .hasSize(3);
     }
 }

@@ -35,13 +35,13 @@ class DebianPackageIT {
     void package_installs_serves_restores_upgrades_and_purges_cleanly() throws Exception {
         assumeTrue(
                 System.getProperty("user.name").equals("root") && Files.exists(Path.of("/var/lib/dpkg/status")),
-                "needs root on Debian");
+                "requires root on Debian");
         Path copy = Files.createDirectory(dir.resolve("copy"));
         List<String> command = List.of(
                 "unshare", "--mount", "sh", SCRIPT.toString(), debianPackage().toString(), copy.toString());
         try (Program script = Program.start(dir.resolve("output"), command, Map.of())) {
             int exitCode = script.awaitExit();
-            assumeTrue(exitCode != NO_COPY, "no copy of this machine can be made");
+            assumeTrue(exitCode != NO_COPY, "cannot create an isolated copy of the file system");
             assertThat(exitCode).as(script.output()).isZero();
             assertThat(script.output().lines())
                     .contains(

@@ -99,7 +99,7 @@ class DevIT {
             try (ZooKeeper one = StockClients.connect(server());
                     ZooKeeper three = StockClients.connect("127.0.0.1:" + (clientPort + 2))) {
                 one.create("/shared", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                Waiting.until("the third node shows it", () -> three.exists("/shared", false) != null);
+                Waiting.until("the third server has the znode", () -> three.exists("/shared", false) != null);
             }
             dev.interrupt();
             dev.awaitExit();

@@ -40,8 +40,7 @@ public final class FailureOutputExtension
     private static synchronized void print() {
         for (Program program : programs()) {
             List<String> lines = program.lastOutput().lines().toList();
-            System.out.println(
-                    "---- " + program + (program.running() ? " runs" : " has ended") + ", and said at last:");
+            System.out.println("---- " + program + (program.running() ? " runs" : " has ended") + ", last output:");
             lines.subList(Math.max(0, lines.size() - LINES_MAX), lines.size()).forEach(System.out::println);
         }
     }

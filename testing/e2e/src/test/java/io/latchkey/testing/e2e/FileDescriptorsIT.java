@@ -64,7 +64,7 @@ class FileDescriptorsIT {
             server.awaitOutput("is accepting clients");
             try (ZooKeeper client = StockClients.connect("127.0.0.1:" + clientPort)) {
                 openConnections(sockets);
-                Waiting.until("whoever asks is told", server::output, () -> {
+                Waiting.until("the health endpoint reports the shortage", server::output, () -> {
                     assertThat(server.running()).isTrue();
                     client.create("/one", new byte[100_000], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
                     return health().contains("of " + LIMIT + " file descriptors are in use");

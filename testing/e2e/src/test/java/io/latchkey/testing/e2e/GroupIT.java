@@ -94,7 +94,7 @@ class GroupIT {
 
     private void awaitEvent(String event) {
         Waiting.until(
-                "all tell " + event,
+                "all watchers report " + event,
                 () -> watchers.toString(),
                 () -> watchers.stream().allMatch(one -> one.log().events().contains(event)));
     }
@@ -109,7 +109,7 @@ class GroupIT {
         Program successor = member("ben", TolerantClients.SESSION);
         awaitEvent("-" + id(killed));
         assertThat(Duration.ofNanos(System.nanoTime() - from))
-                .as("its last sign of life was up to a third of its time ago")
+                .as("the last heartbeat was up to a third of the session timeout earlier")
                 .isGreaterThan(SESSION.dividedBy(2));
         awaitEvent("+" + id(successor));
         for (Watcher one : watchers) {

@@ -81,7 +81,7 @@ class HttpLocksIT {
         CompletableFuture<HttpResponse<String>> waiting =
                 send(third, "POST", "locks/acquire/shared", leaseBody(next).put("waitMs", WAIT_MS));
         Waiting.until(
-                "the other waits",
+                "the other lease is waiting",
                 () -> expect(200, third, "GET", "leases/" + next, new JsonObject())
                                 .getJsonArray("locks")
                                 .size()
@@ -91,7 +91,7 @@ class HttpLocksIT {
         retryUntilOk(second, "PUT", "leases/" + lease + "/keep-alive", new JsonObject());
         assertThat(retryUntilOk(second, "POST", "locks/acquire/shared", acquireBody)
                         .getString("token"))
-                .as("the attempt again")
+                .as("a retry of the same attempt")
                 .isEqualTo(hold.getString("token"));
         assertThat(waiting).isNotDone();
         JsonObject release = leaseBody(lease).put("token", hold.getString("token"));

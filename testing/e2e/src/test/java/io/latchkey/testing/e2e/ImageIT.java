@@ -32,7 +32,7 @@ class ImageIT {
     void image_serves_with_a_read_only_root_and_a_data_volume() throws Exception {
         assumeTrue(
                 System.getProperty("user.name").equals("root") && Files.isExecutable(Path.of("/usr/bin/unshare")),
-                "needs root on Linux");
+                "requires root on Linux");
         int port = Ports.free();
         Map<String, String> environment = Map.of(
                 "JAVA_HOME",
@@ -52,10 +52,12 @@ class ImageIT {
                 Files.createDirectory(dir.resolve("copy")).toString());
         try (Program server = Program.start(dir.resolve("output"), command, environment)) {
             Waiting.until(
-                    "it serves or ends",
+                    "the server is serving or has exited",
                     server::output,
                     () -> server.output().contains("is accepting clients") || !server.running());
-            assumeTrue(server.running() || server.awaitExit() != NO_COPY, "no copy of this machine can be made");
+            assumeTrue(
+                    server.running() || server.awaitExit() != NO_COPY,
+                    "cannot create an isolated copy of the file system");
             server.awaitOutput("data in /var/lib/latchkey/data");
             try (ZooKeeper client = StockClients.connect("127.0.0.1:" + port)) {
                 client.create("/written", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);

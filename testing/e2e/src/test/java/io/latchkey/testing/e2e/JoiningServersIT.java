@@ -48,7 +48,7 @@ class JoiningServersIT {
             int leader = cluster.leader();
             cluster.kill(cluster.serverIds().filter(server -> server != leader));
             Waiting.until(
-                    "two that are left of four do not serve",
+                    "the remaining two of four servers stop serving",
                     () -> cluster.mode(observer).isEmpty());
             cluster.startMissing();
             cluster.awaitServing(observer);

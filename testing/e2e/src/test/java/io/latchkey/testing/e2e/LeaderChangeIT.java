@@ -54,7 +54,7 @@ class LeaderChangeIT {
                 .mapToInt(client -> client.acknowledged() + writesPerStep())
                 .toArray();
         Waiting.until(
-                "more writes of each client",
+                "each client completes more writes",
                 this::violations,
                 () -> IntStream.range(0, targets.length)
                         .allMatch(i -> clients.get(i).acknowledged() >= targets[i]));
@@ -104,7 +104,7 @@ class LeaderChangeIT {
             }
             Map<String, String> acknowledged = load.stop();
             System.out.printf(
-                    "leadership handed over 3 times under load: %d writes acknowledged, longest gap %d ms%n",
+                    "leadership transferred 3 times under load: %d writes acknowledged, longest gap %d ms%n",
                     acknowledged.size(), load.longestGapMillis());
             assertThat(load.unanswered()).isZero();
             WriteLoad.assertAllPresent(acknowledged, StockClients.tree(cluster.server(1)));

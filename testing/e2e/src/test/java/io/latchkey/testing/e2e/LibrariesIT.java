@@ -156,7 +156,8 @@ class LibrariesIT {
             sendToAll("lock");
             for (Language language : Language.values()) {
                 Waiting.until(
-                        "it waits", () -> java.lock(language.name()).inspect().size() == 2);
+                        "the request is waiting",
+                        () -> java.lock(language.name()).inspect().size() == 2);
             }
             cluster.program(firstServer).kill();
             for (Language language : Language.values()) {

@@ -118,7 +118,7 @@ class LockCommandsIT {
             List<ProcessHandle> all = Stream.concat(Stream.of(ignoresSigterm), ignoresSigterm.descendants())
                     .toList();
             holder.kill();
-            Waiting.until("all it has started ends", () -> all.stream().noneMatch(ProcessHandle::isAlive));
+            Waiting.until("all child processes exit", () -> all.stream().noneMatch(ProcessHandle::isAlive));
         }
     }
 
@@ -140,7 +140,7 @@ class LockCommandsIT {
             holder.awaitOutput("held");
             try (Program waiter = shell.start("lock", "it/out", "--", "true")) {
                 Waiting.until(
-                        "it waits",
+                        "the request is waiting",
                         waiter::output,
                         () -> children("/locks/it/out").size() == 2);
                 StockClients.remove(cluster.server(1), "/locks/it/out/" + last(children("/locks/it/out")));
@@ -182,14 +182,14 @@ class LockCommandsIT {
                 firstEpoch = epoch(first);
                 observer.awaitOutput(" leads it/boss, epoch " + firstEpoch);
                 try (Program second = shell.start("elect", "it/boss", "--", "sh", "-c", "echo epoch=$LATCHKEY_EPOCH")) {
-                    Waiting.until("the second is a candidate", second::output, () -> candidates("boss") == 2);
+                    Waiting.until("the second process is a candidate", second::output, () -> candidates("boss") == 2);
                     first.terminate();
                     assertThat(second.awaitExit()).isZero();
                     assertThat(epoch(second)).isGreaterThan(firstEpoch);
                 }
                 first.awaitExit();
                 assertThat(candidates("boss"))
-                        .as("nobody waits for a session to end")
+                        .as("the entry is removed without waiting for session expiry")
                         .isZero();
             }
             observer.interrupt();
@@ -203,7 +203,7 @@ class LockCommandsIT {
                 shell.start("elect", "it/queue", "--", "sh", "-c", "echo leading; " + Shell.RUN_UNTIL_KILLED)) {
             leader.awaitOutput("leading");
             try (Program waiter = shell.start("elect", "it/queue", "--rejoin", "--", "true")) {
-                Waiting.until("it is a candidate", waiter::output, () -> candidates("queue") == 2);
+                Waiting.until("the process is a candidate", waiter::output, () -> candidates("queue") == 2);
                 waiter.terminate();
                 waiter.awaitExit();
                 assertThat(candidates("queue")).isEqualTo(1);
@@ -218,12 +218,15 @@ class LockCommandsIT {
                 Program again = shell.start(
                         "elect", "it/again", "--rejoin", "--", "sh", "-c", "echo term; " + Shell.RUN_UNTIL_KILLED)) {
             again.awaitOutput("term");
-            Waiting.until("it leads", once::output, () -> candidates("once") == 1);
+            Waiting.until("the candidate leads", once::output, () -> candidates("once") == 1);
             StockClients.remove(cluster.server(1), candidate("once"));
             StockClients.remove(cluster.server(1), candidate("again"));
             assertThat(once.awaitExit()).isEqualTo(7);
             assertThat(once.output()).contains("it/once (ENTRY_REMOVED)");
-            Waiting.until("it leads again", again::output, () -> again.output().split("term\n", -1).length == 3);
+            Waiting.until(
+                    "the candidate leads again",
+                    again::output,
+                    () -> again.output().split("term\n", -1).length == 3);
         }
     }
 
@@ -239,7 +242,7 @@ class LockCommandsIT {
                 }
                 int terms = term;
                 Waiting.until(
-                        "its end is told",
+                        "the end of the term is reported",
                         observer::output,
                         () -> observer.output().split("has no leader", -1).length == terms + 2);
             }

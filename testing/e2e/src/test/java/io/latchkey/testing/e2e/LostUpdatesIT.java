@@ -159,10 +159,10 @@ class LostUpdatesIT {
         }
         assertThat(anna.output()).contains("added " + Place.BARE + " anna", "added " + Place.LOOSE + " anna");
         assertThat(text("staged", Place.BARE))
-                .as("Ben's was acknowledged and is lost, by a write behind his")
+                .as("Ben's acknowledged write is overwritten by a later write")
                 .containsExactly("anna");
         assertThat(text("staged", Place.LOOSE))
-                .as("Anna's was acknowledged and is lost, since Ben's reading has told nobody that he holds the lock")
+                .as("Anna's acknowledged write is lost, because Ben's read did not record the fencing token")
                 .containsExactly("ben");
     }
 
@@ -224,7 +224,7 @@ class LostUpdatesIT {
             check(test, place);
             String lock = "/locks/" + place.in(test);
             Waiting.until(
-                    "nobody is left in " + lock,
+                    "no entry remains in " + lock,
                     () -> StockClients.children(cluster.servers(), lock).isEmpty());
         }
     }
@@ -234,7 +234,7 @@ class LostUpdatesIT {
      */
     private static void awaitMore(Program adder, int more) {
         String before = adder.output();
-        Waiting.until("it adds more", adder::output, () -> {
+        Waiting.until("the process adds more words", adder::output, () -> {
             String output = adder.output();
             return Arrays.stream(Place.values())
                     .filter(place -> place != Place.ROW)
@@ -263,9 +263,9 @@ class LostUpdatesIT {
         assertThat(IncrementingClient.words(output, "failed", place)).isEmpty();
         assertThat(text).as("words of %s", place).doesNotHaveDuplicates().isSubsetOf(started);
         if (SAFE.contains(place)) {
-            assertThat(lost).as("acknowledged and lost, %s", place).isEmpty();
+            assertThat(lost).as("acknowledged but lost, %s", place).isEmpty();
             rejected.retainAll(text);
-            assertThat(rejected).as("refused and written, %s", place).isEmpty();
+            assertThat(rejected).as("rejected but written, %s", place).isEmpty();
         }
     }
 }

@@ -305,7 +305,7 @@ class MixedLockTypesIT {
         int[] target =
                 runners.stream().mapToInt(r -> r.held.get() + holdsPerStep()).toArray();
         Waiting.until(
-                "each has held more",
+                "each client acquires more locks",
                 this::summary,
                 () -> IntStream.range(0, target.length)
                         .allMatch(i -> runners.get(i).held.get() >= target[i]));
@@ -336,13 +336,15 @@ class MixedLockTypesIT {
         }
         System.out.println("a leader and a follower killed:\n" + summary());
         assertThat(pages.overlapping())
-                .as("readers beside a writer, or two writers")
+                .as("a writer overlaps with a reader or another writer")
                 .isEmpty();
         assertThat(pages.withStaleToken()).isEmpty();
         assertThat(both.count()).isPositive();
-        assertThat(both.overlapping()).as("who held both locks at once").isEmpty();
+        assertThat(both.overlapping())
+                .as("overlapping holders of the multi-lock")
+                .isEmpty();
         assertThat(both.withStaleToken()).isEmpty();
-        assertThat(permits.overlapping()).as("permits that were held at once").isEmpty();
+        assertThat(permits.overlapping()).as("overlapping permits").isEmpty();
         assertNothingIsLeft();
     }
 
@@ -351,7 +353,7 @@ class MixedLockTypesIT {
         curators.forEach(CuratorFramework::close);
         for (String queue : List.of("pages", "ink", "paper", "pool/locks", "pool/leases")) {
             Waiting.until(
-                    "nobody is left in " + queue,
+                    "no entry remains in " + queue,
                     () -> StockClients.children(cluster.servers(), "/locks/" + queue)
                             .isEmpty());
         }

@@ -153,7 +153,7 @@ class MixedLocksIT {
         int[] targets =
                 runners.stream().mapToInt(r -> r.turns.get() + turnsPerStep()).toArray();
         Waiting.until(
-                "more turns of each client",
+                "each client acquires the lock again",
                 this::summary,
                 () -> IntStream.range(0, targets.length)
                         .allMatch(i -> runners.get(i).turns.get() >= targets[i]));
@@ -183,9 +183,7 @@ class MixedLocksIT {
         cluster.awaitServing(leader);
         awaitMore();
         assertThat(overlaps).as(summary()).hasValue(0);
-        assertThat(tokenRegressions)
-                .as("tokens that are not above the one before")
-                .hasValue(0);
+        assertThat(tokenRegressions).as("fencing tokens that did not increase").hasValue(0);
         System.out.println("one lock, leader killed and restarted:\n" + summary());
     }
 
@@ -205,7 +203,8 @@ class MixedLocksIT {
             thread.start();
             threads.add(thread);
             int queued = i + 2;
-            Waiting.until("the next is in the queue", () -> first.lock.inspect().size() == queued);
+            Waiting.until(
+                    "the next waiter is queued", () -> first.lock.inspect().size() == queued);
         }
         cluster.kill(IntStream.of(cluster.leader()));
         holder.close();
@@ -224,7 +223,7 @@ class MixedLocksIT {
         for (int server : cluster.serverIds().toArray()) {
             int expected = server == leader ? runners.size() : 0;
             // the previous test's sessions may take a moment to close
-            Waiting.until(expected + " sessions on node " + server, () -> sessions(server) == expected);
+            Waiting.until(expected + " sessions on server " + server, () -> sessions(server) == expected);
         }
         runners.forEach(Thread::start);
         awaitMore();

@@ -24,7 +24,7 @@ final class ObservingClient implements AutoCloseable {
 
     ObservingClient(String server, String held) throws Exception {
         client = new ZooKeeper(server, SESSION_MILLIS, event -> states.add(event.getState()));
-        Waiting.until("a spectator is connected", () -> states.contains(KeeperState.SyncConnected));
+        Waiting.until("the observing client is connected", () -> states.contains(KeeperState.SyncConnected));
         this.held = held;
         client.create(held, null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         client.addWatch("/", this::onEvent, AddWatchMode.PERSISTENT_RECURSIVE);

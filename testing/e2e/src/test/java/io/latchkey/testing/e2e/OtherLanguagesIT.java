@@ -60,7 +60,8 @@ class OtherLanguagesIT {
                 LockLease java = client.lock(lock).acquire();
                 Program first = language.start(dir, "worker", worker, cluster.api(1));
                 Program second = language.start(dir, "example", example)) {
-            Waiting.until("they wait", () -> client.lock(lock).inspect().size() == 3);
+            Waiting.until(
+                    "the waiters are queued", () -> client.lock(lock).inspect().size() == 3);
             assertThat(first.output() + second.output()).doesNotContain("page");
             java.close();
             for (Program each : List.of(first, second)) {
@@ -196,7 +197,7 @@ class OtherLanguagesIT {
 
     private static void awaitValues(List<Program> subscribers, Map<String, String> expected) {
         for (Program subscriber : subscribers) {
-            Waiting.until("it has " + expected, subscriber::output, () -> {
+            Waiting.until("the subscriber has " + expected, subscriber::output, () -> {
                 List<Map<String, String>> all = values(subscriber);
                 return all.get(all.size() - 1).equals(expected);
             });

@@ -158,10 +158,10 @@ final class Program implements AutoCloseable {
 
     /** Waits until the output contains the text. */
     void awaitOutput(String text) {
-        Waiting.until("it says '" + text + "'", this::output, () -> output().contains(text) || !running());
+        Waiting.until("the process prints '" + text + "'", this::output, () -> output().contains(text) || !running());
         if (!output().contains(text)) {
             throw new AssertionError(
-                    "ended with " + process.exitValue() + " before it said '" + text + "':\n" + output());
+                    "exited with " + process.exitValue() + " before printing '" + text + "':\n" + output());
         }
     }
 
@@ -173,7 +173,7 @@ final class Program implements AutoCloseable {
     /** Waits with a longer timeout, for example for a build. */
     int awaitExit(Duration timeout) throws InterruptedException {
         if (!process.waitFor(timeout.toSeconds(), TimeUnit.SECONDS)) {
-            throw new AssertionError("still running; it said:\n" + output());
+            throw new AssertionError("still running; output:\n" + output());
         }
         return process.exitValue();
     }

@@ -75,7 +75,7 @@ class PublishedClientIT {
         Matcher install = Pattern.compile("(?m)^mvn (.* )install$").matcher(page);
         Matcher deploy = Pattern.compile("`(deploy -D\\S+=)ID(::\\S*)URL`").matcher(page);
         assertThat(install.find() && deploy.find())
-                .as("the page tells how to install the client, and how to deploy it")
+                .as("the page has commands to install and to deploy the client")
                 .isTrue();
         String to = deploy.group(1) + "deployed" + deploy.group(2)
                 + dir.resolve("deployed").toUri();

@@ -104,7 +104,7 @@ final class Publisher implements AutoCloseable {
     void awaitMore(int numbers) {
         int target = published + numbers;
         Waiting.until(
-                numbers + " more are published",
+                numbers + " more values are published",
                 () -> String.valueOf(failure.get()),
                 () -> published >= target || failure.get() != null);
         check();

@@ -50,7 +50,7 @@ final class RepeatingTask implements AutoCloseable {
         thread.join();
         Throwable thrown = failure.get();
         if (thrown != null) {
-            throw new AssertionError(thread.getName() + " failed after " + turns + " turns", thrown);
+            throw new AssertionError(thread.getName() + " failed after " + turns + " iterations", thrown);
         }
         return turns();
     }

@@ -58,7 +58,7 @@ class SamplesIT {
         LockLease first = door.acquire();
         try (Program sample = sample("lock", "lock", "--seconds", "1")) {
             sample.awaitOutput("acquiring lock");
-            Waiting.until("it waits", () -> door.inspect().size() == 2);
+            Waiting.until("the request is waiting", () -> door.inspect().size() == 2);
             assertThat(sample.output()).doesNotContain("lock acquired");
             first.close();
             sample.awaitOutput("lock acquired. Fencing token: 0x");
@@ -93,7 +93,7 @@ class SamplesIT {
 
     private static void awaitQueued(String lock, int size) {
         Waiting.until(
-                size + " are in the queue",
+                size + " entries are queued",
                 () -> client.readWriteLock(lock).writeLock().inspect().size() == size);
     }
 

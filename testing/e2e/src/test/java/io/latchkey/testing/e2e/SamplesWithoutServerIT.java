@@ -60,11 +60,11 @@ class SamplesWithoutServerIT {
         cluster.start(1);
         member.awaitOutput("state: JOINED");
         Waiting.until(
-                "it draws again",
+                "the counter sample resumes",
                 counter::output,
                 () -> linesStartingWith(counter, "my number: ").size() > drawn);
         Waiting.until(
-                "it works again",
+                "the worker sample resumes",
                 worker::output,
                 () -> linesStartingWith(worker, "step ").size() > worked);
         assertThat(linesStartingWith(counter, "my number: ")).doesNotHaveDuplicates();

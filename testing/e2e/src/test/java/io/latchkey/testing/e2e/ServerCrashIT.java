@@ -132,7 +132,7 @@ class ServerCrashIT {
             String server = cluster.server(serverId);
             // znodes left by other tests may be deleted between the two reads
             Waiting.until(
-                    "node " + serverId + " has the tree of node 1",
+                    "server " + serverId + " has the same tree as server 1",
                     () -> StockClients.tree(server).equals(StockClients.tree(cluster.server(1))));
         }
     }

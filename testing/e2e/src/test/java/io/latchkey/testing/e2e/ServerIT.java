@@ -95,7 +95,7 @@ class ServerIT {
             assertThat(cluster.program(1).output()).contains("autopurge.purgeInterval");
             try (ZooKeeper client = StockClients.connect(cluster.server(2))) {
                 assertThat(new String(client.getConfig(false, null), StandardCharsets.UTF_8).lines())
-                        .as("Curator takes its servers from there")
+                        .as("Curator reads its server list from this znode")
                         .contains(line(cluster, 1, electionPorts), line(cluster, 3, electionPorts));
             }
         }

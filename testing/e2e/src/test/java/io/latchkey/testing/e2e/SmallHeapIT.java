@@ -61,7 +61,7 @@ class SmallHeapIT {
         assertRunning(description + ", after a start", cluster);
         for (int server = 1; server <= cluster.size(); server++) {
             assertThat(HeapLoad.read(cluster.server(server), before.keySet()))
-                    .as(description + ", on node " + server)
+                    .as(description + ", on server " + server)
                     .isEqualTo(before);
         }
         assertRunning(description + ", after it was read", cluster);

@@ -38,7 +38,7 @@ public final class StockClients {
         });
         if (!connected.await(CONNECT_SECONDS, TimeUnit.SECONDS)) {
             client.close();
-            throw new AssertionError("the stock client finds no server at " + servers);
+            throw new AssertionError("the stock client cannot connect to " + servers);
         }
         return client;
     }
@@ -54,7 +54,7 @@ public final class StockClients {
         admin.addAuthInfo("digest", "super:secret".getBytes(StandardCharsets.UTF_8));
         if (!connected.await(CONNECT_SECONDS, TimeUnit.SECONDS)) {
             admin.close();
-            throw new AssertionError("the stock client finds no server at " + servers);
+            throw new AssertionError("the stock client cannot connect to " + servers);
         }
         return admin;
     }

@@ -164,7 +164,7 @@ class StockClientsIT {
             one.setData().forPath("/curator/cached/a", bytes("2"));
             one.delete().forPath("/curator/cached/b");
             Waiting.until(
-                    "the cache shows it",
+                    "the cache has the new value",
                     () -> String.valueOf(seen),
                     () -> "2".equals(seen.get("/curator/cached/a")) && !seen.containsKey("/curator/cached/b"));
         }

@@ -64,7 +64,7 @@ class SubscribersIT {
     private void awaitDelivery(int applied, int refused) {
         Map<Integer, JsonObject> last = new TreeMap<>();
         Waiting.until(
-                "each server knows that " + applied + " have the last change, and " + refused + " refuse it",
+                "each server reports that " + applied + " have the last change, and " + refused + " reject it",
                 last::toString,
                 () -> cluster.serverIds().allMatch(node -> {
                     JsonObject report = report(node);
@@ -118,7 +118,7 @@ class SubscribersIT {
             long stoppedNanos = System.nanoTime();
             Map<String, String> values = Publisher.after(last);
             Waiting.until(
-                    "all have number " + last,
+                    "all subscribers have number " + last,
                     () -> violations().toString(),
                     () -> subscribers.stream()
                             .allMatch(subscriber -> subscriber.view().snapshot().equals(values)));
@@ -146,7 +146,7 @@ class SubscribersIT {
                 dir.resolve("sync.out"),
                 List.of("sync", NAMESPACE, dir.resolve("files").toString(), "--api", cluster.apis())));
         Waiting.until(
-                "they are instances",
+                "the processes are registered as instances",
                 () -> programs.stream().allMatch(program -> instance(1, program).isPresent()));
     }
 

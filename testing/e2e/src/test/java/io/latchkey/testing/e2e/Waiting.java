@@ -44,6 +44,6 @@ public final class Waiting {
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(STEP_MILLIS));
         }
-        throw new AssertionError("never happened: " + what + "\n" + details.get(), last);
+        throw new AssertionError("timed out waiting until: " + what + "\n" + details.get(), last);
     }
 }

@@ -258,7 +258,7 @@ class ZxidRolloverIT {
 
     private void awaitEpochs(int epochs, List<RepeatingTask> repeating, int turns) {
         Waiting.until(
-                epochs + " epochs and " + turns + " turns of each",
+                epochs + " epochs and " + turns + " iterations of each task",
                 () -> repeating.stream()
                         .map(RepeatingTask::describeFailure)
                         .toList()
@@ -287,7 +287,7 @@ class ZxidRolloverIT {
     private static void assertEventsInOrder(EventReader reader, List<Long> published) throws IOException {
         long last = published.get(published.size() - 1);
         Waiting.until(
-                "the last version is told",
+                "the last version is delivered",
                 () -> reader.events().toString(),
                 () -> reader.events().get(reader.events().size() - 1).id().equals(Long.toString(last)));
         List<Long> versions = new ArrayList<>();
@@ -308,7 +308,7 @@ class ZxidRolloverIT {
         for (ObservingClient observer : observers) {
             for (CountingClient client : counting) {
                 Waiting.until(
-                        "all of " + client.path() + " is seen",
+                        "every change of " + client.path() + " is observed",
                         () -> observer.changes(client.path()).size()
                                 >= client.zxids().size());
                 assertThat(observer.changes(client.path())).isEqualTo(client.zxids());
@@ -337,7 +337,7 @@ class ZxidRolloverIT {
     @Test
     void status_and_inspect_show_rolled_over_zxids_and_a_restart_continues_them() throws Exception {
         countOnAll("restarted");
-        Waiting.until("some epochs are full", () -> epochsSeen() >= 4);
+        Waiting.until("several epochs are exhausted", () -> epochsSeen() >= 4);
         assertEveryWriteDoneOnce();
         for (CountingClient client : counting) {
             client.close();
@@ -372,7 +372,7 @@ class ZxidRolloverIT {
         }
         try (CountingClient afterRestart = new CountingClient(cluster.server(1), "/again")) {
             Waiting.until(
-                    "more epochs are full",
+                    "more epochs are exhausted",
                     () -> afterRestart.violations().toString(),
                     () -> afterRestart.acknowledged() > 1_000);
             afterRestart.stop();

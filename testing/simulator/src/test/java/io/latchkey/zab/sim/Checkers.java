@@ -146,7 +146,7 @@ final class Checkers {
                 isDurableOnQuorum(config, p.zxid())
                         || isDurableOnQuorum(node.zab().quorum(), p.zxid()),
                 "CommittedIsNeverLost",
-                () -> text(p.zxid()) + " committed, and no quorum of disks has it: " + sim.nodes());
+                () -> text(p.zxid()) + " was committed, but is not durable on a quorum: " + sim.nodes());
     }
 
     private boolean isDurableOnQuorum(QuorumConfig quorum, long zxid) {
@@ -178,7 +178,7 @@ final class Checkers {
         verdict.that(
                 node.disk().last() >= acked[node.index()],
                 "AckedIsDurable",
-                () -> node.id() + " starts with " + text(node.disk().last()) + ", and had acknowledged "
+                () -> node.id() + " starts with " + text(node.disk().last()) + ", but had acknowledged "
                         + text(acked[node.index()]));
         detector.onStart(node);
         deliveries.onRecover(node.index(), tree.zxid(), tree.digest());
@@ -193,7 +193,7 @@ final class Checkers {
         verdict.that(
                 node.disk().last() >= historyEnd,
                 "HistoryBeforeEpoch",
-                () -> node.id() + " has its epochs on disk, and its history only up to "
+                () -> node.id() + " has its epochs on disk, but its history only up to "
                         + text(node.disk().last()));
     }
 
@@ -223,13 +223,13 @@ final class Checkers {
             verdict.that(
                     epochOnly || disk.last() >= ack.zxid(),
                     "AckedIsDurable",
-                    () -> node.id() + " acks " + text(ack.zxid()) + ", and has " + text(disk.last()) + " on disk");
+                    () -> node.id() + " acks " + text(ack.zxid()) + ", but has " + text(disk.last()) + " on disk");
         } else if (m instanceof Message.CommitIfDurable commit) { // the follower counts this as the leader's ack
             acked[node.index()] = Math.max(acked[node.index()], commit.zxid());
             verdict.that(
                     disk.last() >= commit.zxid(),
                     "AckedIsDurable",
-                    () -> node.id() + " tells that it has " + text(commit.zxid()) + ", and has " + text(disk.last()));
+                    () -> node.id() + " reports that it has " + text(commit.zxid()) + ", but has " + text(disk.last()));
         } else if (m instanceof Message.AckEpoch ack) {
             checkPromise(node, to, ack);
         }
@@ -237,7 +237,8 @@ final class Checkers {
 
     private void checkPromise(SimNode node, int to, Message.AckEpoch ack) {
         Long epoch = offeredEpochs.get(node.index()).get(ack.followerSession());
-        verdict.that(epoch != null, "PromisedOnce", () -> node.id() + " promises what nobody asked for: " + ack);
+        verdict.that(
+                epoch != null, "PromisedOnce", () -> node.id() + " promises an epoch that was not proposed: " + ack);
         if (ack.promised()) {
             epochHistory.onPromise(node.id(), disks[node.index()], epoch, to);
         }
@@ -295,7 +296,10 @@ final class Checkers {
     void onDrained(SimNode node) {
         Zab zab = node.zab();
         History history = zab.history();
-        verdict.that(history.committed() == node.tree().zxid(), "PrefixConsistency", "the tree is what is committed");
+        verdict.that(
+                history.committed() == node.tree().zxid(),
+                "PrefixConsistency",
+                "the tree differs from the committed history");
         if (prefixDue[node.index()]) {
             prefixDue[node.index()] = false;
             deliveries.checkPrefix(node.index(), committed(history));
@@ -304,7 +308,7 @@ final class Checkers {
         verdict.that(
                 history.floor() <= history.committed() && history.committed() <= history.last(),
                 "HistoryOrdered",
-                () -> "floor, committed, last of " + node);
+                () -> "floor, committed and last are out of order on " + node);
         checkDisk(node);
     }
 
@@ -314,7 +318,7 @@ final class Checkers {
         verdict.that(
                 disk.acceptedEpoch() >= before[0] && disk.currentEpoch() >= before[1],
                 "EpochsOrdered",
-                "epochs went back");
+                "an epoch decreased");
         verdict.that(
                 disk.acceptedEpoch() >= Zxid.epoch(disk.last()),
                 "EpochsOrdered",
@@ -335,15 +339,15 @@ final class Checkers {
 
     /** Checks at the end, without faults, that every member has every transaction. */
     void onEnd() {
-        verdict.that(!config.isJoint(), "Liveness", () -> "a change of membership does not end: " + config);
+        verdict.that(!config.isJoint(), "Liveness", () -> "a membership change did not complete: " + config);
         for (Member m : config.members()) {
             verdict.that(
                     !m.isVoter() || sim.node(m.id()).disk().label() == m.disk(),
                     "Liveness",
-                    () -> m.id() + " has a fresh disk, and is not readmitted to " + config);
+                    () -> m.id() + " has an empty disk and was not readmitted to " + config);
         }
         for (SimNode node : members().toList()) {
-            verdict.that(node.isServing(), "Liveness", () -> node + " does not serve");
+            verdict.that(node.isServing(), "Liveness", () -> node + " is not serving");
             deliveries.checkPrefix(node.index(), committed(node.zab().history()));
             verdict.that(
                     deliveries.position(node.index()) == deliveries.size(),

@@ -73,7 +73,7 @@ final class ClientHistory {
             verdict.that(
                     request != null,
                     "Integrity",
-                    () -> "request " + txn.originNumber() + " committed twice or never asked");
+                    () -> "request " + txn.originNumber() + " was committed twice or never requested");
             submission = request.submission();
             if (submission.sessionId() != 0 && !isOutOfSession(txn.txn())) {
                 Long last = lastSeq.put(submission.sessionId(), request.seq());
@@ -119,13 +119,13 @@ final class ClientHistory {
             return Submission.ofServer(new Request.ExpireSession(close.id()));
         }
         if (txn instanceof Txn.Delete delete) {
-            verdict.that(model.mayTidyUp(delete.path()), "Integrity", () -> "nobody asked for " + txn);
+            verdict.that(model.mayTidyUp(delete.path()), "Integrity", () -> "no client requested " + txn);
             return Submission.ofServer(new Request.Delete(delete.path(), Request.ANY_VERSION));
         }
         if (txn instanceof Txn.Failed || txn instanceof Txn.Noop) { // A leadership transfer is a no-op.
             return Submission.ofServer(new Request.Sync());
         }
-        throw new SimFailure("Integrity", "nobody asked for " + txn);
+        throw new SimFailure("Integrity", "no client requested " + txn);
     }
 
     private void checkClose(Txn txn) {
@@ -134,7 +134,7 @@ final class ClientHistory {
             verdict.that(
                     close.ephemerals().equals(model.ephemerals(close.id())),
                     "SessionOrder",
-                    () -> "a session closed with other ephemerals than it has: " + close.ephemerals());
+                    () -> "a session was closed with the wrong ephemerals: " + close.ephemerals());
         }
     }
 
@@ -154,13 +154,13 @@ final class ClientHistory {
         }
         sim.stats().requests++;
         String expected = expectedResults.get(op.zxid);
-        verdict.that(expected != null, "AckedIsDurable", () -> "answered before it was committed: " + op);
+        verdict.that(expected != null, "AckedIsDurable", () -> "acknowledged before it was committed: " + op);
         boolean matches = op.entries.isEmpty() ? op.result.equals(expected) : !expected.startsWith("failed");
         verdict.that(matches, "Linearizability", () -> op + ", but the model has " + expected);
         verdict.that(
                 op.zxid > op.completedBefore,
                 "Linearizability",
-                () -> op + " took effect before it was asked, at " + text(op.zxid));
+                () -> op + " took effect before it was requested, at " + text(op.zxid));
         completed = Math.max(completed, op.zxid);
     }
 

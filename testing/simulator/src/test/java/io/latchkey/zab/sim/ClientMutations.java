@@ -6,49 +6,49 @@ import java.util.List;
 enum ClientMutations implements SourceMutation {
     ENTRY_TAKEN_TWICE(
             1,
-            "an entry is asked for again as if for the first time",
+            "an acquire is retried as if it were the first attempt",
             edit("lock/EntryRequest", "requester.request(session != null)", "requester.request(false)")),
     TOKEN_FROM_NUMBER(
             1,
-            "the number in an entry's name is taken for a token",
+            "an entry's sequence number is used as the fencing token",
             edit(
                     "lock/LockAttempt",
                     "czxid = itsCzxid;",
                     "czxid = Long.parseLong(entry.substring(entry.length() - 10));")),
     READS_COUNTED(
             90,
-            "a client takes answers to reads for a sign that its session lives",
+            "a client treats read responses as proof that its session is alive",
             edit("session/ServerConnection", "error == 0 && pending.request.ordered", "error == 0")),
     VALID_FROM_RECEIPT(
             23,
-            "a client counts the life of its session from when an answer came",
+            "a client measures its session deadline from the receipt of a response",
             edit("session/ZkSession", "current.acknowledged(sentNanos);", "current.acknowledged(clock.nanos());")),
     VALID_WITHOUT_SESSION(
             3,
-            "a lease does not end with the session by itself",
+            "a lease does not expire with its session",
             edit("lock/HeldLock", "Math.min(ownerSession.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
     RELEASED_ONCE(
             5,
-            "a lost answer to a release is taken for a good one",
+            "a release whose response was lost is assumed to have succeeded",
             edit("recipe/NodeRemoval", "maybeDone = true;\n                    sendDelete();", "end(true);")),
     WITHDRAWN_LEFT(
             1,
-            "an entry whose making was under way when its wait was given up stays",
+            "an entry remains if its wait is cancelled while the create is in flight",
             edit(
                     "lock/LockAttempt",
                     "if (isDone()) {\n            removeEntry();",
                     "if (false) {\n            removeEntry();")),
     PERMITS_TAKEN_UNSEEN(
             1,
-            "the first who asks for permits takes them, whether there are enough or not",
+            "the first waiter acquires permits even if too few are available",
             edit("lock/PermitAttempt", "found = (long) taken + permits <= limit;", "found = true;")),
     MAXIMUM_NOT_WATCHED(
             1,
-            "who waits for permits does not notice that there are more",
+            "a semaphore waiter misses an increase of the maximum",
             edit("lock/PermitAttempt", "max.read(changes, session,", "max.read(null, session,")),
     DOWNGRADED_TO_NEW_NUMBER(
             1,
-            "a writer that steps down goes on as a reader with a new number",
+            "a downgraded writer gets a new sequence number",
             edit("lock/SingleLease", "private final String readerPath;", "private String readerPath;"),
             edit(
                     "lock/SingleLease",
@@ -61,14 +61,14 @@ enum ClientMutations implements SourceMutation {
                     "case OK -> granted((readerPath = reply.created(0).path()).isEmpty() ? 0 : ")),
     DOWNGRADED_ONCE(
             7,
-            "a writer that has stepped down, and asks again, takes that for a failure",
+            "a retried downgrade that had succeeded is treated as a failure",
             edit(
                     "lock/SingleLease",
                     "case NODE_EXISTS -> readReaderEntry();",
                     "case NODE_EXISTS -> result.cancel(false);")),
     VALID_PAST_LIMIT(
             1,
-            "a lock that was held for as long as it may be is gone before its lease is lost",
+            "a lock at its hold limit is released before its lease is invalidated",
             edit(
                     "lock/HeldLock",
                     "Math.min(ownerSession.remainingNanos(), untilLimitNanos())",
@@ -76,11 +76,11 @@ enum ClientMutations implements SourceMutation {
             edit("lock/HeldLock", "lose(LossReason.MAX_HOLD);", "")),
     WRITTEN_UNGUARDED(
             2,
-            "a value is published after a look whether the lease is valid, without the guard",
+            "a value is published after a local lease check, without the guard",
             edit("config/PublishOperation", "if (options.guard() != null)", "if (false)")),
     EVENT_COUNTED(
             7,
-            "an event is taken for an answer: the second one of a transaction is lost with the connection",
+            "an event is treated as a response, so a disconnect loses the second event of a transaction",
             edit("session/ServerConnection", "long relativeZxid = responseZxid;", "long relativeZxid = lastZxid;")),
     EVICTED_VERSION_GUESSED(
             1,
@@ -91,7 +91,7 @@ enum ClientMutations implements SourceMutation {
                     "result.complete(version);")),
     CONDITION_ON_NODE(
             1,
-            "a condition is on the version of the node, which comes again when a key is deleted and made anew",
+            "a condition uses the znode version, which repeats after a key is deleted and re-created",
             edit("config/KeyHistoryNode", "return counted ? of(path) : null;", "return null;"));
 
     private final int foundAt;

@@ -208,7 +208,7 @@ final class ClientProcess implements Network {
     @Override
     public boolean offer(Runnable task) {
         if (!running) {
-            throw new IllegalStateException("nothing happens to this process");
+            throw new IllegalStateException("the process is not running");
         }
         tasks.add(task);
         return true;
@@ -249,7 +249,7 @@ final class ClientProcess implements Network {
             return CompletableFuture.completedFuture(
                     List.of(InetAddress.getByAddress(host, new byte[] {10, 0, 0, (byte) index})));
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are an address", e);
+            throw new IllegalStateException("a four-byte address is always valid", e);
         }
     }
 

@@ -77,7 +77,7 @@ public final class ClientWatches {
             verdict.that(
                     !model.changes(watch.path, watch.since, zxid),
                     "Watches",
-                    () -> watch + ": what changed is shown, at " + Long.toHexString(zxid) + ", before it is told");
+                    () -> watch + ": a change is visible at " + Long.toHexString(zxid) + ", before its watch event");
         }
     }
 
@@ -90,12 +90,12 @@ public final class ClientWatches {
                 return;
             }
         }
-        verdict.that(watch != null, "Watches", () -> "an event of " + path + " that was told before");
+        verdict.that(watch != null, "Watches", () -> "an event of " + path + " that was already delivered");
         boolean isNew = zxid > watch.since || (watch.persistent && zxid == watch.since); // several per multi
         verdict.that(
                 isNew && model.touches(path, zxid - 1, zxid),
                 "Watches",
-                () -> watch + ": nothing happened at " + Long.toHexString(zxid));
+                () -> watch + ": no change at " + Long.toHexString(zxid));
         afterEvent(watch, zxid);
     }
 

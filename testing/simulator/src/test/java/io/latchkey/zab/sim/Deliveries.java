@@ -55,18 +55,18 @@ final class Deliveries {
     boolean onDeliver(int node, Proposal p) {
         long zxid = p.zxid();
         Proposal original = proposed.get(zxid);
-        verdict.that(original != null, "Integrity", () -> "delivered " + text(zxid) + ", which nobody proposed");
+        verdict.that(original != null, "Integrity", () -> "delivered " + text(zxid) + ", which was never proposed");
         verdict.that(
                 original.txn() == p.txn() || Arrays.equals(original.txn(), p.txn()),
                 "Integrity",
-                () -> "delivered other bytes as " + text(zxid) + " than were proposed");
+                () -> "delivered different bytes for " + text(zxid) + " than were proposed");
         int at = position[node]++;
         if (at < sequence.size()) {
             long expected = sequence.get(at);
             verdict.that(
                     expected == zxid,
                     violatedProperty(zxid, at),
-                    () -> text(zxid) + " delivered where another had " + text(expected));
+                    () -> text(zxid) + " delivered where another server had " + text(expected));
             return false;
         }
         checkFirst(zxid, at == 0 ? Zxid.NONE : sequence.get(at - 1));
@@ -111,13 +111,13 @@ final class Deliveries {
         verdict.that(
                 at == 0 || digests.get(at - 1) == digest,
                 "TreesEqual",
-                () -> "another tree " + how + " at " + text(sequence.get(at - 1)));
+                () -> "a different tree was " + how + " at " + text(sequence.get(at - 1)));
     }
 
     /** Called when a server installs a snapshot from its leader. */
     void onRestore(int node, long zxid, long digest) {
         Integer at = positions.get(zxid);
-        verdict.that(at != null, "Integrity", () -> "restored a tree at " + text(zxid) + ", which nobody delivered");
+        verdict.that(at != null, "Integrity", () -> "restored a tree at " + text(zxid) + ", which was never delivered");
         verdict.that(at >= position[node], "MonotonicRead", () -> "restored an older tree, at " + text(zxid));
         position[node] = at;
         checkTree(at, digest, "restored");
@@ -126,7 +126,8 @@ final class Deliveries {
     /** Called when a server has recovered from its disk. */
     void onRecover(int node, long zxid, long digest) {
         Integer at = positions.get(zxid);
-        verdict.that(at != null, "Integrity", () -> "recovered a tree at " + text(zxid) + ", which nobody delivered");
+        verdict.that(
+                at != null, "Integrity", () -> "recovered a tree at " + text(zxid) + ", which was never delivered");
         position[node] = at;
         checkTree(at, digest, "recovered");
     }
@@ -138,7 +139,7 @@ final class Deliveries {
             verdict.that(
                     at >= 0 && sequence.get(at) == p.zxid(),
                     "PrefixConsistency",
-                    () -> text(p.zxid()) + " is held as committed at another position than it was delivered");
+                    () -> text(p.zxid()) + " is committed and delivered at different positions");
             at++;
         }
     }

@@ -40,7 +40,7 @@ final class EpochHistory {
         verdict.that(
                 complete,
                 "PrimaryIntegrity",
-                () -> leader + " leads epoch " + epoch + " and lacks what was delivered before");
+                () -> leader + " leads epoch " + epoch + " and lacks previously delivered transactions");
         highest = Math.max(highest, epoch);
         startOf.put(epoch, position);
     }
@@ -58,11 +58,11 @@ final class EpochHistory {
     /** @param position how many transactions the follower has delivered */
     void onFollows(int follower, long epoch, int position) {
         @Nullable Integer start = startOf.get(epoch);
-        verdict.that(start != null, "Leadership", () -> "follows in epoch " + epoch + ", which nobody leads");
+        verdict.that(start != null, "Leadership", () -> "follows in epoch " + epoch + ", which has no leader");
         verdict.that(
                 position >= start,
                 "ProcessConsistency",
-                () -> follower + " serves before it has what epoch " + epoch + " started from");
+                () -> follower + " serves before it has the history that epoch " + epoch + " started from");
     }
 
     /** A transaction's first delivery must not happen after a later epoch has been established. */

@@ -167,7 +167,7 @@ final class FinalChecks {
                 clock.nowMs() + (sendsRequests ? CLIENTS_SETTLED_MS : 0); // the few clients may be idle for a while
         while (sendsRequests && sim.checkers().deliveries().size() == before) {
             verdict.that(
-                    clock.nowMs() < deadlineMs, "Liveness", () -> "an ensemble without faults commits: " + sim.nodes());
+                    clock.nowMs() < deadlineMs, "Liveness", () -> "a fault-free cluster must commit: " + sim.nodes());
             clock.runUntil(clock.nowMs() + SimNode.TICK_MS);
         }
         sim.clientList().forEach(client -> client.setWorking(false));
@@ -176,7 +176,7 @@ final class FinalChecks {
             verdict.that(
                     !client.isWaiting() || !healed.contains(client.server()),
                     "Liveness",
-                    () -> "an ensemble without faults answers: " + sim.nodes());
+                    () -> "a fault-free cluster must respond: " + sim.nodes());
             client.setWorking(true);
         }
     }

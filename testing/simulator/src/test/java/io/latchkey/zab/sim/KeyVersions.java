@@ -34,7 +34,7 @@ final class KeyVersions {
         verdict.that(
                 actual != null && actual == version,
                 VERSIONS,
-                () -> value + " is said to be version " + version + ", and is " + actual);
+                () -> value + " was reported as version " + version + ", but is " + actual);
     }
 
     /** Returns the value of a key after the given transaction, or null if it had none. */
@@ -69,8 +69,8 @@ final class KeyVersions {
         verdict.that(
                 expectedVersion == null || expectedVersion == before,
                 VERSIONS,
-                () -> value + " was to be published over version " + expectedVersion + " of " + path + ", and is over "
-                        + before);
+                () -> value + " was conditional on version " + expectedVersion + " of " + path
+                        + ", but replaced version " + before);
         changes.put(path, before + 1);
         committedVersions.put(value, before + 1);
     }

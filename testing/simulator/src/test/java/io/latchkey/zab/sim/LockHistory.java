@@ -124,7 +124,7 @@ final class LockHistory {
             verdict.that(
                     hold.session() != session || !hold.isValid(),
                     MUTUAL_EXCLUSION,
-                    () -> hold + " is valid for its owner, and its session has ended");
+                    () -> hold + " is valid for its owner, but its session has ended");
         }
     }
 
@@ -134,7 +134,7 @@ final class LockHistory {
             verdict.that(
                     ms >= LockDelay.ms(entry.path()),
                     "LockDelay",
-                    () -> "the delay of " + entry.path() + " is over after " + ms + " ms");
+                    () -> "the delay of " + entry.path() + " elapsed after " + ms + " ms");
         }
     }
 
@@ -144,7 +144,8 @@ final class LockHistory {
         verdict.that(
                 token == 0 || (holder != null && !holder.isTombstone() && holder.czxid() == token),
                 "GuardedWrites",
-                () -> "a write under the token " + Zxid.toString(token) + " takes effect, and the holder is " + holder);
+                () -> "a write with the fencing token " + Zxid.toString(token) + " took effect, but the holder is "
+                        + holder);
     }
 
     // Grants to clients.
@@ -170,7 +171,7 @@ final class LockHistory {
             verdict.that(
                     other == hold || !other.isValid() || !excludes(other, path),
                     MUTUAL_EXCLUSION,
-                    () -> hold + " is granted, and " + other + " is valid for its owner");
+                    () -> hold + " is granted, but " + other + " is valid for its owner");
         }
     }
 
@@ -191,7 +192,7 @@ final class LockHistory {
             verdict.that(
                     before == null,
                     delayed ? "LockDelay" : "LockOrder",
-                    () -> path + " is granted, and " + before + " stands before it");
+                    () -> path + " is granted, but " + before + " is queued ahead of it");
         }
     }
 
@@ -205,7 +206,7 @@ final class LockHistory {
         verdict.that(
                 token > below || (hold.isDowngraded() && token == below),
                 "LockTokens",
-                () -> path + " has the token " + Zxid.toString(token) + ", after " + Zxid.toString(below));
+                () -> path + " has the fencing token " + Zxid.toString(token) + ", after " + Zxid.toString(below));
         tokens.put(
                 queue,
                 shared ? new Tokens(last.exclusive, Math.max(last.shared, token)) : new Tokens(token, last.shared));
@@ -226,7 +227,7 @@ final class LockHistory {
                                 || !hold.isHeld()
                                 || !hold.entries().contains(path),
                         "LockLoss",
-                        () -> hold + " was taken away, and its owner sees that without having been told");
+                        () -> hold + " was force-released, and its owner saw that before the notification");
             }
         }
     }
@@ -250,11 +251,12 @@ final class LockHistory {
             verdict.that(
                     !waits,
                     "LockWakeUp",
-                    () -> first + " is first, and its owner waits: " + lockers + ", in " + queues);
+                    () -> first + " is first in the queue, but its owner is still waiting: " + lockers + ", in "
+                            + queues);
         }
-        verdict.that(isEmpty(), "LockOrphans", () -> "nobody wants what is left: " + queues + ", " + permits);
+        verdict.that(isEmpty(), "LockOrphans", () -> "orphaned entries remain: " + queues + ", " + permits);
         for (SimLocker locker : lockers) {
-            verdict.that(locker.isIdle(), "LockWakeUp", () -> "what is not answered? " + locker);
+            verdict.that(locker.isIdle(), "LockWakeUp", () -> "a request has no response: " + locker);
         }
     }
 

@@ -30,7 +30,7 @@ class MutationsTest {
                         mutation, mutation.description(), first, first + SEEDS_MAX - 1)
                 .isNotNull();
         assertThat(MutationRunner.run(mutation.plan(kill.seed()), Mutation.NONE))
-                .as("without %s, nothing is wrong with seed %d", mutation, kill.seed())
+                .as("without %s, seed %d passes", mutation, kill.seed())
                 .isNull();
     }
 

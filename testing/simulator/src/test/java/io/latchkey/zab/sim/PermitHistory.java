@@ -46,7 +46,10 @@ final class PermitHistory {
                 && create.path().startsWith(SEMAPHORE)) {
             taken.put(create.path(), create.ephemeralOwner());
             long limit = maximumSince(since);
-            verdict.that(taken.size() <= limit, PERMITS, () -> "there are " + limit + ", and taken are " + taken);
+            verdict.that(
+                    taken.size() <= limit,
+                    PERMITS,
+                    () -> "the permit limit is " + limit + ", but the held permits are " + taken);
         } else if (op instanceof Txn.Create create && create.path().equals(PermitMax.PATH)) {
             maxima.put(zxid, Results.number(create.data()));
         } else if (op instanceof Txn.SetData set && set.path().equals(PermitMax.PATH)) {
@@ -76,7 +79,7 @@ final class PermitHistory {
             verdict.that(
                     !hold.isValid() || taken.containsKey(permit),
                     PERMITS,
-                    () -> hold + " is granted, and taken are " + taken);
+                    () -> hold + " is granted, but the held permits are " + taken);
         }
     }
 

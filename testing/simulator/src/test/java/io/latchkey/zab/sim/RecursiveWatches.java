@@ -45,7 +45,7 @@ final class RecursiveWatches {
         verdict.that(
                 times <= model.timesTouched(path, zxid),
                 "Watches",
-                () -> "a recursive watch is told " + times + " times of " + path + " at " + Long.toHexString(zxid));
+                () -> "a recursive watch fired " + times + " times for " + path + " at " + Long.toHexString(zxid));
     }
 
     /** The client sees state as of {@code zxid}, so it must have received every event up to that point. */
@@ -65,7 +65,8 @@ final class RecursiveWatches {
             verdict.that(
                     !due || notified,
                     "Watches",
-                    () -> "a recursive watch of " + root + " is not told of " + path + " at " + Long.toHexString(zxid));
+                    () -> "a recursive watch of " + root + " did not fire for " + path + " at "
+                            + Long.toHexString(zxid));
         }
     }
 

@@ -67,7 +67,7 @@ final class Scenario {
             return (Consumer<Scenario>)
                     Class.forName(className).getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("cannot create the story " + className, e);
+            throw new IllegalArgumentException("cannot create the scenario " + className, e);
         }
     }
 
@@ -78,16 +78,17 @@ final class Scenario {
             long seed = setup.seed() + i;
             Finding without = play(setup.withSeed(seed), script, Mutation.NONE);
             if (without != null) {
-                throw new AssertionError("seed " + seed + " without the mistake: " + without);
+                throw new AssertionError("seed " + seed + " without the mutation: " + without);
             }
             Finding with = withBug.apply(seed);
             if (with != null && Arrays.stream(detectors).noneMatch(with.by()::contains)) {
-                throw new AssertionError("seed " + seed + ", where " + List.of(detectors) + " should tell: " + with);
+                throw new AssertionError(
+                        "seed " + seed + ", where " + List.of(detectors) + " should detect it: " + with);
             }
             detected |= with != null;
         }
         if (!detected) {
-            throw new AssertionError("the mistake was not told of by " + List.of(detectors));
+            throw new AssertionError("the mutation was not detected by " + List.of(detectors));
         }
     }
 
@@ -139,7 +140,7 @@ final class Scenario {
         long deadlineMs = sim.clock().nowMs() + TIMEOUT_MS;
         while (!condition.getAsBoolean()) {
             if (sim.clock().nowMs() > deadlineMs) {
-                throw new SimFailure("Liveness", "what the story waits for never comes: " + sim.nodes());
+                throw new SimFailure("Liveness", "the scenario's condition was never met: " + sim.nodes());
             }
             run(1);
         }

@@ -26,7 +26,7 @@ class ShrinkerTest {
         assertThat(smallest.plan().setup().nodes()).isEqualTo(3);
         assertThat(Finding.of(smallest.plan(), mutation::plant)).isEqualTo(smallest.finding());
         assertThat(Finding.of(smallest.plan(), () -> Mutation.NONE))
-                .as("without the mistake")
+                .as("without the mutation")
                 .isNull();
     }
 

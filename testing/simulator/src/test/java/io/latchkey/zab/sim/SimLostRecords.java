@@ -53,7 +53,7 @@ final class SimLostRecords {
     void restore(List<Proposal> found) {
         for (Proposal p : disk.log()) {
             if (zxids.contains(p.zxid()) && found.stream().noneMatch(f -> same(f, p))) {
-                throw new SimFailure("Recovery", "a journal has lost " + p + ", and gets back " + found);
+                throw new SimFailure("Recovery", "a journal has lost " + p + ", but the repair returned " + found);
             }
         }
         zxids.clear();

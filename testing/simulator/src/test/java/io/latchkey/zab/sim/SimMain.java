@@ -92,7 +92,7 @@ public final class SimMain {
         Simulation again = new Simulation(arguments.plan(setup), Mutation.NONE, false);
         again.run();
         if (again.trace() != trace) {
-            throw new SimFailure("Determinism", "the same seed gave another run");
+            throw new SimFailure("Determinism", "the same seed produced a different run");
         }
     }
 
@@ -124,7 +124,7 @@ public final class SimMain {
             e.printStackTrace(out);
         }
         if (violations == VIOLATIONS_MAX && arguments.seeds() > 1) {
-            out.println("that is enough: stopping");
+            out.println("stopping at the violation limit");
             next.set(arguments.firstSeed() + arguments.seeds());
         }
     }
@@ -133,12 +133,12 @@ public final class SimMain {
         Shrinker shrinker = new Shrinker(() -> Mutation.NONE);
         Shrinker.Failing smallest = shrinker.shrink(arguments.plan(setup));
         if (smallest == null) {
-            out.println("it does not fail again"); // the failure is nondeterminism
+            out.println("the failure is not reproducible"); // the failure is nondeterminism
             return;
         }
         Plan plan = smallest.plan();
         out.printf(
-                "made smaller by %d runs: %d faults, %d clients, at %d ms%n",
+                "shrunk in %d runs to %d faults, %d clients, at %d ms%n",
                 shrinker.runs(),
                 plan.plannedFaults().size(),
                 plan.clients().size(),

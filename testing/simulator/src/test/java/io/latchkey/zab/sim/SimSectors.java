@@ -125,7 +125,7 @@ final class SimSectors {
             return Found.SOUND;
         } catch (CorruptDataException e) {
             if (!journal.isDamaged()) {
-                throw new SimFailure("Recovery", "a disk that is sound is refused: " + e.getMessage());
+                throw new SimFailure("Recovery", "an intact disk was rejected: " + e.getMessage());
             }
             return Found.DAMAGED;
         } catch (IOException e) {
@@ -163,7 +163,7 @@ final class SimSectors {
             return false;
         }
         if (tree.digest() != written.digest) {
-            throw new SimFailure("Recovery", "a snapshot is read as another tree than was written");
+            throw new SimFailure("Recovery", "a snapshot differs from the tree that was written");
         }
         return true;
     }
@@ -177,7 +177,8 @@ final class SimSectors {
                 found.log().stream().filter(p -> p.zxid() > expected.floor()).toList();
         if (!sameEpochs || !sameLog(expected.log(), log)) {
             throw new SimFailure(
-                    "Recovery", "the disk holds " + expected + ", and recovery finds " + found + ", above that " + log);
+                    "Recovery",
+                    "the disk holds " + expected + ", but recovery found " + found + ", followed by " + log);
         }
         if (found.floor() > expected.floor()) {
             throw new SimFailure("Recovery", "the history starts after " + found.floor() + ", not " + expected.floor());

@@ -77,7 +77,7 @@ final class TwoSemaphores implements Workload {
     private void waitForBoth() {
         LockClient open = waiting;
         if (open == null) {
-            throw new IllegalStateException("it waits before it is connected");
+            throw new IllegalStateException("the client waits before it is connected");
         }
         int[] missing = {SEMAPHORES.size()};
         for (String name : SEMAPHORES) {

@@ -106,7 +106,7 @@ class ZooKeeperDiskBugsTest {
                     c.start();
                     scenario.run(2_000);
                     if (b.isLeading() || c.isLeading()) {
-                        throw new SimFailure("PrimaryIntegrity", "led without what was committed");
+                        throw new SimFailure("PrimaryIntegrity", "a leader lacks committed transactions");
                     }
                     a.start();
                 },
@@ -137,7 +137,7 @@ class ZooKeeperDiskBugsTest {
                     leader.disk().queue().setFull(true);
                     scenario.run(1_500);
                     if (leader.isUp()) {
-                        throw new AssertionError("it goes on without a disk");
+                        throw new AssertionError("the server continues after a disk failure");
                     }
                     scenario.leader();
                     scenario.powerCut(List.copyOf(scenario.followers()));

@@ -122,7 +122,7 @@ class ZooKeeperRoleBugsTest {
                     scenario.run(5_000);
                     if (scenario.sim().rareStates().times(RareState.EPOCH_FULL) < 1
                             && scenario.leader().config().epochTxnsMax() < 30) {
-                        throw new AssertionError("no epoch was full");
+                        throw new AssertionError("no epoch was exhausted");
                     }
                 },
                 Mutations.COUNTER_ROLLS_OVER,

@@ -50,7 +50,7 @@ class TurnBudgetTest {
                 .isTrue();
         assertThat(budget.tryCharge(closeSession(1))).isFalse();
         assertThat(budget.tryCharge(encode(new Txn.Noop())))
-                .as("behind what is left")
+                .as("after a deferred transaction")
                 .isFalse();
         budget.limited();
         assertThat(budget.tryCharge(encode(new Txn.SetData("/a", new byte[2 << 20], 1))))

@@ -80,15 +80,15 @@ class TurnOwnerTest {
     void submitter_borrows_the_turn_while_the_engine_sleeps() throws InterruptedException {
         inbox.offer(SYNC, replyTo, 1);
         inbox.offer(SYNC, replyTo, 1);
-        assertThat(deferredTurns).as("one turn for all").hasSize(1);
+        assertThat(deferredTurns).as("all submissions share one turn").hasSize(1);
         assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue();
         assertThat(borrowedInput.submissions).hasSize(2);
         inbox.offer(SYNC, replyTo, 1);
         inbox.tick(clock);
-        assertThat(deferredTurns).as("while it has the turn").hasSize(1);
+        assertThat(deferredTurns).as("while the submitter has the turn").hasSize(1);
         assertThat(engineTurns).isEmpty();
         inbox.endBorrowedTurn(true);
-        assertThat(next()).as("what came meanwhile is for the engine's thread").isEqualTo("1 and a tick");
+        assertThat(next()).as("concurrent input is left to the engine thread").isEqualTo("1 and a tick");
     }
 
     @Test
@@ -96,10 +96,12 @@ class TurnOwnerTest {
         inbox.offer(SYNC, replyTo, 1);
         inbox.tick(clock);
         assertThat(next()).isEqualTo("1 and a tick");
-        assertThat(inbox.beginBorrowedTurn(borrowedInput)).as("too late").isFalse();
+        assertThat(inbox.beginBorrowedTurn(borrowedInput))
+                .as("the engine has taken over the turn")
+                .isFalse();
         awaitSleep();
         inbox.offer(SYNC, replyTo, 1);
-        assertThat(deferredTurns).as("another time").hasSize(2);
+        assertThat(deferredTurns).as("a second deferred turn").hasSize(2);
         assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue();
         inbox.endBorrowedTurn(true);
     }
@@ -129,7 +131,7 @@ class TurnOwnerTest {
         assertThat(inbox.beginBorrowedTurn(borrowedInput)).isTrue();
         inbox.offer(SYNC, replyTo, 1);
         inbox.endBorrowedTurn(false);
-        assertThat(next()).as("nothing new before the old is done").isEqualTo("0");
+        assertThat(next()).as("no new input before the pending work completes").isEqualTo("0");
         assertThat(next()).isEqualTo("1");
     }
 

@@ -110,7 +110,9 @@ class IdleReporterTest {
         writeAtFollower();
         piggybacked.clear();
         ensemble.awaitEqualTrees(write());
-        assertThat(piggybacked).as("where somebody waits").doesNotHaveAnyElementsOfTypes(Message.Commit.class);
+        assertThat(piggybacked)
+                .as("a follower with a waiting client")
+                .doesNotHaveAnyElementsOfTypes(Message.Commit.class);
     }
 
     @Test

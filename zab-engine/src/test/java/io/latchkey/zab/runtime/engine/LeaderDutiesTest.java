@@ -181,7 +181,7 @@ class LeaderDutiesTest {
         single.request(Requests.create("/t/child", "x"));
         wallClockMs.addAndGet(400);
         runReaper();
-        assertThat(node("/t")).as("one with a child").isNotNull();
+        assertThat(node("/t")).as("a znode with a child").isNotNull();
 
         single.request(new Request.Delete("/t/child", Request.ANY_VERSION));
         runReaper();
@@ -276,7 +276,9 @@ class LeaderDutiesTest {
         int committed = single.recorder.committed().size();
         single.tick(2 * DELAY_TICKS);
         assertThat(isDelayed()).isFalse();
-        assertThat(single.recorder.committed()).as("nothing but the question").hasSize(committed + 1);
+        assertThat(single.recorder.committed())
+                .as("only the probe request is committed")
+                .hasSize(committed + 1);
     }
 
     private ZNode node(String path) {

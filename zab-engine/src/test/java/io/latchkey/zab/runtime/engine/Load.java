@@ -86,7 +86,7 @@ final class Load implements AutoCloseable {
             long left = 60_000_000_000L;
             while (acknowledged.size() < count) {
                 assertThat(left)
-                        .as("patience, %s of %s are done", acknowledged.size(), count)
+                        .as("time left, with %s of %s done", acknowledged.size(), count)
                         .isPositive();
                 left = progress.awaitNanos(left);
             }

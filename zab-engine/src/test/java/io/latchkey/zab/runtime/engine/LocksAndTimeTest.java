@@ -84,16 +84,16 @@ class LocksAndTimeTest {
         for (int tick = 1; tick < TIMEOUT_TICKS; tick++) {
             single.server.touch(new long[] {2, 3});
             single.tick(1);
-            assertThat(queue().size()).as("nobody before its time").isEqualTo(103);
+            assertThat(queue().size()).as("no session expires early").isEqualTo(103);
         }
         single.tick(1);
-        assertThat(queue().names()).as("in one tick, however many").containsExactly(live, last);
+        assertThat(queue().names()).as("all due sessions expire in one tick").containsExactly(live, last);
         assertThat(queue().isGranted(live)).isTrue();
         for (int i = 0; i < 10 * TIMEOUT_TICKS; i++) {
             single.server.touch(new long[] {2, 3});
             single.tick(1);
         }
-        assertThat(queue().names()).as("who lives is not put out").containsExactly(live, last);
+        assertThat(queue().names()).as("live sessions do not expire").containsExactly(live, last);
         assertThat(token(DOOR, live)).isEqualTo(token);
     }
 
@@ -122,7 +122,7 @@ class LocksAndTimeTest {
             for (int tick = 1; tick < delayTicks; tick++) {
                 wallClockMs.addAndGet(tick % 2 == 1 ? step : -step);
                 single.tick(1);
-                assertThat(queue().size()).as("its place is kept").isEqualTo(1);
+                assertThat(queue().size()).as("the entry is retained").isEqualTo(1);
             }
             single.tick(1);
             assertThat(queue().size()).as("a step of %s ms", step).isZero();
@@ -142,7 +142,7 @@ class LocksAndTimeTest {
                 single.request(Requests.create("/box", CreateMode.CONTAINER)); // may have been reaped
                 single.request(Requests.create("/box/lock", CreateMode.CONTAINER));
                 String entry = queueUp("/box/lock", attempts + 1, "lock-");
-                assertThat(entry).as("numbers begin anew").endsWith("-lock-0000000000");
+                assertThat(entry).as("sequence numbers restart").endsWith("-lock-0000000000");
                 tokens.add(token("/box/lock", entry));
                 single.request(new Request.Delete("/box/lock/" + entry, Request.ANY_VERSION));
                 Committed last = single.request(new Request.Delete("/box/lock", Request.ANY_VERSION));

@@ -153,7 +153,7 @@ class MembershipTest {
                 .dropWhile(b -> !b.state().serving())
                 .filter(b -> !b.state().serving())
                 .count();
-        assertThat(interruptions).as("times that it stopped serving").isZero();
+        assertThat(interruptions).as("service interruptions").isZero();
     }
 
     @Test

@@ -88,7 +88,7 @@ final class MemoryTransport implements PeerTransport {
         wire.shutdownNow();
         try {
             if (!wire.awaitTermination(300, TimeUnit.SECONDS)) {
-                throw new AssertionError("the wire of server " + id + " does not end");
+                throw new AssertionError("the transport thread of server " + id + " did not terminate");
             }
         } catch (InterruptedException e) {
             throw new AssertionError(e);

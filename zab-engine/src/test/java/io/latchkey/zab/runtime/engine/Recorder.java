@@ -103,7 +103,7 @@ public final class Recorder implements Subscriber {
     public CompletableFuture<Committed> submit(ZabServer server, Submission submission) {
         CompletableFuture<Committed> response = trySubmit(server, submission);
         if (response == null) {
-            throw new AssertionError("refused: " + submission);
+            throw new AssertionError("rejected: " + submission);
         }
         return response;
     }
@@ -113,7 +113,7 @@ public final class Recorder implements Subscriber {
         CompletableFuture<DataTree> response = new CompletableFuture<>();
         syncs.add(response);
         if (!server.sync(new ReplyTo(this, response))) {
-            throw new AssertionError("a sync was refused");
+            throw new AssertionError("a sync was rejected");
         }
         return response;
     }
@@ -139,7 +139,7 @@ public final class Recorder implements Subscriber {
             long left = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (batches.isEmpty() || !condition.test(batches.get(batches.size() - 1))) {
                 if (left <= 0) {
-                    throw new AssertionError("waited in vain; the last batch is "
+                    throw new AssertionError("timed out; the last batch is "
                             + (batches.isEmpty()
                                     ? "none"
                                     : batches.get(batches.size() - 1).state()));

@@ -231,7 +231,7 @@ final class TestEnsemble implements AutoCloseable {
                 return member;
             }
         }
-        throw new AssertionError("nobody follows");
+        throw new AssertionError("no server is following");
     }
 
     /** Simulates power loss: writes that were not fsynced are lost, and the server sends no further messages. */

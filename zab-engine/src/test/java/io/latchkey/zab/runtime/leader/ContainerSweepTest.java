@@ -56,7 +56,7 @@ class ContainerSweepTest {
         List<String> later = new ArrayList<>(tick(sweep, 3));
         later.addAll(tick(sweep, 4));
         assertThat(later).doesNotContain(used).hasSize(2 * MAX - 1);
-        assertThat(tree.reapable()).as("those of the next round").hasSize(MAX);
+        assertThat(tree.reapable()).as("containers left for the next round").hasSize(MAX);
         assertThat(tick(sweep, 5)).as("between rounds").isEmpty();
         assertThat(tick(sweep, 6)).hasSize(MAX / 2);
         assertThat(tick(sweep, 7)).hasSize(MAX / 2);
@@ -73,6 +73,8 @@ class ContainerSweepTest {
         List<String> first = sweep.onTick(3_000, tree, 0);
         long allocated = threads.getCurrentThreadAllocatedBytes() - before;
         assertThat(first).hasSize(17);
-        assertThat(allocated).as("bytes, where a list of all takes 200,000").isLessThan(50_000);
+        assertThat(allocated)
+                .as("allocated bytes; a full list would require 200,000")
+                .isLessThan(50_000);
     }
 }

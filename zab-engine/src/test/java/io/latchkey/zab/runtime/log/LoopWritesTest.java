@@ -43,7 +43,9 @@ class LoopWritesTest {
         batch = new JournalBatch(writer);
         batch.add(++last, new JournalRecord.Epochs(1, 1, 1));
         batch.flush();
-        assertThat(durable()).as("what is no transaction is the log thread's").isEqualTo(last);
+        assertThat(durable())
+                .as("the log thread writes records other than transactions")
+                .isEqualTo(last);
     }
 
     private DiskStorage open() throws IOException {

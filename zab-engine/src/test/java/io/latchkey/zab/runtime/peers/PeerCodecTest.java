@@ -59,7 +59,7 @@ class PeerCodecTest {
 
         @Override
         public void onSnapshot(int from, Message.Snap snap) {
-            throw new AssertionError("none was received");
+            throw new AssertionError("no frame was received");
         }
 
         @Override

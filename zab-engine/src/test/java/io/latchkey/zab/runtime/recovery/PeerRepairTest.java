@@ -40,7 +40,7 @@ class PeerRepairTest {
     void repair_over_the_memory_limit_falls_back_to_a_snapshot_if_peers_serve() {
         assertThat(outcomeOf(1_000, true)).isEqualTo(ProposalFetcher.Outcome.OPEN);
         assertThat(outcomeOf(1_001, true)).isEqualTo(ProposalFetcher.Outcome.NEEDLESS);
-        assertThat(outcomeOf(1_001, false)).as("nobody has a snapshot to give").isEqualTo(ProposalFetcher.Outcome.OPEN);
+        assertThat(outcomeOf(1_001, false)).as("no peer has a snapshot").isEqualTo(ProposalFetcher.Outcome.OPEN);
     }
 
     /** Returns the outcome after one of two missing proposals has arrived. */

@@ -87,7 +87,9 @@ class ContextShutdownTest {
             other.lock("beside").acquire().close(); // the server is still responding
             assertThat(next).isNotDone();
             mayFinish.countDown();
-            assertThat(finished.get(2, TimeUnit.MINUTES)).as("held to its end").isTrue();
+            assertThat(finished.get(2, TimeUnit.MINUTES))
+                    .as("the lock is held until the method returns")
+                    .isTrue();
             next.get(2, TimeUnit.MINUTES).close();
             closed.get(2, TimeUnit.MINUTES);
         }
@@ -120,7 +122,9 @@ class ContextShutdownTest {
             closed.get(2, TimeUnit.MINUTES);
             try (ConfigurableApplicationContext next = open(server)) {
                 Optional<SimpleLock> again = next.getBean(LockProvider.class).lock(task);
-                assertThat(again).as("not taken for its lockAtMostFor").isPresent();
+                assertThat(again)
+                        .as("the lock is released before lockAtMostFor elapses")
+                        .isPresent();
                 again.orElseThrow().unlock();
             }
         }

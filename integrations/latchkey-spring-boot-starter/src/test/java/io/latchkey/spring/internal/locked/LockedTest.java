@@ -149,7 +149,7 @@ class LockedTest {
         assertThat(first.lock()).isEqualTo("orders/6");
         assertThat(shipping.<Boolean>ship(
                         6, () -> shipping.ship(7, current::token).equals(current.token())))
-                .as("the innermost counts")
+                .as("the innermost lock takes precedence")
                 .isFalse();
         assertThat(shipping.ship(6, current::token)).isGreaterThan(first);
         assertThatThrownBy(current::token).isInstanceOf(IllegalStateException.class);
@@ -170,6 +170,8 @@ class LockedTest {
                 .isInstanceOf(LeaseLostException.class)
                 .hasMessageContainingAll("orders/8", "Shipping.shipOrFail");
         assertThatThrownBy(() -> shipping.shipOrStop(9, works)).isInstanceOf(LeaseLostException.class);
-        assertThat(Thread.interrupted()).as("for the work alone").isFalse();
+        assertThat(Thread.interrupted())
+                .as("the interrupt is cleared after the method")
+                .isFalse();
     }
 }

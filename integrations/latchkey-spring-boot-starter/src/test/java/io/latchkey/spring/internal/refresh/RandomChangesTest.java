@@ -186,7 +186,7 @@ class RandomChangesTest {
                 .isEqualTo(changed.stream().noneMatch(notApplied::contains));
         if (!refused.isEmpty()) {
             assertThat(fresh(published))
-                    .as("valid values are not refused: %s", description)
+                    .as("valid values are not rejected: %s", description)
                     .isNull();
         }
         if (liveOnly) {

@@ -164,7 +164,7 @@ class UnappliedValuesTest {
             assertThat(delivery.of(Map.of("app.yaml", "file: {above: there, free: 1}")))
                     .contains("overridden by the command line (file.above)");
             assertThat(delivery.of(Map.of("app.yaml", "file: {above: there, free: 2}")))
-                    .as("what has changed is in use")
+                    .as("the changed property is applied")
                     .contains("\"applied\":1");
             assertThat(refused(context)).containsOnlyKeys("above/above");
         }

@@ -99,7 +99,7 @@ class LiveImportTest {
                         "true")));
         NodeVerticle verticle = new NodeVerticle(config, problem -> {});
         Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
-        Waiting.until("it leads itself", verticle::isReady);
+        Waiting.until("the server is ready", verticle::isReady);
         port = verticle.clientTlsPort();
         createUser(verticle);
         source = connected(stock.port());
@@ -171,7 +171,7 @@ class LiveImportTest {
     private CompletableFuture<Integer> running(LiveImport copy) throws Exception {
         CompletableFuture<Integer> done = started(copy);
         Waiting.until(
-                "all is copied",
+                "the initial copy is complete",
                 () -> done.isDone() || output.stream().anyMatch(line -> line.startsWith("Latchkey has copied all")));
         return done;
     }
@@ -237,10 +237,10 @@ class LiveImportTest {
                 }
                 String later = "/first/later-" + eachNode;
                 createInSource(later);
-                Waiting.until("it is copied", () -> exists(later));
+                Waiting.until("the new znode is copied", () -> exists(later));
                 String last = "/first/last-" + eachNode; // the first znode may have been found by the full comparison
                 createInSource(last);
-                Waiting.until("it is copied", () -> exists(last));
+                Waiting.until("the new znode is copied", () -> exists(last));
                 enterPressed.set(true);
                 Waiting.get(done);
             }
@@ -264,7 +264,7 @@ class LiveImportTest {
             try (LiveImport copy = copy(from, true, false)) {
                 output.clear();
                 CompletableFuture<Integer> done = started(copy);
-                Waiting.until("it says what it waits for", () -> !output.isEmpty());
+                Waiting.until("the import reports that it is waiting", () -> !output.isEmpty());
                 assertThat(output.get(0))
                         .startsWith("waiting for ZooKeeper at " + slow.address())
                         .contains("no response yet", "press Ctrl-C to abort");
