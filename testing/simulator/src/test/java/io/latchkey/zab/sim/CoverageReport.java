@@ -38,6 +38,6 @@ final class CoverageReport {
 
     private static String remark(CoverageCell cell) {
         String reason = CoverageRules.unreachableReason(cell);
-        return reason == null ? "" : ": can't be, for " + reason;
+        return reason == null ? "" : ": unreachable, because " + reason;
     }
 }

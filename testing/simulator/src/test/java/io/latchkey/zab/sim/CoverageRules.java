@@ -21,26 +21,26 @@ final class CoverageRules {
     private static final List<Rule> RULES = List.of(
             new Rule(
                     cell -> AFTER_THE_PROMISE.contains(cell.message()) && cell.relation() == Relation.HIGHER,
-                    "a leader says it only to who has promised its epoch, and a promise outlives the process"),
+                    "a leader sends it only to followers that promised its epoch, and promises are durable"),
             new Rule(
                     cell -> cell.message().equals("Ping") && cell.relation() == Relation.HIGHER,
-                    "it goes both ways, but only when both have promised the leader's epoch"),
+                    "pings are exchanged only after both servers have promised the leader's epoch"),
             new Rule(
                     cell -> Set.of("Ack", "AckEpoch").contains(cell.message()) && cell.relation() == Relation.HIGHER,
-                    "a follower says it in the leader's own epoch, and the leader never promises less"),
+                    "a follower sends it in the leader's epoch, and the leader's promise never decreases"),
             new Rule(
                     cell -> AFTER_THE_PROMISE.contains(cell.message())
                             && cell.relation() == Relation.EQUAL
                             && cell.role() == Role.LEADING
                             && cell.phase() != Phase.DISCOVERY,
-                    "who leads has promised its own epoch, which is later than any it followed in"),
+                    "a leader has promised its own epoch, which is later than any in which it followed"),
             new Rule(
                     cell -> ONCE_PER_FOLLOWER_SESSION.contains(cell.message())
                             && is(cell, Relation.EQUAL, Phase.BROADCAST),
-                    "an epoch has one leader, whose earlier bond's messages came before those of this one"),
+                    "an epoch has one leader, and messages of an earlier follower session arrive first"),
             new Rule(
                     cell -> cell.message().equals("Ack") && is(cell, Relation.EQUAL, Phase.BROADCAST),
-                    "this epoch has another leader, so nobody acknowledged it to me"));
+                    "this epoch has another leader, so no follower sends acks to this server"));
 
     private CoverageRules() {}
 

@@ -43,7 +43,7 @@ class SimMainTest {
         assertThat(run("--seed", "1", "--coverage")).isZero();
         assertThat(output())
                 .contains("  Propose of an equal epoch at FOLLOWING BROADCAST")
-                .contains("  Propose of a higher epoch at FOLLOWING BROADCAST: can't be, for a leader says it only")
+                .contains("  Propose of a higher epoch at FOLLOWING BROADCAST: unreachable, because a leader")
                 .contains("| `SESSION_EXPIRED` | a session expires |")
                 .containsPattern("\\d+ of \\d+ legal cells of message x phase x epoch seen");
     }
