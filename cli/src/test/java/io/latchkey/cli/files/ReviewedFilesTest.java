@@ -76,7 +76,7 @@ class ReviewedFilesTest {
                 .contains("~ bank/rate", "bank: requires a review", "nothing was changed");
         assertThat(runOk("apply", "-f", files.toString(), "--dry-run"))
                 .contains("+ anybody/a", "bank: requires a review")
-                .doesNotContain("anybody: needs");
+                .doesNotContain("anybody: requires");
         assertThat(runOk("apply", "-f", files.toString(), "--dry-run", "-o", "json"))
                 .containsPattern("\"reviewNeeded\" ?: ?false")
                 .containsPattern("\"reviewNeeded\" ?: ?true");

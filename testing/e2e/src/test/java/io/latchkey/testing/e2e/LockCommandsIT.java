@@ -146,7 +146,7 @@ class LockCommandsIT {
                 StockClients.remove(cluster.server(1), "/locks/it/out/" + last(children("/locks/it/out")));
                 holder.terminate(); // a server without notifications would reveal the removal only now
                 assertThat(waiter.awaitExit()).isEqualTo(6);
-                assertThat(waiter.output()).contains("removed").doesNotContain("start a node");
+                assertThat(waiter.output()).contains("removed").doesNotContain("latchkey dev");
             }
         }
     }
