@@ -62,9 +62,9 @@ record SourceSettings(
     ClientOptions clientOptions() {
         ClientOptions.Builder options =
                 ClientOptions.builder(text("servers", "localhost:2181")).connectTimeout(connectTimeout());
-        String authority = text("tls.authority");
-        if (authority != null) {
-            options.tls(Path.of(authority));
+        String ca = caFile();
+        if (ca != null) {
+            options.tls(Path.of(ca));
         } else if (Boolean.parseBoolean(text("tls.enabled"))) {
             options.tls();
         }
@@ -79,6 +79,17 @@ record SourceSettings(
         }
         decrypt(options, text("cipher.key"), text("cipher.key-file"));
         return options.build();
+    }
+
+    private @Nullable String caFile() {
+        String ca = text("tls.ca");
+        String alias = text("tls.authority");
+        if (ca != null && alias != null && !alias.equals(ca)) {
+            throw new IllegalArgumentException(
+                    "latchkey.tls.ca ('" + ca + "') and its deprecated alias latchkey.tls.authority ('" + alias
+                            + "') must not differ; remove latchkey.tls.authority");
+        }
+        return ca == null ? alias : ca;
     }
 
     private void decrypt(ClientOptions.Builder options, @Nullable String key, @Nullable String file) {

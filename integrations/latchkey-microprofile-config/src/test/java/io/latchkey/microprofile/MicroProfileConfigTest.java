@@ -153,7 +153,7 @@ class MicroProfileConfigTest {
         String[] more = {
             "latchkey.servers",
             server.tlsConnectString(),
-            "latchkey.tls.authority",
+            "latchkey.tls.ca",
             TLS.resolve("server.crt").toString(),
             "latchkey.user",
             "shop",
@@ -171,6 +171,28 @@ class MicroProfileConfigTest {
         SmallRyeConfig same = config("common", byToken);
         assertThat(same.getValue("currency", String.class)).isEqualTo("CNY");
         close(same);
+    }
+
+    @Test
+    void deprecated_ca_property_still_enables_tls() throws Exception {
+        String ca = TLS.resolve("server.crt").toString();
+        SmallRyeConfig config =
+                config("common", "latchkey.servers", server.tlsConnectString(), "latchkey.tls.authority", ca);
+        assertThat(config.getValue("currency", String.class)).isEqualTo("CNY");
+        close(config);
+    }
+
+    @Test
+    void ca_property_and_its_alias_must_not_differ() throws Exception {
+        String ca = TLS.resolve("server.crt").toString();
+        String[] both = {
+            "latchkey.servers", server.tlsConnectString(), "latchkey.tls.ca", ca, "latchkey.tls.authority", ca
+        };
+        close(config("common", both));
+        both[both.length - 1] = "other.crt";
+        assertThatThrownBy(() -> config("common", both))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("latchkey.tls.ca", "latchkey.tls.authority", "other.crt");
     }
 
     @Test

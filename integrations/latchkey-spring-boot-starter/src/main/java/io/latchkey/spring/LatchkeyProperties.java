@@ -87,10 +87,44 @@ public record LatchkeyProperties(
      * TLS settings.
      *
      * @param enabled whether to use TLS and verify servers against the JVM truststore
-     * @param authority a PEM file with CA certificates, which enables TLS and replaces the JVM truststore, or null for
-     *     none
+     * @param ca a PEM file with CA certificates, which enables TLS and replaces the JVM truststore, or null for none
+     * @param authority the deprecated alias of {@code ca}
      */
-    public record Tls(boolean enabled, @Nullable String authority) {}
+    public record Tls(
+            boolean enabled, @Nullable String ca, @Nullable String authority) {
+        /**
+         * The constructor that Spring Boot binds. Either name sets both {@code ca} and {@code authority}.
+         *
+         * @throws IllegalArgumentException if the two names have different values
+         */
+        @ConstructorBinding
+        public Tls {
+            if (ca == null) {
+                ca = authority;
+            } else if (authority != null && !authority.equals(ca)) {
+                throw new IllegalArgumentException(
+                        "latchkey.tls.ca ('" + ca + "') and its deprecated alias latchkey.tls.authority ('" + authority
+                                + "') must not differ; remove latchkey.tls.authority");
+            }
+            authority = ca;
+        }
+
+        /** Creates TLS settings with a CA file, or with null for none. */
+        public Tls(boolean enabled, @Nullable String ca) {
+            this(enabled, ca, null);
+        }
+
+        /**
+         * Returns the CA file.
+         *
+         * @deprecated use {@link #ca}
+         */
+        @Deprecated
+        @Override
+        public @Nullable String authority() {
+            return authority;
+        }
+    }
 
     /**
      * Keys for values that start with {@code {cipher}}. Without a key, these values stay encrypted.

@@ -55,10 +55,14 @@ class ApplicationTest {
     }
 
     static ConfigurableApplicationContext run(String... more) {
+        return runWithCaProperty("latchkey.tls.ca", more);
+    }
+
+    private static ConfigurableApplicationContext runWithCaProperty(String property, String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "--spring.main.banner-mode=off",
                 "--latchkey.servers=" + server.tlsConnectString(),
-                "--latchkey.tls.authority=" + TLS.resolve("server.crt"),
+                "--" + property + "=" + TLS.resolve("server.crt"),
                 "--latchkey.token=" + token));
         arguments.addAll(List.of(more));
         return SpringApplication.run(Application.class, arguments.toArray(String[]::new));
@@ -101,6 +105,27 @@ class ApplicationTest {
             assertThat(pool.destroyed()).isFalse();
             assertThat(shipping.shipNow(42)).isEqualTo("shipped 42");
         }
+    }
+
+    @Test
+    void deprecated_ca_property_still_enables_tls() {
+        publish("alias/pool/max-size", "7");
+        try (ConfigurableApplicationContext context =
+                runWithCaProperty("latchkey.tls.authority", "--spring.config.import=latchkey:alias")) {
+            assertThat(context.getBean(Pool.class).getMaxSize()).isEqualTo(7);
+            assertThat(context.getBean(LatchkeyProperties.class).tls())
+                    .isEqualTo(new LatchkeyProperties.Tls(
+                            false, TLS.resolve("server.crt").toString()));
+        }
+    }
+
+    @Test
+    void ca_property_and_its_alias_must_not_differ() {
+        run("--latchkey.tls.authority=" + TLS.resolve("server.crt")).close();
+        assertThatThrownBy(() -> run("--latchkey.tls.authority=other.crt"))
+                .rootCause()
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("latchkey.tls.ca", "latchkey.tls.authority", "other.crt");
     }
 
     /** Uses reflection, because the type is in a different package in each Spring Boot version. */

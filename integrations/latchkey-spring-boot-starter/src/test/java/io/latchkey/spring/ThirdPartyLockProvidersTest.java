@@ -88,7 +88,7 @@ class ThirdPartyLockProvidersTest {
         other = client("other");
         context = SpringApplication.run(new Class<?>[] {Application.class, Report.class}, new String[] {
             "--latchkey.servers=" + server.tlsConnectString(),
-            "--latchkey.tls.authority=" + TLS.resolve("server.crt"),
+            "--latchkey.tls.ca=" + TLS.resolve("server.crt"),
             "--latchkey.user=shop",
             "--latchkey.password=" + PASSWORD,
             "--latchkey.elections=scheduler",

@@ -28,8 +28,8 @@ public final class ClientOptionsMapper {
                 .sessionTimeout(properties.sessionTimeout())
                 .connectTimeout(properties.connectTimeout())
                 .requestTimeout(properties.requestTimeout());
-        if (properties.tls().authority() != null) {
-            options.tls(Path.of(properties.tls().authority()));
+        if (properties.tls().ca() != null) {
+            options.tls(Path.of(properties.tls().ca()));
         } else if (properties.tls().enabled()) {
             options.tls();
         }
