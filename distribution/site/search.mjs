@@ -16,14 +16,40 @@ const tokenize = (text, field) =>
   });
 
 /**
- * Drops the filler words of a question, and removes English inflections so that "locks" finds "locking".
+ * Drops the filler words of a question, and removes English inflections so that "locks" finds "locking". A query
+ * also gets the terms that the pages use for its words, including English ones for topics without a Chinese page.
  *
  * @param {string} term
+ * @param {string} [field] absent for a query
  */
-const processTerm = (term) => {
+const processTerm = (term, field) => {
+  const synonyms = new Map([
+    ["app", "application"],
+    ["auth", "authentication"],
+    ["cert", "certificate"],
+    ["config", "configuration"],
+    ["datacenter", "data center"],
+    ["dotnet", "net"],
+    ["golang", "go"],
+    ["k8s", "kubernetes"],
+    ["multi", "multiple"],
+    ["ssl", "tls"],
+    ["wal", "journal"],
+    ["zk", "zookeeper"],
+    ["备份", "backup"],
+    ["恢复", "restore"],
+    ["监控", "monitoring"],
+    ["告警", "alert"],
+    ["升级", "upgrade"],
+    ["扩容", "membership"],
+    ["排查", "troubleshooting"],
+    ["审计", "audit"],
+  ]);
   const word = term.toLowerCase();
   const filler = /^(an?|and|are|be|can|do|does|for|how|i|in|is|it|my|of|on|or|should|the|to|what|when|which|why|with)$/;
-  return filler.test(word) ? null : word.replace(/(?<=[a-z]{3})(ing|ed|es|e|(?<!s)s)$/, "");
+  if (filler.test(word)) return null;
+  const synonym = field ? undefined : (synonyms.get(word) ?? synonyms.get(word.replace(/s$/, "")));
+  return [...(synonym?.split(" ") ?? []), word].map((each) => each.replace(/(?<=[a-z]{3})(ing|ed|es|e|(?<!s)s)$/, ""));
 };
 
 export const miniSearch = {

@@ -56,6 +56,8 @@ for (const [query, expected] of [
   ["how do I restore backups", "run/backup.html"],
   ["client.jaasFile", "run/server-configuration.html"],
   ["如何从Apollo迁移配置", "migrate/from-apollo.zh.html"],
+  ["multi datacenter", "faq.html"],
+  ["备份恢复", "run/backup.html"],
   ["锁", ".zh.html"],
 ]) {
   visit(`a search for '${query}' leads to ${expected}`, DESKTOP, async (page) => {

@@ -32,7 +32,13 @@ export async function drawDiagrams(dark) {
   const diagrams = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".VPDoc .diagram"));
   for (const diagram of diagrams) {
     const mermaid = await (loading ??= load());
-    mermaid.initialize({ startOnLoad: false, suppressErrorRendering: true, theme: dark ? "dark" : "neutral" });
+    mermaid.initialize({
+      startOnLoad: false,
+      suppressErrorRendering: true,
+      theme: dark ? "dark" : "neutral",
+      // Narrower than the defaults, so that four participants fit on a phone.
+      sequence: { diagramMarginX: 4, actorMargin: 16, width: 100 },
+    });
     diagram.dataset.source ??= diagram.textContent ?? "";
     diagram.innerHTML = (await mermaid.render(`diagram-${drawn++}`, diagram.dataset.source)).svg;
     const svg = /** @type {SVGSVGElement} */ (diagram.firstElementChild);
