@@ -114,9 +114,9 @@ final class LoopMemory {
         if (ledger.sendBuffers.isUnderPressure()
                 || ledger.responses.isUnderPressure()
                 || ledger.requests.isUnderPressure()) {
-            connections.get().forEach(connection -> connection.closeIfStalled(intervalMs));
+            connections.get().forEach(connection -> connection.memory.closeIfStalled(intervalMs));
         } else {
-            List.copyOf(admitted).forEach(connection -> connection.closeIfStalled(intervalMs));
+            List.copyOf(admitted).forEach(connection -> connection.memory.closeIfStalled(intervalMs));
         }
         resume(Integer.MAX_VALUE);
     }

@@ -1,9 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
-import io.latchkey.server.common.BufferCharge;
 import io.latchkey.server.common.MemoryAccount;
-import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.monitoring.ClientStats;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
@@ -27,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client connection: its framing, handshake and shutdown. The server pauses reading from a client that sends
+ * One client connection: its input, handshake and shutdown. The server pauses reading from a client that sends
  * requests faster than they are served or does not read its responses.
  *
  * <p>Confined to its event loop.
@@ -50,12 +48,6 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             "this server's data is older than what clients have seen; it may have been restored from a backup or"
                     + " re-created";
 
-    /**
-     * How long a large request may stay incomplete without progress. The server can miss a reset that arrives while it
-     * does not read the connection.
-     */
-    private static final int PARTIAL_REQUEST_MS = 10_000;
-
     private final ZkLoop loop;
     private final Channel channel;
     final String address;
@@ -64,6 +56,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private final ReplyStream replies;
     private final ConnectionStats stats = new ConnectionStats();
     final RequestProcessor processor;
+    final ConnectionMemory memory;
 
     private State state = State.NEW;
     private boolean sessionRequested; // Whether the client has requested a session.
@@ -71,17 +64,6 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private boolean touched;
     private long deadlineTicks;
     private long revokedSessionId;
-    private final BufferCharge requestCharge;
-
-    /** Whether memory is reserved for the large request that is being received. */
-    private boolean receiving;
-
-    /** Whether {@link LoopMemory#tryAdmit} has admitted a request that is still outstanding. */
-    private boolean hasLargeRequests;
-
-    private long reads;
-    private long lastProgress;
-    private int stalledMs;
 
     /** @param certificate the client certificate, or null */
     ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ClientCertificate certificate) {
@@ -91,8 +73,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         this.port = port;
         this.frames = new FrameParser(channel.alloc(), loop.server.config.frameBytesMax());
         this.replies = new ReplyStream(channel, stats, loop, this);
-        this.requestCharge = new BufferCharge(loop.memory.ledger.requests);
         this.processor = new RequestProcessor(this, loop, replies, stats, certificate);
+        this.memory = new ConnectionMemory(this, loop.memory, frames, processor.order, replies);
     }
 
     /** Unlike the identity hash, this makes the iteration order of sets of connections reproducible. */
@@ -159,7 +141,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             in.release();
             return;
         }
-        reads++;
+        memory.onRead();
         frames.add(in);
         loop.view().catchUp();
         processInput();
@@ -184,70 +166,15 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             loop.logRejection("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
             close(e.getMessage());
         }
-        boolean admitted = state != State.CLOSING && chargeRequests();
+        boolean admitted = state != State.CLOSING && memory.chargeRequests();
         if (state == State.CLOSING) {
-            releaseRequests();
+            memory.releaseRequests();
         } else {
             channel.config().setAutoRead(admitted && canProcessInput());
         }
     }
 
-    /** Charges buffered and queued requests. Returns false if the next request must wait for memory before it is read. */
-    private boolean chargeRequests() {
-        int incomplete = frames.incompleteBytes();
-        boolean large = incomplete > BufferCharge.SMALL_BYTES;
-        if (large && !receiving && canProcessInput()) {
-            if (processor.order.isEmpty()) {
-                completeLargeRequests();
-            }
-            receiving = loop.memory.tryAdmit(this, (long) RequestSequencer.COPIES * incomplete);
-            hasLargeRequests |= receiving;
-            if (!receiving) {
-                loop.memory.await(this);
-            }
-        } else if (!receiving && processor.order.memoryBytes() <= BufferCharge.SMALL_BYTES) {
-            completeLargeRequests();
-        }
-        long buffered = receiving ? (long) RequestSequencer.COPIES * incomplete : 0;
-        requestCharge.resize(Math.max(buffered, frames.capacity()) + processor.order.memoryBytes());
-        if (large && !receiving && requestCharge.bytes() > 0 && loop.memory.ledger.requests.isOverdrawn()) {
-            closeForMemory(loop.memory.ledger.requests, "too many large requests are being received");
-        }
-        return receiving || !large;
-    }
-
-    private void completeLargeRequests() {
-        if (hasLargeRequests) {
-            hasLargeRequests = false;
-            loop.memory.completed(this);
-        }
-    }
-
-    private void releaseRequests() {
-        frames.release();
-        receiving = false;
-        completeLargeRequests();
-        requestCharge.resize(0);
-    }
-
-    /** Closes the connection if it holds memory that others need and has made no progress for too long. */
-    void closeIfStalled(int intervalMs) {
-        MemoryLedger ledger = loop.memory.ledger;
-        boolean sending = replies.holdsScarceMemory();
-        boolean partial = frames.incompleteBytes() > BufferCharge.SMALL_BYTES && processor.order.isEmpty();
-        boolean pressure = ledger.requests.isUnderPressure();
-        boolean holding = sending || (partial && (receiving || pressure));
-        long progress = sending ? replies.progress() : reads;
-        stalledMs = holding && progress == lastProgress ? stalledMs + intervalMs : 0;
-        lastProgress = progress;
-        if (stalledMs >= (sending || (receiving && pressure) ? MemoryLedger.STALL_MS : PARTIAL_REQUEST_MS)) {
-            closeForMemory(
-                    sending ? ledger.sendBuffers : ledger.requests,
-                    sending ? "the client does not read its responses" : "its request is incomplete");
-        }
-    }
-
-    private void closeForMemory(MemoryAccount account, String reason) {
+    void closeForMemory(MemoryAccount account, String reason) {
         account.rejected();
         loop.logRejection(
                 "memory",
@@ -257,7 +184,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         abandon(); // It may already have been closing, waiting for its last response to be read.
     }
 
-    private boolean canProcessInput() {
+    boolean canProcessInput() {
         return (state == State.NEW || state == State.REVOKED || (state == State.OPEN && processor.order.canAccept()))
                 && replies.isWritable();
     }
@@ -274,7 +201,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             if (!frames.next(reader)) {
                 return false;
             }
-            receiving = false;
+            memory.onFrameComplete();
             loop.traffic.received(Integer.BYTES + reader.remaining());
             loop.traffic.opened();
             ConnectFrame request = ConnectFrame.decode(reader);
@@ -286,7 +213,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (!frames.next(reader)) {
             return false;
         }
-        receiving = false;
+        memory.onFrameComplete();
         if (state == State.REVOKED) {
             onFrameAfterRevocation(reader);
         } else {
@@ -597,7 +524,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (state != State.CLOSING) {
             leave("the client disconnected");
         }
-        releaseRequests();
+        memory.releaseRequests();
         replies.release();
         processor.order.end();
         processor.auth.release();
