@@ -36,7 +36,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private enum State {
         NEW,
         /** The client has sent a four-letter word, whose response is being computed on other threads. */
-        ASKING,
+        FOUR_LETTER_WORD,
         OPENING,
         OPEN,
         /** The client has been notified that its session is revoked, and may confirm the loss. */
@@ -135,7 +135,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     // Input.
 
     @Override
-    public void channelRead(ChannelHandlerContext c, Object message) {
+    public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf in = (ByteBuf) message;
         if (state == State.CLOSING) {
             in.release();
@@ -148,10 +148,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelReadComplete(ChannelHandlerContext c) {
+    public void channelReadComplete(ChannelHandlerContext context) {
         replies.flush();
         loop.turnEnded();
-        c.fireChannelReadComplete();
+        context.fireChannelReadComplete();
     }
 
     /** Processes as much buffered input as currently allowed. Call whenever a condition that blocked it has cleared. */
@@ -242,15 +242,15 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
         long argument = argumentBytes == 0 ? 0 : frames.peekArgument();
         loop.traffic.received(Integer.BYTES);
-        state = State.ASKING;
+        state = State.FOUR_LETTER_WORD;
         Future<String> response = words.execute(word, argument, loop.report());
-        response.onComplete(ignored -> tell(response));
+        response.onComplete(ignored -> sendWordResponse(response));
     }
 
-    private void tell(Future<String> response) {
+    private void sendWordResponse(Future<String> response) {
         if (response.failed()) {
             fail(response.cause());
-        } else if (state == State.ASKING) {
+        } else if (state == State.FOUR_LETTER_WORD) {
             replies.writer().text(response.result());
             closeAfterReplies("the four-letter command has completed");
         }
@@ -258,45 +258,46 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     // Sessions.
 
-    private void handshake(ConnectFrame h) {
+    private void handshake(ConnectFrame request) {
         if (!loop.view().state().serving()
-                && !(h.acceptsReadOnly() && loop.server.config.rules().readOnly())) {
+                && !(request.acceptsReadOnly() && loop.server.config.rules().readOnly())) {
             close("this server is not serving");
             return;
         }
-        if (h.lastZxidSeen() > loop.view().tree().zxid()) {
-            clientIsAhead(h);
+        if (request.lastZxidSeen() > loop.view().tree().zxid()) {
+            clientIsAhead(request);
             return;
         }
-        if (h.sessionId() != 0 && RestoreMarker.invalidatesSession(loop.view().tree(), h.lastZxidSeen())) {
+        if (request.sessionId() != 0
+                && RestoreMarker.invalidatesSession(loop.view().tree(), request.lastZxidSeen())) {
             loop.logRejection(
                     "lost",
                     "Expiring the session of " + addressAndPort() + ": it has seen zxid 0x"
-                            + Long.toHexString(h.lastZxidSeen()) + " of a data set that has since been replaced");
+                            + Long.toHexString(request.lastZxidSeen()) + " of a data set that has since been replaced");
             state = State.OPENING;
-            rejectSession(h);
+            rejectSession(request);
             return;
         }
-        if (isRevoked(h.sessionId())) {
+        if (isRevoked(request.sessionId())) {
             state = State.OPENING;
-            rejectRevokedSession(h);
+            rejectRevokedSession(request);
             return;
         }
         ServerState server = loop.view().state();
         if (!server.serving()) {
-            openReadOnly(h);
+            openReadOnly(request);
             return;
         }
-        if (h.prefersLeader() && !server.leading()) {
+        if (request.prefersLeader() && !server.leading()) {
             if (server.inBroadcast()) {
-                redirectToLeader(h);
+                redirectToLeader(request);
             } else {
                 state = State.OPENING;
-                loop.waitForLeader(this, h);
+                loop.waitForLeader(this, request);
             }
             return;
         }
-        open(h);
+        open(request);
     }
 
     private boolean isRevoked(long sessionId) {
@@ -307,15 +308,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
      * Reports a revoked session as expired. A Latchkey client invalidates its locks and then confirms that with a close
      * request, after which the session need not wait for its timeout.
      */
-    private void rejectRevokedSession(ConnectFrame h) {
-        Session session = loop.view().tree().session(h.sessionId());
-        if (h.extension() == 0 || session == null || !MessageDigest.isEqual(session.password(), h.password())) {
-            rejectSession(h);
+    private void rejectRevokedSession(ConnectFrame request) {
+        Session session = loop.view().tree().session(request.sessionId());
+        if (request.extension() == 0
+                || session == null
+                || !MessageDigest.isEqual(session.password(), request.password())) {
+            rejectSession(request);
             return;
         }
         state = State.REVOKED;
         revokedSessionId = session.id();
-        h.writeSessionExpired(replies.writer());
+        request.writeSessionExpired(replies.writer());
         replies.sent(0);
         loop.scheduleTurnEnd(this);
     }
@@ -331,27 +334,27 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         closeAfterReplies("the session's credentials are no longer valid");
     }
 
-    private void open(ConnectFrame h) {
+    private void open(ConnectFrame request) {
         state = State.OPENING;
-        if (h.sessionId() != 0 && h.password().length != ConnectFrame.PASSWORD_BYTES) {
-            rejectSession(h);
+        if (request.sessionId() != 0 && request.password().length != ConnectFrame.PASSWORD_BYTES) {
+            rejectSession(request);
         } else {
-            new SessionEstablisher(this, loop, h).start();
+            new SessionEstablisher(this, loop, request).start();
         }
     }
 
-    private void openReadOnly(ConnectFrame h) {
+    private void openReadOnly(ConnectFrame request) {
         state = State.OPENING;
-        Session session = ReadOnlyMode.open(h, loop);
+        Session session = ReadOnlyMode.open(request, loop);
         if (session == null) {
-            rejectSession(h);
+            rejectSession(request);
             return;
         }
         state = State.OPEN;
         processor.beginReadOnly(session);
         stats.opened(session.id(), session.timeoutMs());
         loop.openedReadOnly(this);
-        h.acceptReadOnly(replies.writer(), session);
+        request.acceptReadOnly(replies.writer(), session);
         replies.sent(0);
         loop.scheduleTurnEnd(this);
         processor.auth.bindCertificate();
@@ -361,9 +364,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
      * Handles a client that has seen changes this server lacks. The server may be lagging or may have lost them, and
      * syncs with the leader to find out which.
      */
-    private void clientIsAhead(ConnectFrame h) {
+    private void clientIsAhead(ConnectFrame request) {
         String reason = "Refusing session request for client " + addressAndPort() + " as it has seen zxid 0x"
-                + Long.toHexString(h.lastZxidSeen()) + " our last zxid is 0x"
+                + Long.toHexString(request.lastZxidSeen()) + " our last zxid is 0x"
                 + Long.toHexString(loop.view().tree().zxid());
         if (!loop.view().state().serving()) {
             loop.logRejection("ahead", reason + " client must try another server; if this persists, " + LOST);
@@ -371,69 +374,69 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         state = State.OPENING;
-        loop.view().sync().onComplete(level -> {
-            if (state == State.OPENING && level.failed()) {
+        loop.view().sync().onComplete(synced -> {
+            if (state == State.OPENING && synced.failed()) {
                 close(reason + ", and there is no leader to confirm the latest zxid");
             } else if (state == State.OPENING) {
-                caughtUp(h, reason);
+                caughtUp(request, reason);
             }
         });
     }
 
     /** Called once this server has everything that was committed before the client connected. */
-    private void caughtUp(ConnectFrame h, String reason) {
-        if (h.lastZxidSeen() <= loop.view().tree().zxid()) {
-            handshake(h);
+    private void caughtUp(ConnectFrame request, String reason) {
+        if (request.lastZxidSeen() <= loop.view().tree().zxid()) {
+            handshake(request);
             return;
         }
         loop.logRejection(
                 "lost",
                 reason + " and no server has that transaction, so the client must create a new session; " + LOST);
-        if (h.writeServerBehind(replies.writer())) {
+        if (request.writeServerBehind(replies.writer())) {
             replies.sent(0);
             closeAfterReplies(reason);
-        } else if (h.sessionId() == 0) {
-            open(h);
+        } else if (request.sessionId() == 0) {
+            open(request);
         } else {
-            rejectSession(h);
+            rejectSession(request);
         }
     }
 
-    private void redirectToLeader(ConnectFrame h) {
-        h.writeNotLeader(replies.writer());
+    private void redirectToLeader(ConnectFrame request) {
+        request.writeNotLeader(replies.writer());
         replies.sent(0);
         closeAfterReplies("the client prefers a connection to the leader");
     }
 
     /** Called when a leader is available again, after {@link ZkLoop#waitForLeader}. */
-    void leaderFound(ConnectFrame h) {
+    void leaderFound(ConnectFrame request) {
         if (state == State.OPENING) {
-            handshake(h);
+            handshake(request);
         }
     }
 
     /** Binds the session to this connection. */
-    void opened(Session session, ConnectFrame h) {
+    void opened(Session session, ConnectFrame request) {
         if (state != State.OPENING) {
             return; // The client has disconnected. The session waits for it or times out.
-        } else if (isRevoked(h.sessionId())) {
-            rejectRevokedSession(h); // This server was lagging at the handshake.
+        } else if (isRevoked(request.sessionId())) {
+            rejectRevokedSession(request); // This server was lagging at the handshake.
             return;
         }
         state = State.OPEN;
-        processor.begin(session, h.extension());
+        processor.begin(session, request.extension());
         stats.opened(session.id(), session.timeoutMs());
         loop.opened(this);
-        h.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
+        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
         replies.sent(session.attachment());
         loop.scheduleTurnEnd(this);
         processor.auth.bindCertificate();
     }
 
     /** Rejects a client whose session does not exist. */
-    void rejectSession(ConnectFrame h) {
+    void rejectSession(ConnectFrame request) {
         if (state == State.OPENING) {
-            h.writeSessionExpired(replies.writer());
+            request.writeSessionExpired(replies.writer());
             replies.sent(0);
             closeAfterReplies("unknown session or incorrect session password");
         }
@@ -448,11 +451,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelWritabilityChanged(ChannelHandlerContext c) {
-        if (c.channel().isWritable()) {
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (context.channel().isWritable()) {
             resumeLater();
         }
-        c.fireChannelWritabilityChanged();
+        context.fireChannelWritabilityChanged();
     }
 
     /** Defers {@link #resume}, because the caller may be in the middle of a write. */
@@ -520,7 +523,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelInactive(ChannelHandlerContext c) {
+    public void channelInactive(ChannelHandlerContext context) {
         if (state != State.CLOSING) {
             leave("the client disconnected");
         }
@@ -529,11 +532,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         processor.order.end();
         processor.auth.release();
         loop.onClosed(this);
-        c.fireChannelInactive();
+        context.fireChannelInactive();
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext c, Throwable cause) {
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         fail(cause);
     }
 
