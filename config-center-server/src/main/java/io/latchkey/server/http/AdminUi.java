@@ -20,23 +20,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -54,7 +47,7 @@ final class AdminUi {
 
     private final URL page;
     private final AtomicReference<@Nullable CompletableFuture<UiFiles>> loading = new AtomicReference<>();
-    private volatile @Nullable UiFiles known;
+    private volatile @Nullable UiFiles loaded;
 
     private AdminUi(URL page) {
         this.page = page;
@@ -72,7 +65,7 @@ final class AdminUi {
 
     /** Serves a file, or fails the request with 404. */
     void serve(RoutingContext context) {
-        UiFiles files = known;
+        UiFiles files = loaded;
         if (files != null) {
             respond(context, files);
         } else {
@@ -84,21 +77,21 @@ final class AdminUi {
 
     /** Concurrent first requests share one load, because one load each could occupy all workers for minutes. */
     private CompletableFuture<UiFiles> load(Vertx vertx) {
-        CompletableFuture<UiFiles> mine = new CompletableFuture<>();
-        CompletableFuture<UiFiles> running = loading.compareAndExchange(null, mine);
+        CompletableFuture<UiFiles> started = new CompletableFuture<>();
+        CompletableFuture<UiFiles> running = loading.compareAndExchange(null, started);
         if (running != null) {
             return running;
         }
         vertx.executeBlocking(() -> UiFiles.read(page), false)
                 .onSuccess(read -> {
-                    known = read;
-                    mine.complete(read);
+                    loaded = read;
+                    started.complete(read);
                 })
                 .onFailure(e -> {
                     loading.set(null); // The next request tries again.
-                    mine.completeExceptionally(e);
+                    started.completeExceptionally(e);
                 });
-        return mine;
+        return started;
     }
 
     private static void respond(RoutingContext context, UiFiles files) {
@@ -108,10 +101,10 @@ final class AdminUi {
             context.fail(404);
             return;
         }
-        boolean fixed = files.isImmutable(request.path());
+        boolean immutable = files.isImmutable(request.path());
         HttpServerResponse response = request.response()
                 .putHeader("ETag", file.tag())
-                .putHeader("Cache-Control", fixed ? "max-age=31536000, immutable" : "no-cache")
+                .putHeader("Cache-Control", immutable ? "max-age=31536000, immutable" : "no-cache")
                 .putHeader("Vary", "Accept-Encoding");
         if (EntityTag.matchesIfNoneMatch(request.getHeader("If-None-Match"), file.tag())) {
             response.setStatusCode(304).end();
@@ -143,7 +136,7 @@ final class AdminUi {
         private static final String PREFIX = "/as-of-";
 
         /** Matches the page's references to its own files. */
-        private static final Pattern NAMED = Pattern.compile("(?<= (?:src|href)=\")(?=[a-z])");
+        private static final Pattern ASSET_URL_START = Pattern.compile("(?<= (?:src|href)=\")(?=[a-z])");
 
         /** The entry scripts of the page and its worker. */
         private static final List<String> ENTRY_SCRIPTS = List.of("js/app.js", "js/stream/worker.js");
@@ -233,11 +226,14 @@ final class AdminUi {
             byte[] page = bytes.get(PAGE);
             if (page != null) {
                 String text = new String(page, StandardCharsets.UTF_8);
-                UiFile requested = file(
+                UiFile index = file(
                         PAGE,
-                        NAMED.matcher(text).replaceAll(prefix.substring(1)).getBytes(StandardCharsets.UTF_8));
-                files.put("/", requested);
-                files.put("/" + PAGE, requested);
+                        ASSET_URL_START
+                                .matcher(text)
+                                .replaceAll(prefix.substring(1))
+                                .getBytes(StandardCharsets.UTF_8));
+                files.put("/", index);
+                files.put("/" + PAGE, index);
             }
             return new UiFiles(Map.copyOf(files), prefix);
         }
@@ -292,206 +288,6 @@ final class AdminUi {
         /** Returns whether the content at the path is immutable. */
         boolean isImmutable(String path) {
             return path.startsWith(prefix);
-        }
-    }
-
-    /**
-     * Bundles the admin UI's modules, so that a page needs a few requests instead of a hundred. The sources remain
-     * plain modules that a browser can load directly. The initial modules form one bundle, and each dynamic import's
-     * additional modules form another.
-     *
-     * <p>Only the import and export forms that the UI's sources use are supported, each at the start of a line.
-     */
-    static final class ModuleBundler {
-        private static final String OURS = "js/";
-        /** The registry in which later bundles find the modules that are already loaded. */
-        private static final String REGISTRY = "$modules";
-
-        private static final Pattern IMPORT =
-                Pattern.compile("(?m)^import (?:(\\* as \\w+|\\{[^}]*}) from )?'([^']+)';$");
-        private static final Pattern RE_EXPORT = Pattern.compile("(?m)^export (\\*|\\{[^}]*}) from '([^']+)';$");
-        private static final Pattern EXPORT =
-                Pattern.compile("(?m)^export (?=(?:const|class|function|async function) (\\w+))");
-        private static final Pattern DYNAMIC = Pattern.compile("\\bimport\\('([^']+)'\\)");
-        private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*//.*\\n|(?s)(?m)^\\s*/\\*\\*.*?\\*/\\n");
-
-        private final SortedMap<String, String> sources;
-
-        private ModuleBundler(SortedMap<String, String> sources) {
-            this.sources = sources;
-        }
-
-        /**
-         * @param sources the sources by path, including third-party ones
-         * @param firsts the entry scripts of pages and workers
-         * @return the bundles, under the paths of their entry modules
-         */
-        static Map<String, String> link(Map<String, String> sources, List<String> firsts) {
-            ModuleBundler modules = new ModuleBundler(new TreeMap<>(sources));
-            Map<String, String> linked = new LinkedHashMap<>();
-            for (String first : firsts) {
-                Set<String> there = modules.dependencies(first);
-                linked.put(first, modules.bundle(first, there, false));
-                modules.lazyModules(there).forEach((later, known) -> {
-                    Set<String> more = modules.dependencies(later);
-                    more.removeAll(known);
-                    linked.put(later, modules.bundle(later, more, true));
-                });
-            }
-            return linked;
-        }
-
-        private String source(String path) {
-            String source = sources.get(path);
-            if (source == null) {
-                throw new IllegalStateException("the admin UI has no module " + path);
-            }
-            return source;
-        }
-
-        /** Returns a module and its transitive imports, in dependency order. */
-        private Set<String> dependencies(String path) {
-            Set<String> found = new LinkedHashSet<>();
-            collect(path, new ArrayList<>(), found);
-            return found;
-        }
-
-        private void collect(String path, List<String> way, Set<String> found) {
-            if (way.contains(path)) {
-                throw new IllegalStateException("circular import between admin UI modules: " + way + " " + path);
-            } else if (found.contains(path) || !path.startsWith(OURS)) {
-                return;
-            }
-            way.add(path);
-            for (Pattern kind : List.of(IMPORT, RE_EXPORT)) {
-                kind.matcher(source(path))
-                        .results()
-                        .forEach(imported -> collect(resolve(path, from(imported)), way, found));
-            }
-            way.remove(path);
-            found.add(path);
-        }
-
-        private static String from(MatchResult found) {
-            return found.group(2);
-        }
-
-        /** Returns the dynamically imported modules, each with the modules already loaded by then. */
-        private Map<String, Set<String>> lazyModules(Set<String> begun) {
-            Map<String, Set<String>> there = new LinkedHashMap<>();
-            Deque<Set<String>> open = new ArrayDeque<>(List.of(begun));
-            while (!open.isEmpty()) {
-                Set<String> now = open.remove();
-                for (String later : dynamicImportsOf(now)) {
-                    Set<String> known = there.get(later);
-                    Set<String> surely = new LinkedHashSet<>(now);
-                    if (known != null) {
-                        surely.retainAll(known);
-                    }
-                    if (!surely.equals(known)) {
-                        there.put(later, surely);
-                        Set<String> then = new LinkedHashSet<>(surely);
-                        then.addAll(dependencies(later));
-                        open.add(then);
-                    }
-                }
-            }
-            return there;
-        }
-
-        /** Returns the UI's own modules that these modules import dynamically. */
-        private Set<String> dynamicImportsOf(Set<String> there) {
-            Set<String> later = new LinkedHashSet<>();
-            for (String path : there) {
-                DYNAMIC.matcher(source(path))
-                        .results()
-                        .map(found -> resolve(path, found.group(1)))
-                        .forEach(later::add);
-            }
-            later.removeIf(path -> !path.startsWith(OURS) || there.contains(path));
-            return later;
-        }
-
-        private String bundle(String entry, Set<String> paths, boolean exports) {
-            Map<String, String> others = new LinkedHashMap<>();
-            StringBuilder pack = new StringBuilder("const " + REGISTRY + " = globalThis." + REGISTRY + " ??= {};\n");
-            for (String path : paths) {
-                List<String> names = new ArrayList<>();
-                String text = rewriteForBundle(entry, path, others, names);
-                // The entry module may use await, which is allowed only at the top level.
-                pack.append(
-                        path.equals(entry) && !exports
-                                ? text
-                                : place(path, others) + " ??= (() => {\n" + text + "return { "
-                                        + String.join(", ", names) + " };\n})();\n");
-            }
-            if (exports) {
-                List<String> names = EXPORT.matcher(source(entry))
-                        .results()
-                        .map(found -> found.group(1))
-                        .toList();
-                pack.append("export const { " + String.join(", ", names) + " } = " + place(entry, others) + ";\n");
-            }
-            StringBuilder imports = new StringBuilder();
-            others.forEach(
-                    (path, name) -> imports.append("import * as " + name + " from '" + relative(entry, path) + "';\n"));
-            return imports.append(pack).toString();
-        }
-
-        /** Returns a module's source with its imports rewritten for a bundle. */
-        private String rewriteForBundle(String entry, String path, Map<String, String> others, List<String> exported) {
-            String text = COMMENT.matcher(source(path)).replaceAll("");
-            text = IMPORT.matcher(text).replaceAll(found -> {
-                String place = place(resolve(path, from(found)), others);
-                String what = found.group(1);
-                String names = what == null
-                        ? ""
-                        : what.startsWith("*") ? what.substring("* as ".length()) : what.replace(" as ", ": ");
-                return Matcher.quoteReplacement(what == null ? "" : "const " + names + " = " + place + ";");
-            });
-            text = RE_EXPORT.matcher(text).replaceAll(found -> {
-                String place = place(resolve(path, from(found)), others);
-                String what = found.group(1);
-                if (what.equals("*")) {
-                    exported.add("..." + place);
-                } else {
-                    for (String name : what.substring(1, what.length() - 1).split(",", -1)) {
-                        exported.add(name.strip() + ": " + place + "." + name.strip());
-                    }
-                }
-                return "";
-            });
-            text = EXPORT.matcher(text).replaceAll(found -> {
-                exported.add(found.group(1));
-                return "";
-            });
-            text = DYNAMIC.matcher(text)
-                    .replaceAll(found -> Matcher.quoteReplacement(
-                            "import('" + relative(entry, resolve(path, found.group(1))) + "')"));
-            return text.replace("import.meta.url", "new URL('" + relative(entry, path) + "', import.meta.url).href");
-        }
-
-        private static String place(String path, Map<String, String> others) {
-            return path.startsWith(OURS)
-                    ? REGISTRY + "['" + path + "']"
-                    : others.computeIfAbsent(path, other -> "$" + others.size());
-        }
-
-        private static String resolve(String from, String name) {
-            List<String> parts = new ArrayList<>(List.of(from.split("/", -1)));
-            parts.remove(parts.size() - 1);
-            for (String part : name.split("/", -1)) {
-                if (part.equals("..")) {
-                    parts.remove(parts.size() - 1);
-                } else if (!part.equals(".")) {
-                    parts.add(part);
-                }
-            }
-            return String.join("/", parts);
-        }
-
-        private static String relative(String from, String to) {
-            return "./" + "../".repeat((int) from.chars().filter(c -> c == '/').count()) + to;
         }
     }
 }

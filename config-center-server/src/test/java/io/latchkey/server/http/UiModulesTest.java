@@ -3,7 +3,6 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.http.AdminUi.ModuleBundler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
