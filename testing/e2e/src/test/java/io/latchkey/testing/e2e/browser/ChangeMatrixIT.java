@@ -2,7 +2,6 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.testing.e2e.Waiting;
@@ -11,7 +10,6 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -24,15 +22,12 @@ import org.openqa.selenium.Keys;
  * and is 10, and each write sets it to 20 again or removes it.
  */
 @Tag("e2e")
-class ChangeMatrixIT extends BrowserTestBase {
-    private static final String PASSWORD = "correct horse";
+class ChangeMatrixIT extends FleetTestBase {
     private static final int INSTANCES = 2;
     private static final int LATENCY_MS = 400;
     private static final String ABSENT = "(absent)";
 
-    private final List<ConfigClient> clients = new ArrayList<>();
     private final List<ConfigView> views = new ArrayList<>();
-    private ConcurrentEditor ann;
     private String namespace = "";
     private int cases;
 
@@ -79,7 +74,7 @@ class ChangeMatrixIT extends BrowserTestBase {
     }
 
     ChangeMatrixIT() {
-        super(1, "adminKeyRequired: false");
+        super(INSTANCES);
     }
 
     private static Stream<Case> all() {
@@ -116,26 +111,8 @@ class ChangeMatrixIT extends BrowserTestBase {
     }
 
     @BeforeAll
-    void signInAndConnectInstances() throws Exception {
-        others.createAdministrator("ann", PASSWORD);
-        ann = others.as("ann", PASSWORD);
-        ann.send("PUT", "access/users/ben", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
-        String token = ann.send("POST", "access/tokens", "{'name': 'fleet', 'roles': ['service']}")
-                .getString("token");
-        for (int i = 1; i <= INSTANCES; i++) {
-            clients.add(ConfigClient.connect(ClientOptions.builder(cluster.server(1))
-                    .connectTimeout(Waiting.DEADLINE)
-                    .sessionTimeout(Waiting.DEADLINE)
-                    .token(token)
-                    .application("orders")
-                    .owner("pod-" + i)
-                    .build()));
-        }
+    void createCopySource() throws Exception {
         ann.publish("source", "max", "20");
-        open("home");
-        browser.fill(".door input[name=user]", "ann");
-        browser.press(Keys.TAB, PASSWORD, Keys.ENTER);
-        browser.see("#account", "ann");
     }
 
     @AfterEach
@@ -143,11 +120,6 @@ class ChangeMatrixIT extends BrowserTestBase {
         browser.setLatency(0);
         views.forEach(ConfigView::close);
         views.clear();
-    }
-
-    @AfterAll
-    void disconnectInstances() {
-        clients.forEach(ConfigClient::close);
     }
 
     @ParameterizedTest
@@ -267,7 +239,7 @@ class ChangeMatrixIT extends BrowserTestBase {
                 .map(draft ->
                         "{'key': '%s', 'version': %d}".formatted(draft.getString("key"), draft.getInteger("version")))
                 .toList();
-        others.as("ben", PASSWORD).send("POST", "namespaces/" + namespace + "/approvals", "{'drafts': " + seen + "}");
+        anna.send("POST", "namespaces/" + namespace + "/approvals", "{'drafts': " + seen + "}");
     }
 
     private void submit(Case one) throws Exception {

@@ -2,16 +2,12 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.testing.e2e.Waiting;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -22,46 +18,13 @@ import org.openqa.selenium.Keys;
 /** Changes that need a user's attention: failed rollouts, rejected values, gates, schedules and review requests. */
 @Tag("e2e")
 @TestMethodOrder(OrderAnnotation.class)
-class PendingWorkIT extends BrowserTestBase {
-    private static final String PASSWORD = "correct horse";
+class PendingWorkIT extends FleetTestBase {
     private static final String KEY = "pool.max";
     private static final int INSTANCES = 4;
     private static final int POOL_MAX = 100;
 
-    private final List<ConfigClient> clients = new ArrayList<>();
-    private ConcurrentEditor ann;
-    private ConcurrentEditor anna;
-
     PendingWorkIT() {
-        super(1, "adminKeyRequired: false");
-    }
-
-    @BeforeAll
-    void signInAndConnectInstances() throws Exception {
-        others.createAdministrator("ann", PASSWORD);
-        ann = others.as("ann", PASSWORD);
-        ann.send("PUT", "access/users/anna", "{'password': '" + PASSWORD + "', 'roles': ['editor']}");
-        anna = others.as("anna", PASSWORD);
-        String token = ann.send("POST", "access/tokens", "{'name': 'fleet', 'roles': ['service']}")
-                .getString("token");
-        for (int i = 1; i <= INSTANCES; i++) {
-            clients.add(ConfigClient.connect(ClientOptions.builder(cluster.server(1))
-                    .connectTimeout(Waiting.DEADLINE)
-                    .sessionTimeout(Waiting.DEADLINE)
-                    .token(token)
-                    .application("orders")
-                    .owner("pod-" + i)
-                    .build()));
-        }
-        open("home");
-        browser.fill(".door input[name=user]", "ann");
-        browser.press(Keys.TAB, PASSWORD, Keys.ENTER);
-        browser.see("#account", "ann");
-    }
-
-    @AfterAll
-    void disconnectInstances() {
-        clients.forEach(ConfigClient::close);
+        super(INSTANCES);
     }
 
     /** Creates a namespace whose instances reject a large pool. */
