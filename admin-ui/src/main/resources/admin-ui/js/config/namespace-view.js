@@ -64,6 +64,7 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
         { name: t('namespace.remove'), icon: 'delete', danger: true, act: () => setDialog('remove') },
       ]} />`}
     </div>
+    ${nsState.pendingUnknown && html`<div class="banner warn" role="status">${t('pending.unknown')}</div>`}
     <${ActiveRollouts} ns=${ns} rollouts=${nsState.rollouts} mayWrite=${write} onChanged=${nsState.refresh} />
     ${nsState.gray.filter(release => !release.rollout).map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>

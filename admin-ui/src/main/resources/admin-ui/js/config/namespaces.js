@@ -51,7 +51,10 @@ export function useNamespaceState(ns) {
     return { ...drafts, ...gray, ...attention, formats };
   };
   const { answer, refresh } = usePolled(ns ? ask : null, POLL_S, [ns]);
-  return { drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE, formats: answer?.formats ?? null, refresh };
+  return {
+    drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE,
+    pendingUnknown: Boolean(answer?.unknown), formats: answer?.formats ?? null, refresh,
+  };
 }
 
 /** @typedef {ReturnType<typeof useNamespaceState>} NamespaceState */

@@ -25,7 +25,8 @@ function Rollout({ rollout }) {
 }
 
 /** List items, most urgent first. */
-export function PendingWork({ work: { rollouts, rejected, reviews } }) {
+export function PendingWork({ work: { rollouts, rejected, reviews, unknown } }) {
+  if (unknown) return html`<li><${Icon} name="warning" /><span>${t('pending.unknown')}</span></li>`;
   const some = matches => rollouts.filter(matches).map(rollout => html`<${Rollout} rollout=${rollout} />`);
   return html`${some(rollout => !rollout.active && !isDismissed(rollout))}
     ${rejected.map(({ namespace, key, instances }) => html`<${Item} icon="refused" tone="bad" href=${`${link('config', namespace, key)}?tab=delivery`} name=${`${namespace}/${key}`}>

@@ -8,6 +8,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** A reverse proxy that serves a server under another host name and a path prefix. */
 final class PathProxy implements AutoCloseable {
@@ -18,6 +20,7 @@ final class PathProxy implements AutoCloseable {
     private final URI server;
     private final List<String> unsupportedPosts;
     private final int port;
+    private final Set<String> missingPaths = ConcurrentHashMap.newKeySet();
 
     /** @param unsupportedPosts the ends of the paths for which POST fails with status 405, as on an earlier server */
     PathProxy(URI server, String... unsupportedPosts) throws Exception {
@@ -35,8 +38,17 @@ final class PathProxy implements AutoCloseable {
         return "http://localhost:" + port + PATH;
     }
 
+    /** Responds with status 404 to the paths that have this suffix, as an earlier server would. */
+    void hide(String suffix) {
+        missingPaths.add(suffix);
+    }
+
+    void restore(String suffix) {
+        missingPaths.remove(suffix);
+    }
+
     private void forward(HttpServerRequest incoming) {
-        if (!incoming.uri().startsWith(PATH + "/")) {
+        if (!incoming.uri().startsWith(PATH + "/") || missingPaths.stream().anyMatch(incoming.path()::endsWith)) {
             incoming.response().setStatusCode(404).end();
             return;
         } else if (incoming.method() == HttpMethod.POST
