@@ -10,6 +10,7 @@ import { escapeInvisible, INVISIBLE, revealInvisible, symbolOf } from '../logic/
 /** @type {Promise<Bundle>|undefined} */
 let loading;
 let loaded = false;
+export const isCodeMirrorLoaded = () => loaded;
 export const loadCodeMirror = () => (loading ??= firstInteraction.then(() => import('../../vendor/editor.js')).then(m => { loaded = true; return m; }));
 
 const LANGUAGES = {
@@ -101,7 +102,7 @@ const SKETCHED = 1000;
 export const createShadowRoot = host => {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync(':host{display:block} .box{height:100%;max-height:inherit;overflow:auto} .plain{display:flex} .plain>div{flex:1;margin:0;padding:4px 6px 4px 48px;font:13px/1.4 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere} .old{background:var(--bad-bg)} .new{background:var(--ok-bg)} .cm-mergeView,.cm-mergeViewEditors{min-height:100%}');
+  sheet.replaceSync(':host{display:block} .box{height:100%;max-height:inherit;overflow:auto} .plain{display:flex} .plain>textarea{border:0;outline:0;resize:none;background:none;color:inherit;field-sizing:content} .plain>*{flex:1;margin:0;padding:4px 6px 4px 48px;font:13px/1.4 var(--mono);white-space:pre-wrap;overflow-wrap:anywhere} .old{background:var(--bad-bg)} .new{background:var(--ok-bg)} .cm-mergeView,.cm-mergeViewEditors{min-height:100%}');
   root.adoptedStyleSheets = [sheet];
   const box = document.createElement('div');
   box.className = 'box';
@@ -113,12 +114,15 @@ export const createShadowRoot = host => {
 export class CodeMirrorElement extends HTMLElement {
   /** @type {any} */
   view = null;
+  /** Pending while an input method composes text in the placeholder, which must not be replaced until then. @type {Promise<unknown>|undefined} */
+  composition;
   #turn = 0;
 
   connectedCallback() { this.show(); }
 
   disconnectedCallback() {
     this.#turn++;
+    this.composition = undefined;
     this.view?.destroy();
     this.view = null;
     this.shadowRoot?.replaceChildren();
@@ -154,7 +158,13 @@ export class CodeMirrorElement extends HTMLElement {
     const mine = ++this.#turn;
     this.sketch();
     const m = await loadCodeMirror();
+    await this.composition;
     if (mine !== this.#turn || !this.isConnected) return;
+    this.mount(m);
+  }
+
+  /** Replaces the placeholder or the previous view. @param {Bundle} m */
+  mount(m) {
     this.view?.destroy();
     this.view = this.make(m, createShadowRoot(this));
   }

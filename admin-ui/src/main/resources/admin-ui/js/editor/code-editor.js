@@ -1,8 +1,12 @@
 // The <code-editor> element.
 import { lineEnd } from '../logic/content.js';
-import { baseExtensions, CodeMirrorElement, languageExtension, loadCodeMirror, specialCharacters } from './base.js';
+import { escapeInvisible } from '../logic/invisible.js';
+import { baseExtensions, CodeMirrorElement, createShadowRoot, isCodeMirrorLoaded, languageExtension, loadCodeMirror, specialCharacters } from './base.js';
 
 const MARK = '\uFEFF';
+
+/** A text area would normalize mixed line endings and hide deceptive characters. */
+const fitsTextArea = text => text.replace(/\r\n?|\n/g, lineEnd(text)) === text && escapeInvisible(text) === text;
 
 /** Returns the minimal replaced range, which preserves the cursor position outside it. */
 function difference(old, text) {
@@ -50,6 +54,7 @@ export class CodeEditor extends CodeMirrorElement {
   set fixed(fixed) {
     if (fixed === this.#fixed) return;
     this.#fixed = fixed;
+    if (this.#textArea) this.#textArea.readOnly = fixed;
     if (!this.view) return;
     this.#text = this.#written;
     this.show();
@@ -110,10 +115,49 @@ export class CodeEditor extends CodeMirrorElement {
     super.disconnectedCallback();
   }
 
-  /** Focuses the editor, deferring until the view exists. */
+  get #textArea() { return this.shadowRoot?.querySelector('textarea'); }
+
+  /** Shows a text area until CodeMirror has loaded, so that no keystroke is lost. */
+  sketch() {
+    if ((isCodeMirrorLoaded() && !this.#textArea) || !this.isConnected || !fitsTextArea(this.#text)) return super.sketch();
+    const area = this.#textArea ?? this.#createTextArea();
+    const { selectionStart, selectionEnd } = area;
+    const end = lineEnd(this.#text);
+    area.value = this.#text;
+    area.setSelectionRange(selectionStart, selectionEnd);
+    area.oninput = () => {
+      this.#text = area.value.replaceAll('\n', end);
+      this.dispatchEvent(new CustomEvent('edit', { detail: this.value }));
+    };
+  }
+
+  #createTextArea() {
+    const area = Object.assign(document.createElement('textarea'), {
+      readOnly: this.#fixed, spellcheck: false, autocapitalize: 'off', ariaLabel: this.getAttribute('label'),
+    });
+    area.addEventListener('compositionstart', () => {
+      this.composition = new Promise(resolve => ['compositionend', 'blur'].forEach(type => area.addEventListener(type, resolve, { once: true })));
+    });
+    const { box } = createShadowRoot(this);
+    box.classList.add('plain');
+    return box.appendChild(area);
+  }
+
+  /** Transfers the focus and the selection from the text area. */
+  mount(m) {
+    const area = this.#textArea;
+    const focused = area && this.shadowRoot?.activeElement === area;
+    super.mount(m);
+    if (!focused) return;
+    this.view.dispatch({ selection: { anchor: area.selectionStart, head: area.selectionEnd }, scrollIntoView: true });
+    this.view.focus();
+  }
+
+  /** Focuses the editor, deferring until it accepts input. */
   focus() {
-    this.#awaited = !this.view;
-    this.view?.focus();
+    const input = this.view ?? this.#textArea;
+    this.#awaited = !input;
+    input?.focus();
   }
 
   /** Opens the search panel. */

@@ -7,10 +7,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** The UI behind a proxy, when a response is missing or late. Each test has a new origin, and so an empty cache. */
 @Tag("e2e")
 class LoadingIT extends BrowserTestBase {
+    private static final String EDITOR = "/vendor/editor.js";
+
     private PathProxy proxy;
 
     LoadingIT() {
@@ -45,5 +48,41 @@ class LoadingIT extends BrowserTestBase {
         proxy.restore("/attention");
         browser.awaitAbsent("main", "Pending work is unknown");
         assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/attention"));
+    }
+
+    @Test
+    void text_typed_before_the_editor_loads_is_kept_with_its_cursor_and_line_endings() throws Exception {
+        others.publish("early", "lines", "a=1\r\nb=2");
+        proxy.hold(EDITOR);
+        browser.open(proxy.address() + "/#/config/early/lines");
+        browser.click("code-editor");
+        browser.pressWithControl(Keys.END.toString());
+        browser.press(Keys.ENTER, "c=35", Keys.LEFT);
+
+        proxy.release(EDITOR);
+        browser.seeEditorText("a=1");
+        browser.press("4");
+
+        assertThat(publish("lines")).isEqualTo("a=1\r\nb=2\r\nc=345");
+    }
+
+    @Test
+    void a_value_can_be_edited_and_published_while_the_editor_is_loading() throws Exception {
+        others.publish("early", "size", "20");
+        proxy.hold(EDITOR);
+        browser.open(proxy.address() + "/#/config/early/size?edit=1");
+        browser.until("the editor has the focus", () -> browser.focusIsOn("code-editor"));
+        browser.press("1");
+
+        assertThat(publish("size")).isEqualTo("120");
+    }
+
+    /** Publishes the edited value and returns what the server has stored. */
+    private String publish(String key) throws Exception {
+        browser.click("#publish");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.click("#publish-now");
+        browser.see("main .badge", "Version 2");
+        return others.text("early", key);
     }
 }

@@ -1,5 +1,6 @@
 package io.latchkey.testing.e2e.browser;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpMethod;
@@ -8,7 +9,9 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.RequestOptions;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A reverse proxy that serves a server under another host name and a path prefix. */
@@ -21,6 +24,7 @@ final class PathProxy implements AutoCloseable {
     private final List<String> unsupportedPosts;
     private final int port;
     private final Set<String> missingPaths = ConcurrentHashMap.newKeySet();
+    private final Map<String, CompletableFuture<Void>> heldPaths = new ConcurrentHashMap<>();
 
     /** @param unsupportedPosts the ends of the paths for which POST fails with status 405, as on an earlier server */
     PathProxy(URI server, String... unsupportedPosts) throws Exception {
@@ -47,6 +51,23 @@ final class PathProxy implements AutoCloseable {
         missingPaths.remove(suffix);
     }
 
+    /** Delays the requests whose path has this suffix until {@link #release}. */
+    void hold(String suffix) {
+        heldPaths.put(suffix, new CompletableFuture<>());
+    }
+
+    void release(String suffix) {
+        heldPaths.remove(suffix).complete(null);
+    }
+
+    private Future<Void> released(String path) {
+        return heldPaths.entrySet().stream()
+                .filter(held -> path.endsWith(held.getKey()))
+                .findFirst()
+                .map(held -> Future.fromCompletionStage(held.getValue(), vertx.getOrCreateContext()))
+                .orElseGet(Future::succeededFuture);
+    }
+
     private void forward(HttpServerRequest incoming) {
         if (!incoming.uri().startsWith(PATH + "/") || missingPaths.stream().anyMatch(incoming.path()::endsWith)) {
             incoming.response().setStatusCode(404).end();
@@ -63,7 +84,8 @@ final class PathProxy implements AutoCloseable {
                 .setPort(server.getPort())
                 .setURI(incoming.uri().substring(PATH.length()))
                 .setHeaders(incoming.headers().remove("Host"));
-        client.request(options)
+        released(incoming.path())
+                .compose(ignored -> client.request(options))
                 .compose(request -> request.send(incoming))
                 .compose(response -> {
                     incoming.response()
