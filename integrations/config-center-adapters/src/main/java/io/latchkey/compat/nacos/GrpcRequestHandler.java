@@ -1,0 +1,217 @@
+package io.latchkey.compat.nacos;
+
+import io.latchkey.compat.common.ClientDescriptor;
+import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.http.support.AuthenticatedCaller;
+import io.latchkey.server.http.support.HttpAuthenticator;
+import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the requests of gRPC clients. Confined to the event loop. */
+record GrpcRequestHandler(
+        HttpLoopContext loop,
+        ConfigContentService contents,
+        NacosConfigService configs,
+        NacosAuthenticator signIn,
+        HttpAuthenticator credentials) {
+    private static final String RESULT = "resultCode";
+    private static final int DONE = 200;
+    private static final int FAILED = 500;
+    /** The error codes that clients recognize. They only log others. */
+    private static final int NO_SUCH_VALUE = 300;
+
+    private static final int NO_SUCH_CONNECTION = 301;
+    private static final int NO_SUCH_REQUEST = 302;
+    private static final int NOT_ALLOWED = 403;
+    private static final int CONFLICT = 409;
+    private static final int STOPS = 503;
+
+    /** A request and its connection. */
+    private record GrpcCall(GrpcPayload request, NacosGrpcConnection client, HttpConnection connection) {
+        JsonObject body() {
+            return request.body();
+        }
+
+        List<ListenedKey> listened() {
+            List<ListenedKey> listened = new ArrayList<>();
+            if (body().getValue("configListenContexts") instanceof JsonArray all) {
+                for (Object each : all) {
+                    if (each instanceof JsonObject one) {
+                        listened.add(new ListenedKey(NacosKey.of(one), GrpcPayload.text(one, "md5")));
+                    }
+                }
+            }
+            return listened;
+        }
+
+        ClientDescriptor.Listening listening() {
+            boolean listens = request.type().equals("ConfigBatchListenRequest")
+                    || (request.type().equals("ConfigQueryRequest") && client.isListening(NacosKey.of(body())));
+            return listens ? ClientDescriptor.Listening.YES : ClientDescriptor.Listening.NO;
+        }
+
+        /**
+         * Returns whether the client is fetching after a notification, and will be notified again if this server is
+         * still behind.
+         */
+        boolean isSubscribed() {
+            return switch (request.type()) {
+                case "ConfigBatchListenRequest" -> listened().stream().allMatch(each -> client.isListening(each.key()));
+                case "ConfigQueryRequest" ->
+                    "true".equals(request.headers().get("notify")) && client.isListening(NacosKey.of(body()));
+                default -> false;
+            };
+        }
+    }
+
+    /** @param client null if the connection was not set up, in which case the client reconnects */
+    Future<GrpcPayload> respond(GrpcPayload request, @Nullable NacosGrpcConnection client, HttpConnection connection) {
+        if (client == null) {
+            return Future.succeededFuture(unknownConnection());
+        }
+        GrpcCall requested = new GrpcCall(request, client, connection);
+        return switch (request.type()) {
+            case "ConfigQueryRequest" -> reply(requested, "ConfigQueryResponse", this::read);
+            case "ConfigBatchListenRequest" -> reply(requested, "ConfigChangeBatchListenResponse", this::listen);
+            case "ConfigPublishRequest" -> reply(requested, "ConfigPublishResponse", this::publish);
+            case "ConfigRemoveRequest" -> reply(requested, "ConfigRemoveResponse", this::remove);
+            default -> Future.succeededFuture(unknown(request));
+        };
+    }
+
+    static GrpcPayload done(String type, JsonObject body) {
+        return whole(type, body.put(RESULT, DONE));
+    }
+
+    /** Returns an error that makes the client try another server or give up. */
+    static GrpcPayload error(int code, String message) {
+        return whole("ErrorResponse", failed(code, message));
+    }
+
+    /** Some clients read one field and some the other. */
+    private static GrpcPayload whole(String type, JsonObject body) {
+        return GrpcPayload.of(
+                type,
+                body.put("success", body.getInteger(RESULT) == DONE).put("errorCode", body.getInteger("errorCode", 0)));
+    }
+
+    /** Returns the error that makes the client reconnect. */
+    static GrpcPayload unknownConnection() {
+        return error(NO_SUCH_CONNECTION, "this connection was not set up");
+    }
+
+    private static JsonObject failed(int code, String message) {
+        return new JsonObject().put(RESULT, FAILED).put("errorCode", code).put("message", message);
+    }
+
+    private static GrpcPayload unknown(GrpcPayload request) {
+        return error(
+                NO_SUCH_REQUEST,
+                "naming".equals(request.body().getValue("module"))
+                        ? NacosAdapter.NO_NAMING
+                        : "unsupported request type " + request.type());
+    }
+
+    private Future<GrpcPayload> reply(
+            GrpcCall requested, String type, BiFunction<GrpcCall, RequestContext, Future<JsonObject>> action) {
+        return Future.succeededFuture()
+                .compose(begun -> requested.isSubscribed() ? contents.localTree() : contents.syncedTree())
+                .compose(tree -> identifyClient(requested, tree)
+                        .compose(identifyClient -> action.apply(requested, new RequestContext(tree, identifyClient))))
+                .recover(failure -> Future.succeededFuture(rejection(failure, type.startsWith("ConfigQ"))))
+                .map(body -> whole(type, body.put("requestId", requested.body().getValue("requestId"))));
+    }
+
+    /** The latest tree and the requesting client. */
+    private record RequestContext(DataTree tree, ClientDescriptor identifyClient) {}
+
+    private Future<ClientDescriptor> identifyClient(GrpcCall requested, DataTree tree) {
+        Map<String, String> headers = requested.request().headers();
+        AuthenticatedCaller caller = credentials.authenticate(requested.connection(), NacosAdapter.CHANNEL);
+        return signIn.authenticate(caller, headers.getOrDefault("accessToken", ""), tree)
+                .map(known -> new ClientDescriptor(
+                        known,
+                        headers.getOrDefault("Client-AppName", "unknown"),
+                        known.address(),
+                        requested.client().labels,
+                        requested.listening()));
+    }
+
+    private static JsonObject rejection(Throwable failure, boolean reading) {
+        ProblemException problem = ProblemException.of(failure, !reading);
+        int code = switch (problem.status()) {
+            case 401, 403 -> NOT_ALLOWED;
+            case 404 -> reading ? NO_SUCH_VALUE : problem.status();
+            default -> problem.status();
+        };
+        return failed(code, problem.detail());
+    }
+
+    private Future<JsonObject> read(GrpcCall requested, RequestContext now) {
+        NacosConfigService.NacosValue found = configs.read(
+                now.tree(), now.identifyClient(), NacosKey.of(requested.body()).toConfigKey());
+        return Future.succeededFuture(new JsonObject()
+                .put(RESULT, DONE)
+                .put("content", new String(found.value(), StandardCharsets.UTF_8))
+                .put("md5", found.md5())
+                .put("contentType", found.type()));
+    }
+
+    private Future<JsonObject> publish(GrpcCall requested, RequestContext now) {
+        JsonObject body = requested.body();
+        JsonObject more = body.getValue("additionMap") instanceof JsonObject given ? given : new JsonObject();
+        UnsupportedWriteParameters.reject(name -> GrpcPayload.text(body, name) + GrpcPayload.text(more, name));
+        return configs.publish(
+                        now.tree(),
+                        now.identifyClient().caller(),
+                        new NacosConfigService.Publication(
+                                NacosKey.of(body).toPublishableKey(),
+                                GrpcPayload.text(body, "content"),
+                                GrpcPayload.text(body, "casMd5"),
+                                GrpcPayload.text(more, "type")))
+                .map(done -> done
+                        ? new JsonObject().put(RESULT, DONE)
+                        : failed(CONFLICT, "casMd5 does not match the current value; read it again and retry"));
+    }
+
+    private Future<JsonObject> remove(GrpcCall requested, RequestContext now) {
+        UnsupportedWriteParameters.rejectForDeletion(name -> GrpcPayload.text(requested.body(), name));
+        return configs.remove(
+                        now.tree(),
+                        now.identifyClient().caller(),
+                        NacosKey.of(requested.body()).toConfigKey())
+                .map(done -> new JsonObject().put(RESULT, DONE));
+    }
+
+    /**
+     * A redirected client may mistake the response for one from its new server, and never register its keys there.
+     */
+    private Future<JsonObject> listen(GrpcCall requested, RequestContext now) {
+        if (requested.client().isReconnectRequested()) {
+            return Future.succeededFuture(failed(STOPS, "this server is shutting down; retry on another server"));
+        }
+        List<ListenedKey> listened = requested.listened();
+        JsonArray changed = new JsonArray();
+        if (!Boolean.FALSE.equals(requested.body().getValue("listen"))) {
+            listened.forEach(each -> each.key().toConfigKey());
+            requested
+                    .client()
+                    .listen(loop.latest(), now.identifyClient(), listened)
+                    .forEach(key -> changed.add(key.json()));
+        } else {
+            requested.client().unlisten(listened);
+        }
+        return Future.succeededFuture(new JsonObject().put(RESULT, DONE).put("changedConfigs", changed));
+    }
+}
