@@ -23,10 +23,10 @@ record GrpcRequestHandler(
         HttpLoopContext loop,
         ConfigContentService contents,
         NacosConfigService configs,
-        NacosAuthenticator signIn,
+        NacosAuthenticator authenticator,
         HttpAuthenticator credentials) {
     private static final String RESULT = "resultCode";
-    private static final int DONE = 200;
+    private static final int SUCCESS = 200;
     private static final int FAILED = 500;
     /** The error codes that clients recognize. They only log others. */
     private static final int NO_SUCH_VALUE = 300;
@@ -35,7 +35,7 @@ record GrpcRequestHandler(
     private static final int NO_SUCH_REQUEST = 302;
     private static final int NOT_ALLOWED = 403;
     private static final int CONFLICT = 409;
-    private static final int STOPS = 503;
+    private static final int SHUTTING_DOWN = 503;
 
     /** A request and its connection. */
     private record GrpcCall(GrpcPayload request, NacosGrpcConnection client, HttpConnection connection) {
@@ -80,30 +80,31 @@ record GrpcRequestHandler(
         if (client == null) {
             return Future.succeededFuture(unknownConnection());
         }
-        GrpcCall requested = new GrpcCall(request, client, connection);
+        GrpcCall call = new GrpcCall(request, client, connection);
         return switch (request.type()) {
-            case "ConfigQueryRequest" -> reply(requested, "ConfigQueryResponse", this::read);
-            case "ConfigBatchListenRequest" -> reply(requested, "ConfigChangeBatchListenResponse", this::listen);
-            case "ConfigPublishRequest" -> reply(requested, "ConfigPublishResponse", this::publish);
-            case "ConfigRemoveRequest" -> reply(requested, "ConfigRemoveResponse", this::remove);
+            case "ConfigQueryRequest" -> reply(call, "ConfigQueryResponse", this::read);
+            case "ConfigBatchListenRequest" -> reply(call, "ConfigChangeBatchListenResponse", this::listen);
+            case "ConfigPublishRequest" -> reply(call, "ConfigPublishResponse", this::publish);
+            case "ConfigRemoveRequest" -> reply(call, "ConfigRemoveResponse", this::remove);
             default -> Future.succeededFuture(unknown(request));
         };
     }
 
-    static GrpcPayload done(String type, JsonObject body) {
-        return whole(type, body.put(RESULT, DONE));
+    static GrpcPayload success(String type, JsonObject body) {
+        return response(type, body.put(RESULT, SUCCESS));
     }
 
     /** Returns an error that makes the client try another server or give up. */
     static GrpcPayload error(int code, String message) {
-        return whole("ErrorResponse", failed(code, message));
+        return response("ErrorResponse", failed(code, message));
     }
 
     /** Some clients read one field and some the other. */
-    private static GrpcPayload whole(String type, JsonObject body) {
+    private static GrpcPayload response(String type, JsonObject body) {
         return GrpcPayload.of(
                 type,
-                body.put("success", body.getInteger(RESULT) == DONE).put("errorCode", body.getInteger("errorCode", 0)));
+                body.put("success", body.getInteger(RESULT) == SUCCESS)
+                        .put("errorCode", body.getInteger("errorCode", 0)));
     }
 
     /** Returns the error that makes the client reconnect. */
@@ -124,28 +125,29 @@ record GrpcRequestHandler(
     }
 
     private Future<GrpcPayload> reply(
-            GrpcCall requested, String type, BiFunction<GrpcCall, RequestContext, Future<JsonObject>> action) {
+            GrpcCall call, String type, BiFunction<GrpcCall, RequestContext, Future<JsonObject>> action) {
         return Future.succeededFuture()
-                .compose(begun -> requested.isSubscribed() ? contents.localTree() : contents.syncedTree())
-                .compose(tree -> identifyClient(requested, tree)
-                        .compose(identifyClient -> action.apply(requested, new RequestContext(tree, identifyClient))))
+                .compose(ignored -> call.isSubscribed() ? contents.localTree() : contents.syncedTree())
+                .compose(tree -> identifyClient(call, tree)
+                        .compose(client -> action.apply(call, new RequestContext(tree, client))))
                 .recover(failure -> Future.succeededFuture(rejection(failure, type.startsWith("ConfigQ"))))
-                .map(body -> whole(type, body.put("requestId", requested.body().getValue("requestId"))));
+                .map(body -> response(type, body.put("requestId", call.body().getValue("requestId"))));
     }
 
     /** The latest tree and the requesting client. */
-    private record RequestContext(DataTree tree, ClientDescriptor identifyClient) {}
+    private record RequestContext(DataTree tree, ClientDescriptor client) {}
 
-    private Future<ClientDescriptor> identifyClient(GrpcCall requested, DataTree tree) {
-        Map<String, String> headers = requested.request().headers();
-        AuthenticatedCaller caller = credentials.authenticate(requested.connection(), NacosAdapter.CHANNEL);
-        return signIn.authenticate(caller, headers.getOrDefault("accessToken", ""), tree)
-                .map(known -> new ClientDescriptor(
-                        known,
+    private Future<ClientDescriptor> identifyClient(GrpcCall call, DataTree tree) {
+        Map<String, String> headers = call.request().headers();
+        AuthenticatedCaller caller = credentials.authenticate(call.connection(), NacosAdapter.CHANNEL);
+        return authenticator
+                .authenticate(caller, headers.getOrDefault("accessToken", ""), tree)
+                .map(authenticated -> new ClientDescriptor(
+                        authenticated,
                         headers.getOrDefault("Client-AppName", "unknown"),
-                        known.address(),
-                        requested.client().labels,
-                        requested.listening()));
+                        authenticated.address(),
+                        call.client().labels,
+                        call.listening()));
     }
 
     private static JsonObject rejection(Throwable failure, boolean reading) {
@@ -158,60 +160,58 @@ record GrpcRequestHandler(
         return failed(code, problem.detail());
     }
 
-    private Future<JsonObject> read(GrpcCall requested, RequestContext now) {
+    private Future<JsonObject> read(GrpcCall call, RequestContext context) {
         NacosConfigService.NacosValue found = configs.read(
-                now.tree(), now.identifyClient(), NacosKey.of(requested.body()).toConfigKey());
+                context.tree(), context.client(), NacosKey.of(call.body()).toConfigKey());
         return Future.succeededFuture(new JsonObject()
-                .put(RESULT, DONE)
+                .put(RESULT, SUCCESS)
                 .put("content", new String(found.value(), StandardCharsets.UTF_8))
                 .put("md5", found.md5())
                 .put("contentType", found.type()));
     }
 
-    private Future<JsonObject> publish(GrpcCall requested, RequestContext now) {
-        JsonObject body = requested.body();
-        JsonObject more = body.getValue("additionMap") instanceof JsonObject given ? given : new JsonObject();
-        UnsupportedWriteParameters.reject(name -> GrpcPayload.text(body, name) + GrpcPayload.text(more, name));
+    private Future<JsonObject> publish(GrpcCall call, RequestContext context) {
+        JsonObject body = call.body();
+        JsonObject additions = body.getValue("additionMap") instanceof JsonObject given ? given : new JsonObject();
+        UnsupportedWriteParameters.reject(name -> GrpcPayload.text(body, name) + GrpcPayload.text(additions, name));
         return configs.publish(
-                        now.tree(),
-                        now.identifyClient().caller(),
+                        context.tree(),
+                        context.client().caller(),
                         new NacosConfigService.Publication(
                                 NacosKey.of(body).toPublishableKey(),
                                 GrpcPayload.text(body, "content"),
                                 GrpcPayload.text(body, "casMd5"),
-                                GrpcPayload.text(more, "type")))
+                                GrpcPayload.text(additions, "type")))
                 .map(done -> done
-                        ? new JsonObject().put(RESULT, DONE)
+                        ? new JsonObject().put(RESULT, SUCCESS)
                         : failed(CONFLICT, "casMd5 does not match the current value; read it again and retry"));
     }
 
-    private Future<JsonObject> remove(GrpcCall requested, RequestContext now) {
-        UnsupportedWriteParameters.rejectForDeletion(name -> GrpcPayload.text(requested.body(), name));
+    private Future<JsonObject> remove(GrpcCall call, RequestContext context) {
+        UnsupportedWriteParameters.rejectForDeletion(name -> GrpcPayload.text(call.body(), name));
         return configs.remove(
-                        now.tree(),
-                        now.identifyClient().caller(),
-                        NacosKey.of(requested.body()).toConfigKey())
-                .map(done -> new JsonObject().put(RESULT, DONE));
+                        context.tree(),
+                        context.client().caller(),
+                        NacosKey.of(call.body()).toConfigKey())
+                .map(done -> new JsonObject().put(RESULT, SUCCESS));
     }
 
     /**
      * A redirected client may mistake the response for one from its new server, and never register its keys there.
      */
-    private Future<JsonObject> listen(GrpcCall requested, RequestContext now) {
-        if (requested.client().isReconnectRequested()) {
-            return Future.succeededFuture(failed(STOPS, "this server is shutting down; retry on another server"));
+    private Future<JsonObject> listen(GrpcCall call, RequestContext context) {
+        if (call.client().isReconnectRequested()) {
+            return Future.succeededFuture(
+                    failed(SHUTTING_DOWN, "this server is shutting down; retry on another server"));
         }
-        List<ListenedKey> listened = requested.listened();
+        List<ListenedKey> listened = call.listened();
         JsonArray changed = new JsonArray();
-        if (!Boolean.FALSE.equals(requested.body().getValue("listen"))) {
+        if (!Boolean.FALSE.equals(call.body().getValue("listen"))) {
             listened.forEach(each -> each.key().toConfigKey());
-            requested
-                    .client()
-                    .listen(loop.latest(), now.identifyClient(), listened)
-                    .forEach(key -> changed.add(key.json()));
+            call.client().listen(loop.latest(), context.client(), listened).forEach(key -> changed.add(key.json()));
         } else {
-            requested.client().unlisten(listened);
+            call.client().unlisten(listened);
         }
-        return Future.succeededFuture(new JsonObject().put(RESULT, DONE).put("changedConfigs", changed));
+        return Future.succeededFuture(new JsonObject().put(RESULT, SUCCESS).put("changedConfigs", changed));
     }
 }

@@ -71,14 +71,14 @@ final class NacosGrpcServer {
             HttpLoopContext loop,
             ConfigContentService contents,
             NacosConfigService configs,
-            NacosAuthenticator signIn) {
+            NacosAuthenticator authenticator) {
         this.vertx = vertx;
         this.loop = loop;
         this.contents = contents;
         this.memory = new GrpcMemory(vertx, loop.dependencies().ledger());
         this.configs = configs;
         this.bindings = CredentialBindings.attach(vertx, loop.view());
-        this.handler = new GrpcRequestHandler(loop, contents, configs, signIn, new HttpAuthenticator(loop));
+        this.handler = new GrpcRequestHandler(loop, contents, configs, authenticator, new HttpAuthenticator(loop));
     }
 
     Future<Void> open(SharedPort port) {
@@ -92,14 +92,14 @@ final class NacosGrpcServer {
                         vertx,
                         new GrpcServerOptions()
                                 .setMaxMessageSize(config.limits().releaseBytesMax()))
-                .callHandler(this::take);
-        HttpServer made = vertx.createHttpServer(config.applyTo(
+                .callHandler(this::dispatch);
+        HttpServer created = vertx.createHttpServer(config.applyTo(
                         options, "the Nacos client", "the client must set nacos.remote.client.rpc.tls.enable=true"))
                 .exceptionHandler(NacosGrpcServer::onConnectionFailure)
                 .connectionHandler(connection -> connection.exceptionHandler(NacosGrpcServer::onConnectionFailure))
                 .requestHandler(request -> admit(request, calls));
-        server = made;
-        return made.listen(port.requestedPort(), config.address())
+        server = created;
+        return created.listen(port.requestedPort(), config.address())
                 .onSuccess(bound -> port.onBound(bound.actualPort()))
                 .mapEmpty();
     }
@@ -122,7 +122,7 @@ final class NacosGrpcServer {
         }
     }
 
-    private void take(GrpcServerRequest<Buffer, Buffer> call) {
+    private void dispatch(GrpcServerRequest<Buffer, Buffer> call) {
         call.invalidMessageHandler(tooLong -> call.response()
                 .status(GrpcStatus.RESOURCE_EXHAUSTED)
                 .statusMessage("a message must not exceed "
@@ -158,12 +158,12 @@ final class NacosGrpcServer {
         if (client != null) {
             client.onActivity();
         }
-        Future<GrpcPayload> answer = switch (request.type()) {
-            case "ServerCheckRequest" -> awaitServing().map(yes -> checked());
-            case "HealthCheckRequest" -> awaitServing().map(yes -> healthy(client));
+        Future<GrpcPayload> response = switch (request.type()) {
+            case "ServerCheckRequest" -> awaitServing().map(ignored -> serverCheckResponse());
+            case "HealthCheckRequest" -> awaitServing().map(ignored -> healthCheckResponse(client));
             default -> handler.respond(request, client, connection);
         };
-        return answer.recover(late -> Future.succeededFuture(
+        return response.recover(failure -> Future.succeededFuture(
                 GrpcRequestHandler.error(503, "this server has no leader or is shutting down; use another server")));
     }
 
@@ -190,21 +190,21 @@ final class NacosGrpcServer {
         }
         Future<Void> serving = loop.reads().until(() -> loop.view().state().serving());
         return serving.timeout(CLIENT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .onFailure(late -> loop.reads().cancel(serving));
+                .onFailure(failure -> loop.reads().cancel(serving));
     }
 
-    private GrpcPayload checked() {
-        return GrpcRequestHandler.done(
+    private GrpcPayload serverCheckResponse() {
+        return GrpcRequestHandler.success(
                 "ServerCheckResponse",
                 new JsonObject()
                         .put("connectionId", loop.view().state().serverId() + "-" + ++connections)
                         .put("supportAbilityNegotiation", true));
     }
 
-    private static GrpcPayload healthy(@Nullable NacosGrpcConnection client) {
+    private static GrpcPayload healthCheckResponse(@Nullable NacosGrpcConnection client) {
         return client == null
                 ? GrpcRequestHandler.unknownConnection()
-                : GrpcRequestHandler.done("HealthCheckResponse", new JsonObject());
+                : GrpcRequestHandler.success("HealthCheckResponse", new JsonObject());
     }
 
     // Streams.
@@ -251,9 +251,10 @@ final class NacosGrpcServer {
     /** Redirects all clients to other servers, and keeps serving briefly while they move. */
     Future<?> close() {
         closing = true;
-        boolean others = loop.cluster().membership().of(loop.latest()).members().size() > 1;
+        boolean hasPeers =
+                loop.cluster().membership().of(loop.latest()).members().size() > 1;
         Future<Void> moved = Future.succeededFuture();
-        if (others && !clients.isEmpty()) {
+        if (hasPeers && !clients.isEmpty()) {
             Promise<Void> last = Promise.promise();
             drained = last;
             clients.values().forEach(NacosGrpcConnection::requestReconnect);
