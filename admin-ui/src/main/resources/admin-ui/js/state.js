@@ -106,9 +106,9 @@ let timer;
 export async function watchCluster() {
   clearTimeout(timer);
   if (document.hidden || signInNeeded.value) return;
-  const mine = ++asked;
+  const sequence = ++asked;
   const [status, error] = await api.cluster().then(answer => [answer, null], e => [null, e]);
-  if (mine !== asked) return;
+  if (sequence !== asked) return;
   if (status) {
     announceNewLeader(status);
     cluster.value = status;

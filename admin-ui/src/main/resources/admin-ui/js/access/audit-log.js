@@ -101,8 +101,8 @@ export function AuditLog() {
   const filtered = Boolean(who || target || action || since || until);
   const nameOf = useNames();
   const filter = ({ records }) => records.filter(r => matches(who, r.who, nameOf(r)) && recordTargets(r).some(one => matches(target, one)));
-  const ask = limit => api.audit({ limit, action, since, until });
-  const { answer, error } = usePolled(() => ask(filtered ? KEPT : SHOWN), filtered ? FILTERED_SECONDS : SECONDS, [filtered, action, since, until]);
+  const loadRecords = limit => api.audit({ limit, action, since, until });
+  const { answer, error } = usePolled(() => loadRecords(filtered ? KEPT : SHOWN), filtered ? FILTERED_SECONDS : SECONDS, [filtered, action, since, until]);
   const records = answer && filter(answer).slice(0, SHOWN);
   /** Shows the date only on the first record of each day. */
   const when = (r, i) => html`<time title=${formatDateTime(r.timeMs)}>${i > 0 && formatDate(records[i - 1].timeMs) === formatDate(r.timeMs) ? '' : html`<div>${formatDate(r.timeMs)}</div>`}${formatTime(r.timeMs)}</time>`;
@@ -121,7 +121,7 @@ export function AuditLog() {
       ${TIMES.map(name => html`<label class="field"><span>${t(`audit.${name}`)}</span>
         <input name=${name} type="datetime-local" defaultValue=${inField({ since, until }[name])} /></label>`)}
       <button type="submit">${t('audit.filter')}</button>
-      <${Download} load=${async () => filter(await ask(KEPT))} />
+      <${Download} load=${async () => filter(await loadRecords(KEPT))} />
     </form>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${answer && html`<${AccessTable} title=${t('access.audit')} columns=${COLUMNS} rows=${records.map(row)} empty=${t('audit.none')} />`}

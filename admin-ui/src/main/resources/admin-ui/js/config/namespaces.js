@@ -19,8 +19,8 @@ export function useNamespaces() {
 }
 
 /**
- * A remote cluster. Its `namespaces` are named CLUSTER/NAMESPACE; `who` is the user's identity there, or `error` is set.
- * @typedef {{name: string, address: string, namespaces: Namespace[], who?: any, error?: any}} Cluster
+ * A remote cluster. Its `namespaces` are named CLUSTER/NAMESPACE; `identity` is the user's identity there, or `error` is set.
+ * @typedef {{name: string, address: string, namespaces: Namespace[], identity?: any, error?: any}} Cluster
  */
 export const remoteClusters = signal(/** @type {Cluster[]} */ ([]));
 
@@ -46,11 +46,11 @@ const NONE = /** @type {any[]} */ ([]);
 
 /** Polls the drafts, gray releases, active or failed rollouts, rejected values and formats of a namespace. `refresh` reloads them immediately. */
 export function useNamespaceState(ns) {
-  const ask = async () => {
+  const load = async () => {
     const [drafts, gray, attention, formats] = await Promise.all([api.drafts(ns), api.grayReleases(ns), api.attention(ns), api.formats(ns).catch(e => { if (e.status !== 403) throw e; })]);
     return { ...drafts, ...gray, ...attention, formats };
   };
-  const { answer, refresh } = usePolled(ns ? ask : null, POLL_S, [ns]);
+  const { answer, refresh } = usePolled(ns ? load : null, POLL_S, [ns]);
   return {
     drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE,
     pendingUnknown: Boolean(answer?.unknown), formats: answer?.formats ?? null, refresh,

@@ -17,20 +17,20 @@ function useOtherEditors(ns, name, dirty) {
   working.current = dirty;
   useEffect(() => {
     let here = true;
-    const say = async () => {
+    const reportPresence = async () => {
       if (document.hidden && !working.current) return;
       const answer = await api.openKey(ns, name, WINDOW, author.value).catch(() => null); // the health badge reports an unreachable server
       if (here && answer) setOthers(answer.others);
     };
     const leave = () => api.closeKey(ns, name, WINDOW).catch(() => null); // the registration also expires on the server
     let timer = 0;
-    api.firstInteraction.then(() => { if (here) { say(); timer = setInterval(say, POLL_MS); } }); // register only after the user interacts
-    document.addEventListener('visibilitychange', say);
+    api.firstInteraction.then(() => { if (here) { reportPresence(); timer = setInterval(reportPresence, POLL_MS); } }); // register only after the user interacts
+    document.addEventListener('visibilitychange', reportPresence);
     addEventListener('pagehide', leave);
     return () => {
       here = false;
       clearInterval(timer);
-      document.removeEventListener('visibilitychange', say);
+      document.removeEventListener('visibilitychange', reportPresence);
       removeEventListener('pagehide', leave);
       leave();
     };

@@ -15,9 +15,9 @@ async function loadClusters() {
   const answer = await api.remoteClusters();
   return Promise.all(answer.clusters.map(async one => {
     try {
-      const who = await api.remoteIdentity(one.name);
-      const { namespaces } = who.signInRequired && !who.signedIn ? { namespaces: [] } : await api.remoteNamespaces(one.name);
-      return { ...one, who, namespaces: namespaces.map(ns => ({ ...ns, name: `${one.name}/${ns.name}` })) };
+      const identity = await api.remoteIdentity(one.name);
+      const { namespaces } = identity.signInRequired && !identity.signedIn ? { namespaces: [] } : await api.remoteNamespaces(one.name);
+      return { ...one, identity, namespaces: namespaces.map(ns => ({ ...ns, name: `${one.name}/${ns.name}` })) };
     } catch (error) {
       return { ...one, error, namespaces: [] };
     }
@@ -50,8 +50,8 @@ export function RemoteClusters() {
   const open = remoteClusters.value.find(one => one.name === door);
   const close = () => setDoor('');
   const leave = name => api.signOutOfCluster(name).then(refresh, e => toast(e.message, 'bad'));
-  return html`${remoteClusters.value.map(({ name, who, error }) => (error ? html`<div class="banner warn" role="status" key=${name}>${error.message}</div>`
-    : who?.signedIn ? html`<span class="quiet" key=${name}>${t('clusters.as', { user: who.name, name })} <button type="button" class="plain" onClick=${() => leave(name)}>${t('account.leave')}</button></span>`
-      : who?.signInRequired && html`<button type="button" class="enter" key=${name} onClick=${() => setDoor(name)}>${t('clusters.enter', { name })}</button>`))}
+  return html`${remoteClusters.value.map(({ name, identity, error }) => (error ? html`<div class="banner warn" role="status" key=${name}>${error.message}</div>`
+    : identity?.signedIn ? html`<span class="quiet" key=${name}>${t('clusters.as', { user: identity.name, name })} <button type="button" class="plain" onClick=${() => leave(name)}>${t('account.leave')}</button></span>`
+      : identity?.signInRequired && html`<button type="button" class="enter" key=${name} onClick=${() => setDoor(name)}>${t('clusters.enter', { name })}</button>`))}
     ${open && html`<${ClusterSignInDialog} ...${open} onClose=${close} onDone=${() => { close(); refresh(); }} />`}`;
 }

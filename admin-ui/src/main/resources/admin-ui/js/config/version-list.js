@@ -8,9 +8,9 @@ import { t } from '../i18n.js';
 import { isShortLine } from '../logic/excerpt.js';
 import { GrayEvent, withGrayEvents } from './gray-events.js';
 
-/** @param ask loads this version and the previous one; null if they are probably long */
-function Version({ name, revision, chosen, ask, onChoose }) {
-  const [line, sides] = useLoadWhenVisible(ask);
+/** @param loadSides loads this version and the previous one; null if they are probably long */
+function Version({ name, revision, chosen, loadSides, onChoose }) {
+  const [line, sides] = useLoadWhenVisible(loadSides);
   return html`<li ref=${line}><button type="button" aria-pressed=${chosen === undefined ? undefined : String(chosen === revision.version)} onClick=${onChoose}>
     <span class="row"><strong>${t('key.version', { n: revision.version })}</strong>
       ${revision.kind !== 'PUT' && html`<span class="badge flat">${t(`kind.${revision.kind}`)}</span>`}<span class="spacer"></span>
@@ -28,7 +28,7 @@ export function VersionList({ ns, name, revisions, grayEvents = [], newest, most
   const valueOf = one => one?.version === newest.version ? newest : one ? asked.get(one.version) ?? asked.set(one.version, api.revision(ns, name, one.version)).get(one.version) : { value: null };
   const sides = i => Promise.all([valueOf(revisions[i + 1]), valueOf(revisions[i])]);
   const version = (revision, i) => html`<${Version} key=${revision.version} name=${name} revision=${revision}
-    ask=${isShort && revision.kind !== 'DELETE' && (i + 1 < revisions.length || revision.version === 1) ? () => sides(i) : null}
+    loadSides=${isShort && revision.kind !== 'DELETE' && (i + 1 < revisions.length || revision.version === 1) ? () => sides(i) : null}
     chosen=${chosen} onChoose=${() => onChoose(revision.version)} />`;
   return html`<ul class="versions" tabindex="0" aria-label=${t('tab.history')}>${withGrayEvents(revisions.slice(0, most), grayEvents).map(entry => (entry.action
     ? html`<li key=${`gray ${entry.number} ${entry.zxid}`} class="gray-event"><${GrayEvent} event=${entry} />

@@ -155,11 +155,11 @@ export class CodeMirrorElement extends HTMLElement {
 
   /** Re-creates the view. If calls overlap, the last one wins. */
   async show() {
-    const mine = ++this.#turn;
+    const generation = ++this.#turn;
     this.sketch();
     const m = await loadCodeMirror();
     await this.composition;
-    if (mine !== this.#turn || !this.isConnected) return;
+    if (generation !== this.#turn || !this.isConnected) return;
     this.mount(m);
   }
 

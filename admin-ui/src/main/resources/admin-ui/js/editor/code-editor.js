@@ -71,7 +71,7 @@ export class CodeEditor extends CodeMirrorElement {
   /** Applies a remote update without adding it to the undo history. */
   receive(text) { this.#replace(text, false); }
 
-  #replace(value, byReader) {
+  #replace(value, byUser) {
     const old = this.#written;
     this.#start = value.startsWith(MARK) ? MARK : '';
     const text = value.slice(this.#start.length);
@@ -83,7 +83,7 @@ export class CodeEditor extends CodeMirrorElement {
       // CodeMirror counts a line separator as one position
       const changes = this.view.state.lineBreak === '\n' ? difference(old, text)
         : { from: 0, to: this.view.state.doc.length, insert: text };
-      this.view.dispatch({ changes, annotations: this.#undoable.of(byReader) });
+      this.view.dispatch({ changes, annotations: this.#undoable.of(byUser) });
     }
   }
 
@@ -194,10 +194,10 @@ export class CodeEditor extends CodeMirrorElement {
     this.#completion = new m.Compartment();
     if (this.#schema) queueMicrotask(() => this.#complete());
     this.#undoable = m.Transaction.addToHistory;
-    const byReader = update => ['input', 'delete', 'undo', 'redo', 'move'].some(kind =>
+    const byUser = update => ['input', 'delete', 'undo', 'redo', 'move'].some(kind =>
       update.transactions.some(tr => tr.isUserEvent(kind)));
     const changed = m.EditorView.updateListener.of(update => {
-      if (!update.docChanged || !byReader(update)) return;
+      if (!update.docChanged || !byUser(update)) return;
       this.dispatchEvent(new CustomEvent('edit', { detail: this.#start + update.state.sliceDoc() }));
     });
     if (this.#awaited) queueMicrotask(() => this.focus());

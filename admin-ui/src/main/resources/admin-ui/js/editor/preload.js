@@ -16,11 +16,11 @@ function warmUp(m) {
 
 const whenIdle = globalThis.requestIdleCallback ?? (act => setTimeout(act, 200));
 
-let begun = false;
+let started = false;
 
 /** Loads and initializes CodeMirror during idle time, so that the first key opens quickly. */
 export function loadWhenIdle() {
-  if (begun) return;
-  begun = true;
+  if (started) return;
+  started = true;
   whenIdle(() => loadCodeMirror().then(m => whenIdle(() => warmUp(m))));
 }

@@ -11,10 +11,10 @@ import { subscribe } from '../stream/subscribe.js';
 const RETRY_MS = 2000;
 
 /** Retries after network and 5xx errors. Client errors are thrown. */
-async function retry(ask, signal) {
+async function retry(load, signal) {
   for (;;) {
     try {
-      return await ask(signal);
+      return await load(signal);
     } catch (e) {
       if (signal.aborted || e.status < 500) throw e;
     }
@@ -35,13 +35,13 @@ function keepInSync(ns, { read, onRead, onChanges, onRefusal }) {
   let reading = null;
   const refresh = async () => {
     reading?.stop.abort();
-    const mine = { stop: new AbortController(), since: [] };
-    reading = mine;
-    const answer = await retry(read, mine.stop.signal).catch(e => e);
-    if (reading !== mine) return;
+    const currentRead = { stop: new AbortController(), since: [] };
+    reading = currentRead;
+    const answer = await retry(read, currentRead.stop.signal).catch(e => e);
+    if (reading !== currentRead) return;
     reading = null;
     onRefusal(answer instanceof Error ? answer : null);
-    if (!(answer instanceof Error)) onRead(answer, mine.since);
+    if (!(answer instanceof Error)) onRead(answer, currentRead.since);
   };
   const end = subscribe(ns, events => {
     if (events.some(e => e.resync)) refresh();

@@ -8,32 +8,32 @@ import { toast } from '../state.js';
 const REFUSED_S = 60;
 
 /**
- * Polls `ask` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
- * discarded. A null `ask` disables polling. `at` is the time of the response.
+ * Polls `load` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
+ * discarded. A null `load` disables polling. `at` is the time of the response.
  */
-export function usePolled(ask, seconds, deps = []) {
-  const question = JSON.stringify(deps);
-  const [state, setState] = useState(/** @type {{question?: string, answer?: any, error?: Error|null, at?: number}} */ ({}));
+export function usePolled(load, seconds, deps = []) {
+  const depsKey = JSON.stringify(deps);
+  const [state, setState] = useState(/** @type {{depsKey?: string, answer?: any, error?: Error|null, at?: number}} */ ({}));
   const [turn, setTurn] = useState(0);
   useEffect(() => {
-    if (!ask) return undefined;
+    if (!load) return undefined;
     let newest = 0;
     /** @type {number|undefined} */
     let timer;
-    const look = async () => {
+    const poll = async () => {
       clearTimeout(timer);
       if (document.hidden) return;
-      const mine = ++newest;
-      const news = await ask().then(answer => ({ answer, at: Date.now(), error: null }), error => ({ error }));
-      if (mine !== newest) return;
-      setState(old => ({ ...(old.question === question ? old : {}), ...news, question }));
-      timer = setTimeout(look, (news.error?.status === 403 ? REFUSED_S : seconds) * 1000);
+      const sequence = ++newest;
+      const outcome = await load().then(answer => ({ answer, at: Date.now(), error: null }), error => ({ error }));
+      if (sequence !== newest) return;
+      setState(old => ({ ...(old.depsKey === depsKey ? old : {}), ...outcome, depsKey }));
+      timer = setTimeout(poll, (outcome.error?.status === 403 ? REFUSED_S : seconds) * 1000);
     };
-    look();
-    document.addEventListener('visibilitychange', look);
-    return () => { newest = 0; clearTimeout(timer); document.removeEventListener('visibilitychange', look); };
-  }, [question, turn]);
-  const { answer = null, error = null, at } = state.question === question ? state : {};
+    poll();
+    document.addEventListener('visibilitychange', poll);
+    return () => { newest = 0; clearTimeout(timer); document.removeEventListener('visibilitychange', poll); };
+  }, [depsKey, turn]);
+  const { answer = null, error = null, at } = state.depsKey === depsKey ? state : {};
   return { answer, error, at, refresh: () => setTurn(old => old + 1) };
 }
 

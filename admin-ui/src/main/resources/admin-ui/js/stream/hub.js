@@ -34,7 +34,7 @@ class Feed {
   #way = null;
   #reopenMs = REOPEN_MS;
   /** Whether the initial `resync` was sent. Tabs that join later receive one immediately. */
-  #begun = false;
+  #started = false;
 
   /** @param {string} namespace @param {Open} open */
   constructor(namespace, open) {
@@ -54,7 +54,7 @@ class Feed {
   /** @param {Tab} tab */
   join(tab) {
     this.tabs.add(tab);
-    if (this.#begun) tab.send({ namespace: this.#namespace, events: [{ resync: true }] });
+    if (this.#started) tab.send({ namespace: this.#namespace, events: [{ resync: true }] });
   }
 
   stop() {
@@ -66,7 +66,7 @@ class Feed {
   }
 
   #readAgain() {
-    this.#begun = true;
+    this.#started = true;
     this.#send({ resync: true });
   }
 
