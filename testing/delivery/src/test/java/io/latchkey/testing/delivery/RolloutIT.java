@@ -75,8 +75,13 @@ class RolloutIT {
         for (FleetInstance instance : fleet) {
             awaitMode(instance, published);
         }
-        Waiting.until(
-                "all instances are listed", () -> json("delivery", "fleet").getInteger("applied", 0) == fleet.size());
+        // An instance that exits without a report counts as connected, and pending, until its grace period has elapsed.
+        Waiting.until("only the running instances are connected", () -> {
+            JsonObject delivery = json("delivery", "fleet");
+            return delivery.getInteger("applied", 0) == fleet.size()
+                    && delivery.getInteger("pending") == 0
+                    && delivery.getInteger("refused") == 0;
+        });
     }
 
     private FleetInstance start(String kind, String name) throws Exception {
@@ -130,8 +135,7 @@ class RolloutIT {
     private String rollBack(String mode) {
         String output =
                 cli(ExitCode.ROLLOUT_ENDED, "rollout", "start", "fleet/mode", mode, "--steps", "5,50%", "--hold", "1h");
-        // The total can include instances of an earlier test whose exit report did not reach a server in time.
-        assertThat(output).containsPattern("step 1/3   5 of \\d+ selected").doesNotContain("step 2/3");
+        assertThat(output).contains("step 1/3   5 of 20 selected").doesNotContain("step 2/3");
         assertThat(received(mode)).hasSizeBetween(1, 5);
         return output;
     }
@@ -213,7 +217,7 @@ class RolloutIT {
         assertThat(followed.exitCode()).as(followed::toString).isEqualTo(ExitCode.OK);
         assertThat(followed.out())
                 .containsPattern(
-                        "(?s)step 1/3   5 of \\d+ selected.*healthy for 3s.*step 2/3.*healthy for 3s.*step 3/3.*healthy for 3s\\s+completed");
+                        "(?s)step 1/3   5 of 20 selected.*healthy for 3s.*step 2/3.*healthy for 3s.*step 3/3.*healthy for 3s\\s+completed");
         published = "good";
     }
 }
