@@ -22,10 +22,10 @@ import java.util.stream.Stream;
  * @param waived the suspects of earlier pauses, which a user accepted by resuming
  * @param rosters by application
  */
-record Canaries(List<String> exposed, List<String> suspects, List<String> waived, Map<String, Roster> rosters) {
+public record Canaries(List<String> exposed, List<String> suspects, List<String> waived, Map<String, Roster> rosters) {
     static final Canaries NONE = new Canaries(List.of(), List.of(), List.of(), Map.of());
 
-    Canaries {
+    public Canaries {
         exposed = bounded(exposed);
         suspects = bounded(suspects);
         waived = bounded(waived);
@@ -73,7 +73,7 @@ record Canaries(List<String> exposed, List<String> suspects, List<String> waived
     }
 
     /** Returns a copy without the instances that have confirmed that they no longer have the values. */
-    Canaries without(Set<String> confirmed) {
+    public Canaries without(Set<String> confirmed) {
         return new Canaries(
                 exposed.stream().filter(name -> !confirmed.contains(name)).toList(), List.of(), List.of(), Map.of());
     }

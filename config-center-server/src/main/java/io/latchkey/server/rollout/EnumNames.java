@@ -3,10 +3,10 @@ package io.latchkey.server.rollout;
 import java.util.Locale;
 
 /** Converts enum constants to and from the names in records and responses, such as {@code rolled-back}. */
-final class EnumNames {
+public final class EnumNames {
     private EnumNames() {}
 
-    static String of(Enum<?> constant) {
+    public static String of(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the key that it rejects or does not use, or empty
  * @param reason its reason for that, or empty
  */
-record ProcessReport(
+public record ProcessReport(
         long id,
         String name,
         String identity,
@@ -55,7 +55,7 @@ record ProcessReport(
     static final String PARENT_LABEL = "latchkey.parent";
 
     /** If the subscriptions of a process differ, the first status takes precedence. */
-    enum Status {
+    public enum Status {
         REJECTED,
         UNHEALTHY,
         /** Selected, and has not acknowledged the latest version of the gray release. */
@@ -72,23 +72,23 @@ record ProcessReport(
             return this == REJECTED || this == UNHEALTHY;
         }
 
-        String externalName() {
+        public String externalName() {
             return this == OVERRIDDEN || this == RESTART ? "unused" : EnumNames.of(this);
         }
     }
 
     /** Returns the report for a selected instance of which no server has a record. */
-    static ProcessReport unknown(String name) {
+    public static ProcessReport unknown(String name) {
         return new ProcessReport(
                 0, name, "", false, "", true, true, false, false, SubscriberPresence.LOST, Status.OFFLINE, "", "");
     }
 
-    boolean isConnected() {
+    public boolean isConnected() {
         return presence == SubscriberPresence.CONNECTED;
     }
 
     /** Returns the reports of the processes that subscribe to a key of the release, including recently departed ones. */
-    static Collection<ProcessReport> of(List<SubscriberEntry> subscriptions, GrayRelease gray) {
+    public static Collection<ProcessReport> of(List<SubscriberEntry> subscriptions, GrayRelease gray) {
         Set<String> keys = Set.copyOf(gray.keys());
         List<SubscriberEntry> relevant = subscribingTo(keys, subscriptions);
         Map<String, String> owners = owners(relevant, gray.audience());
@@ -179,7 +179,7 @@ record ProcessReport(
     }
 
     /** Combines two subscriptions of a process, or two processes of an instance. */
-    ProcessReport merge(ProcessReport other) {
+    public ProcessReport merge(ProcessReport other) {
         ProcessReport first = status.compareTo(other.status) <= 0 ? this : other;
         return new ProcessReport(
                 id,
@@ -216,7 +216,7 @@ record ProcessReport(
     }
 
     /** Returns the instances that exited cleanly, or have acknowledged this zxid on all their connections. */
-    static Set<String> caughtUp(List<SubscriberEntry> subscriptions, long zxid) {
+    public static Set<String> caughtUp(List<SubscriberEntry> subscriptions, long zxid) {
         Set<String> confirmed = new HashSet<>();
         Set<String> connected = new HashSet<>();
         Set<String> lost = new HashSet<>();

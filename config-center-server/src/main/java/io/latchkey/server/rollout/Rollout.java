@@ -18,7 +18,7 @@ import java.util.List;
  * @param eventCount the number of all transitions
  * @param retained the values of a failed rollout in Base64, in the order of its keys; or empty. See {@link RetainedValues}
  */
-record Rollout(
+public record Rollout(
         String namespace,
         int number,
         RolloutSpec spec,
@@ -30,7 +30,7 @@ record Rollout(
         List<String> retained) {
     private static final int EVENTS_MAX = 100;
 
-    Rollout {
+    public Rollout {
         events = List.copyOf(events.subList(Math.max(0, events.size() - EVENTS_MAX), events.size()));
         retained = List.copyOf(retained);
     }
@@ -53,11 +53,11 @@ record Rollout(
                 List.of());
     }
 
-    RolloutEvent latest() {
+    public RolloutEvent latest() {
         return events.get(events.size() - 1);
     }
 
-    RolloutState state() {
+    public RolloutState state() {
         return latest().type().state;
     }
 
@@ -75,7 +75,7 @@ record Rollout(
     }
 
     /** Returns the current step, counted from 1, or 0 before the first. */
-    int step() {
+    public int step() {
         return latest().step();
     }
 
@@ -84,7 +84,7 @@ record Rollout(
         return state().isActive() && gray == 0;
     }
 
-    boolean isHolding() {
+    public boolean isHolding() {
         return latest().type() == RolloutEvent.Transition.HOLDING;
     }
 
@@ -97,7 +97,7 @@ record Rollout(
         return latest().type() == RolloutEvent.Transition.REPEATED;
     }
 
-    boolean isRetryable() {
+    public boolean isRetryable() {
         return !retained.isEmpty();
     }
 
@@ -141,7 +141,7 @@ record Rollout(
         return new Rollout(namespace, number, next, gray, release, canaries, events, eventCount, retained);
     }
 
-    List<ConfigKey> keys() {
+    public List<ConfigKey> keys() {
         return spec.keys().stream()
                 .map(key -> new ConfigKey(namespace, key.name()))
                 .toList();

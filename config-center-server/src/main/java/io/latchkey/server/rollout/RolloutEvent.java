@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportedBy the identity of the instance whose report or crash caused the transition, or empty
  * @param awaiting whether this pause ends automatically when the missing evidence arrives
  */
-record RolloutEvent(
+public record RolloutEvent(
         Transition type,
         long timeMs,
         int step,
@@ -60,7 +60,7 @@ record RolloutEvent(
     }
 
     /** The external names are stored. */
-    enum Cause {
+    public enum Cause {
         REJECTED,
         UNHEALTHY,
         CRASHED,
@@ -75,7 +75,7 @@ record RolloutEvent(
         }
     }
 
-    RolloutEvent {
+    public RolloutEvent {
         instances = instances.stream().limit(NAMES_MAX).toList();
         reason = reason.length() <= REASON_CHARACTERS_MAX ? reason : reason.substring(0, REASON_CHARACTERS_MAX) + "...";
     }
@@ -129,7 +129,7 @@ record RolloutEvent(
                 awaiting);
     }
 
-    RolloutEvent withReason(String ofKey, String text) {
+    public RolloutEvent withReason(String ofKey, String text) {
         return new RolloutEvent(
                 type, timeMs, step, author, summary, cause, instances, count, total, ofKey, text, reportedBy, awaiting);
     }
@@ -165,7 +165,7 @@ record RolloutEvent(
     }
 
     /** Returns the form used both for storage and in responses. */
-    JsonObject json() {
+    public JsonObject json() {
         JsonObject json = new JsonObject()
                 .put("type", EnumNames.of(type))
                 .put("timeMs", timeMs)

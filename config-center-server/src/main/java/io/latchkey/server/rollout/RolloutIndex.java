@@ -2,18 +2,11 @@ package io.latchkey.server.rollout;
 
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.write.Provenance;
-import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.monitoring.MetricsReport;
-import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.RequestAttribution;
-import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,8 +20,6 @@ public final class RolloutIndex {
     /** How long a rollback or a cancellation is listed as a warning. */
     private static final long ALERT_MS = TimeUnit.HOURS.toMillis(1);
 
-    private static final String TOKEN = Identity.token("").id();
-
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable ZNode root;
     private Map<String, Entry> entries = Map.of();
@@ -38,15 +29,15 @@ public final class RolloutIndex {
      * @param requestedBy the identity that created it
      * @param unconfirmed whether some instances have, or may have, the values
      */
-    record Entry(
+    public record Entry(
             String namespace, int number, long zxid, RolloutEvent latest, String requestedBy, boolean unconfirmed) {
 
-        RolloutState state() {
+        public RolloutState state() {
             return latest.type().state;
         }
     }
 
-    Collection<Entry> entries(DataTree tree) {
+    public Collection<Entry> entries(DataTree tree) {
         lock.lock();
         try {
             return refresh(tree);
@@ -96,30 +87,6 @@ public final class RolloutIndex {
         return by.actor().equals(RequestAttribution.SERVER)
                 ? by.author()
                 : by.actor().who();
-    }
-
-    /**
-     * Returns the active rollouts and schedules that each user requested, directly or with a token that they created. Those
-     * in a namespace that the caller cannot read have no namespace and number. Must not run on an event loop.
-     */
-    public Map<String, JsonArray> activeByUser(DataTree tree, AccessPolicy policy, AuthenticatedCaller caller) {
-        Map<String, JsonArray> byUser = new HashMap<>();
-        for (Entry entry : entries(tree)) {
-            if (entry.state().isActive()) {
-                String who = entry.requestedBy();
-                String user = who.startsWith(TOKEN)
-                        ? policy.accountablePerson(Identity.token(who.substring(TOKEN.length())))
-                        : who;
-                JsonObject json = new JsonObject()
-                        .put("state", EnumNames.of(entry.state()))
-                        .put("requestedBy", who);
-                if (caller.canReadAnyUnder(Resource.namespace(entry.namespace()))) {
-                    json.put("namespace", entry.namespace()).put("number", entry.number());
-                }
-                byUser.computeIfAbsent(user, any -> new JsonArray()).add(json);
-            }
-        }
-        return byUser;
     }
 
     /** Returns the warnings. They omit keys and instances, which readers of the cluster status may not see. */

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Predicts how many instances each step of a plan reaches, if the connected instances stay as they are. */
-final class RolloutReach {
+public final class RolloutReach {
     private final RolloutPlan plan;
     private final Map<String, Set<String>> instances = new TreeMap<>();
     private final Set<String> observable = new HashSet<>();
@@ -22,7 +22,7 @@ final class RolloutReach {
         this.plan = plan;
     }
 
-    static JsonObject of(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
+    public static JsonObject of(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
         RolloutReach reach = new RolloutReach(plan);
         for (SubscriberEntry entry : ProcessReport.subscribingTo(keys, subscriptions)) {
             if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {

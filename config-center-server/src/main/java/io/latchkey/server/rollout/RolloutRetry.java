@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 
 /** Starts a new rollout with the plan of a failed one, and takes over its {@link RetainedValues}. */
-record RolloutRetry(String namespace, int number, long nowMs) implements ConfigWrite {
+public record RolloutRetry(String namespace, int number, long nowMs) implements ConfigWrite {
     @Override
     public Collection<String> keys(ConfigTree center) {
         return new RolloutStore(center.tree(), namespace).require(number).spec().keyNames();

@@ -8,12 +8,12 @@ import java.util.List;
  *
  * @param provenance the request that created it
  */
-record RolloutSpec(List<Key> keys, RolloutPlan plan, Provenance provenance) {
-    RolloutSpec {
+public record RolloutSpec(List<Key> keys, RolloutPlan plan, Provenance provenance) {
+    public RolloutSpec {
         keys = List.copyOf(keys);
     }
 
-    List<String> keyNames() {
+    public List<String> keyNames() {
         return keys.stream().map(Key::name).toList();
     }
 
@@ -21,5 +21,5 @@ record RolloutSpec(List<Key> keys, RolloutPlan plan, Provenance provenance) {
      * @param base the live version that the rollout replaces, or 0 if there was none
      * @param follows the version, which may be a deletion, that an earlier schedule of this key has published; or 0
      */
-    record Key(String name, boolean delete, int base, int follows) {}
+    public record Key(String name, boolean delete, int base, int follows) {}
 }

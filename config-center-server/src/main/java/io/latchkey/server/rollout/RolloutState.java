@@ -1,7 +1,7 @@
 package io.latchkey.server.rollout;
 
 /** The state of a rollout. The external names are stored. */
-enum RolloutState {
+public enum RolloutState {
     SCHEDULED,
     RUNNING,
     PAUSED,
@@ -15,7 +15,7 @@ enum RolloutState {
     /** Could not start at its scheduled time. */
     CANCELLED;
 
-    boolean isActive() {
+    public boolean isActive() {
         return this == SCHEDULED || isInProgress();
     }
 

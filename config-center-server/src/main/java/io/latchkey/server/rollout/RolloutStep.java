@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** One step: a number of instances, a percentage of the connected instances, or a gate. */
-record RolloutStep(int amount, boolean percentage) {
-    static final RolloutStep ALL = new RolloutStep(GrayTargeting.ALL, true);
+public record RolloutStep(int amount, boolean percentage) {
+    public static final RolloutStep ALL = new RolloutStep(GrayTargeting.ALL, true);
 
     /** Pauses the rollout until a user resumes it. It selects no further instances. */
     static final RolloutStep GATE = new RolloutStep(0, false);
@@ -14,7 +14,7 @@ record RolloutStep(int amount, boolean percentage) {
     private static final Pattern SYNTAX = Pattern.compile("([1-9]\\d{0,5})(%?)");
 
     /** @throws IllegalArgumentException if the text is not a step */
-    static RolloutStep parse(String text) {
+    public static RolloutStep parse(String text) {
         if (text.equals("all")) {
             return ALL;
         } else if (text.equals("gate")) {
@@ -47,7 +47,7 @@ record RolloutStep(int amount, boolean percentage) {
         return percentage ? (int) Math.ceil((double) instances * amount / 100) : Math.min(amount, instances);
     }
 
-    boolean isGate() {
+    public boolean isGate() {
         return equals(GATE);
     }
 

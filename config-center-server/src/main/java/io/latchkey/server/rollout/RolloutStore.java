@@ -7,7 +7,6 @@ import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
-import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Reads and encodes the rollouts of a namespace. A rollout is a znode with JSON. While it is scheduled, it has one child
  * for each of its values. Thread-safe.
  */
-record RolloutStore(DataTree tree, String namespace) {
+public record RolloutStore(DataTree tree, String namespace) {
     static final String ROOT = ReservedPath.ROLLOUTS;
 
     private static final int FORMAT = 1;
@@ -39,7 +38,7 @@ record RolloutStore(DataTree tree, String namespace) {
     }
 
     /** Returns whether the namespace has been deleted since the rollout was created, even if it exists again. */
-    boolean isOrphaned(int number) {
+    public boolean isOrphaned(int number) {
         ZNode current = new ConfigTree(tree).namespaceNode(namespace);
         return current == null
                 || current.czxid()
@@ -52,7 +51,7 @@ record RolloutStore(DataTree tree, String namespace) {
                 tree, Objects.requireNonNull(tree.node(path(number))).mzxid());
     }
 
-    String path(int number) {
+    public String path(int number) {
         return path() + "/" + number;
     }
 
@@ -62,14 +61,13 @@ record RolloutStore(DataTree tree, String namespace) {
     }
 
     /** Returns the number of the newest rollout, or 0. Numbers are never reused. */
-    int newest() {
+    public int newest() {
         ZNode folder = tree.node(path());
         return folder == null ? 0 : Math.toIntExact(folder.createCount());
     }
 
     /** Returns null if the rollout does not exist or has a later format. */
-    @Nullable
-    Rollout get(int number) {
+    public @Nullable Rollout get(int number) {
         ZNode node = tree.node(path(number));
         byte[] data = node == null ? null : node.data();
         JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
@@ -77,7 +75,7 @@ record RolloutStore(DataTree tree, String namespace) {
     }
 
     /** @throws ConfigWriteException if the rollout does not exist */
-    Rollout require(int number) {
+    public Rollout require(int number) {
         Rollout rollout = get(number);
         if (rollout == null) {
             throw notFound(number);
@@ -85,13 +83,13 @@ record RolloutStore(DataTree tree, String namespace) {
         return rollout;
     }
 
-    ConfigWriteException notFound(int number) {
+    public ConfigWriteException notFound(int number) {
         return new ConfigWriteException(
                 ConfigFailureReason.NO_KEY, "rollout " + number + " not found in namespace '" + namespace + "'");
     }
 
     /** Returns the retained rollouts, newest first. */
-    List<Rollout> all() {
+    public List<Rollout> all() {
         ZNode folder = tree.node(path());
         return folder == null
                 ? List.of()
@@ -104,8 +102,7 @@ record RolloutStore(DataTree tree, String namespace) {
     }
 
     /** Returns the rollout's gray release, or null if it has none. */
-    @Nullable
-    GrayRelease gray(Rollout rollout) {
+    public @Nullable GrayRelease gray(Rollout rollout) {
         return GrayReleaseStore.read(tree, namespace).stream()
                 .filter(release -> release.number() == rollout.gray())
                 .findFirst()
@@ -130,7 +127,7 @@ record RolloutStore(DataTree tree, String namespace) {
     }
 
     /** Returns the values of a rollout, or an empty list if it has ended and does not retain them. */
-    List<GrayRelease.Item> items(Rollout rollout) {
+    public List<GrayRelease.Item> items(Rollout rollout) {
         if (rollout.isRetryable()) {
             return RetainedValues.items(rollout);
         } else if (!rollout.isScheduled()) {
@@ -148,7 +145,8 @@ record RolloutStore(DataTree tree, String namespace) {
     static byte[] encode(Rollout rollout) {
         RolloutSpec spec = rollout.spec();
         Canaries canaries = rollout.canaries();
-        JsonArray keys = ApiJson.array(spec.keys(), RolloutStore::json);
+        JsonArray keys =
+                new JsonArray(spec.keys().stream().map(RolloutStore::json).toList());
         JsonObject json = new JsonObject()
                 .put("v", FORMAT)
                 .put("state", EnumNames.of(rollout.state())) // For earlier releases, like "step".
@@ -162,7 +160,11 @@ record RolloutStore(DataTree tree, String namespace) {
                 .put("suspects", new JsonArray(canaries.suspects()))
                 .put("waived", new JsonArray(canaries.waived()))
                 .put("eventCount", rollout.eventCount())
-                .put("events", ApiJson.array(rollout.events(), RolloutEvent::json));
+                .put(
+                        "events",
+                        new JsonArray(rollout.events().stream()
+                                .map(RolloutEvent::json)
+                                .toList()));
         if (!canaries.rosters().isEmpty()) {
             JsonObject rosters = new JsonObject();
             canaries.rosters().forEach((application, roster) -> rosters.put(application, roster.json()));

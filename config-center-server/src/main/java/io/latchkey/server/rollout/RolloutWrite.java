@@ -30,7 +30,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Changes a rollout's record together with its gray release or its keys, in one transaction. */
-sealed interface RolloutWrite extends ConfigWrite {
+public sealed interface RolloutWrite extends ConfigWrite {
     int SCHEDULED_MAX = 20;
 
     /** The number of ended rollouts that a namespace retains. */

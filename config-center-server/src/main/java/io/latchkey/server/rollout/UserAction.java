@@ -7,7 +7,7 @@ import io.latchkey.zab.tree.Submission.Note;
 import org.jspecify.annotations.Nullable;
 
 /** A transition that a user requests. Repeating one has no effect. */
-enum UserAction {
+public enum UserAction {
     PAUSE(Transition.PAUSED),
     RESUME(Transition.RESUMED),
     /** Starts a paused step again. Unlike a resume, it accepts nothing. */

@@ -394,12 +394,23 @@ class ArchitectureRulesTest {
     @ArchTest
     static final ArchRule ONLY_THE_WIRING_DEPENDS_ON_ROLLOUTS = noClasses()
             .that()
-            .resideOutsideOfPackage("io.latchkey.server.rollout")
+            .resideOutsideOfPackage("io.latchkey.server..rollout")
             .and()
             .haveNameNotMatching(".*\\.(NodeVerticle|NodeComponentFactory|ApiRouter)")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.latchkey.server.rollout");
+            .resideInAPackage("io.latchkey.server..rollout");
+
+    /** A feature's routes are under {@code server.http}, so a change to request parsing cannot affect stored records. */
+    @ArchTest
+    static final ArchRule FEATURES_DO_NOT_DEPEND_ON_HTTP = noClasses()
+            .that()
+            .resideInAPackage(SERVER)
+            .and()
+            .resideOutsideOfPackages("io.latchkey.server", "io.latchkey.server.settings", "io.latchkey.server.http..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.latchkey.server.http..", "io.vertx.ext.web..");
 
     /** Otherwise seeded schedules could not reproduce a decision. */
     @ArchTest
@@ -424,14 +435,6 @@ class ArchitectureRulesTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(CLIENT, COMMANDS, "picocli..");
-
-    @ArchTest
-    static final ArchRule CLIENT_PORT_DOES_NOT_DEPEND_ON_HTTP = noClasses()
-            .that()
-            .resideInAPackage("io.latchkey.server.zk")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.latchkey.server.http..");
 
     // ---- the command line
 

@@ -57,7 +57,7 @@ class PlantedMistakesTest {
                         "io.latchkey.server.config.write.Authority.SERVER.require(Action.ADMINISTER,"),
                 mistake(
                         "a rollout from drafts forgets its approvers",
-                        "rollout/RolloutDrafts",
+                        "rollout/DraftRollout",
                         "DraftApprovals.of(center.tree(), drafts)",
                         "io.latchkey.server.config.release.Approval.NONE"),
                 mistake(

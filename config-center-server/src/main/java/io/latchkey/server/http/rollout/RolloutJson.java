@@ -1,4 +1,4 @@
-package io.latchkey.server.rollout;
+package io.latchkey.server.http.rollout;
 
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.delivery.ConfigSubscriber;
@@ -11,6 +11,15 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.rollout.EnumNames;
+import io.latchkey.server.rollout.ProcessReport;
+import io.latchkey.server.rollout.Rollout;
+import io.latchkey.server.rollout.RolloutEvent;
+import io.latchkey.server.rollout.RolloutPlan;
+import io.latchkey.server.rollout.RolloutReach;
+import io.latchkey.server.rollout.RolloutSpec;
+import io.latchkey.server.rollout.RolloutState;
+import io.latchkey.server.rollout.RolloutStore;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonArray;

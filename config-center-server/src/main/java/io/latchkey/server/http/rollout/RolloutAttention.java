@@ -1,9 +1,13 @@
-package io.latchkey.server.rollout;
+package io.latchkey.server.http.rollout;
 
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.rollout.Rollout;
+import io.latchkey.server.rollout.RolloutIndex;
+import io.latchkey.server.rollout.RolloutState;
+import io.latchkey.server.rollout.RolloutStore;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.latchkey.server.rollout;
+package io.latchkey.server.http.rollout;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
@@ -20,6 +20,11 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
+import io.latchkey.server.rollout.RolloutPlan;
+import io.latchkey.server.rollout.RolloutRetry;
+import io.latchkey.server.rollout.RolloutStore;
+import io.latchkey.server.rollout.RolloutWrite;
+import io.latchkey.server.rollout.UserAction;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonArray;
@@ -36,7 +41,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
     private static final String ONE = ROLLOUTS + "/{number}";
 
     private static final Set<String> OF_START = Stream.concat(
-                    RolloutPlan.FIELDS.stream(),
+                    RolloutPlanParser.FIELDS.stream(),
                     Stream.of(
                             "changes",
                             ReleaseBody.AUTHOR,
@@ -101,7 +106,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
 
     /** @throws ProblemException if the plan is invalid, or the cluster does not support rollouts */
     static RolloutPlan requestedPlan(HttpLoopContext loop, String namespace, JsonObject body) {
-        RolloutPlan plan = RolloutPlan.parse(
+        RolloutPlan plan = RolloutPlanParser.parse(
                 body, NamespaceSettings.of(loop.latest(), namespace).rollouts());
         String timeError = plan.timeError(loop.wallClockMs());
         if (timeError != null) {
