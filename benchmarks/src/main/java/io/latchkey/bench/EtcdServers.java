@@ -47,8 +47,8 @@ record EtcdServers(String program) implements ServerKind {
                             .formatted(program),
                     e);
         }
-        try (InputStream said = process.getInputStream()) {
-            return new String(said.readAllBytes(), StandardCharsets.UTF_8)
+        try (InputStream stdout = process.getInputStream()) {
+            return new String(stdout.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> line.startsWith("etcd Version"))
                     .findFirst()

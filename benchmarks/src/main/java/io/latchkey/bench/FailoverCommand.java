@@ -98,7 +98,7 @@ final class FailoverCommand extends MeasuringCommand {
                 : launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.LATCHKEY_DEFAULT);
     }
 
-    private static void print(String kind, String blow, @Nullable List<Failover.Outage> outages) {
+    private static void print(String kind, String fault, @Nullable List<Failover.Outage> outages) {
         if (outages == null) {
             return;
         }
@@ -106,7 +106,7 @@ final class FailoverCommand extends MeasuringCommand {
         System.out.printf(
                 "| %s | %s | %d | **%,.0f** | %,.0f | %,.0f | %d | %d |%n",
                 kind,
-                blow,
+                fault,
                 outages.size(),
                 all.medianMillis(),
                 all.bestMillis(),
@@ -201,16 +201,17 @@ final class FailoverCommand extends MeasuringCommand {
                 }
                 TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
                 apply(leader, fault);
-                long struck =
+                long faultNanos =
                         System.nanoTime(); // Taken after the fault, so the leader responds to nothing sent from now on.
-                CompletableFuture<?>[] responses =
-                        writers.stream().map(w -> w.acknowledgedAfter(struck)).toArray(CompletableFuture[]::new);
+                CompletableFuture<?>[] responses = writers.stream()
+                        .map(w -> w.acknowledgedAfter(faultNanos))
+                        .toArray(CompletableFuture[]::new);
                 long answered = (Long) await(CompletableFuture.anyOf(responses));
                 for (CompletableFuture<?> each : responses) {
                     await(each); // Ensures that any connection loss has happened by now.
                 }
                 return new Outage(
-                        (answered - struck) / 1e6,
+                        (answered - faultNanos) / 1e6,
                         writers.stream().mapToInt(SteadyWriter::connectionsLost).sum(),
                         writers.stream().mapToInt(SteadyWriter::writesLost).sum());
             } finally {

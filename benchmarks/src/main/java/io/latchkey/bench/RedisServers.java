@@ -61,8 +61,8 @@ record RedisServers(List<String> persistence) implements ServerKind {
     public boolean serves(ServerProcess server) {
         try (Socket socket = new Socket(server.address.getAddress(), server.address.getPort())) {
             socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
-            byte[] said = socket.getInputStream().readNBytes(ALIVE.length());
-            return new String(said, StandardCharsets.US_ASCII).equals(ALIVE);
+            byte[] response = socket.getInputStream().readNBytes(ALIVE.length());
+            return new String(response, StandardCharsets.US_ASCII).equals(ALIVE);
         } catch (IOException notServing) {
             return false;
         }

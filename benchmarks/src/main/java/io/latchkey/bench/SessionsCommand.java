@@ -158,8 +158,8 @@ final class SessionsCommand extends ServersCommand {
         }
 
         private void await(String word) throws IOException {
-            String said = words.readLine();
-            if (!word.equals(said)) {
+            String line = words.readLine();
+            if (!word.equals(line)) {
                 throw new IOException("the client process exited; see its error above");
             }
         }

@@ -187,17 +187,17 @@ final class NodeComponentFactory {
     }
 
     /** The rules that the leader applies to each write. */
-    List<WriteRule> writeRules(ClusterCapacity room, FeatureLevels features) {
+    List<WriteRule> writeRules(ClusterCapacity capacity, FeatureLevels features) {
         ClusterMembers members = membership();
         UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(
                 tree -> features.supports(Feature.UNDO_RETENTION, members.of(tree)),
-                tree -> room.bytesMax(members.of(tree)));
+                tree -> capacity.bytesMax(members.of(tree)));
         return List.of(
                 new ClientPortAuthorizer(),
                 new ZnodeLimitRule(tree -> features.unsupportedReason(Feature.LARGE_ZNODES, members.of(tree))),
                 new DigestAclRule(settings.get(Settings.CLIENT_DIGEST_ENABLED)),
                 new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
-                new NamespacePolicyRule(tree -> room.bytesMax(members.of(tree)), pending),
+                new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), pending),
                 new UncheckedValueRule(),
                 new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
                 new ReleaseRule(ReleaseStore.DEFAULT_RETAINED, pending),

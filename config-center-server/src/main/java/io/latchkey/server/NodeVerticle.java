@@ -185,9 +185,9 @@ public final class NodeVerticle extends VerticleBase {
 
     private Storage openStorage() throws IOException {
         Storage storage = machine.open(components.disk());
-        String why = run.past().lastDivergence();
-        if (run.fromPeers() && why != null) {
-            storage.quarantine(why);
+        String reason = run.past().lastDivergence();
+        if (run.fromPeers() && reason != null) {
+            storage.quarantine(reason);
         }
         if (config.peers() != null && Files.isDirectory(config.dataDir())) {
             Executor writer = save -> WorkerPool.MONITORING.run(vertx, () -> {
@@ -253,7 +253,7 @@ public final class NodeVerticle extends VerticleBase {
 
     private Future<ZabServer> startEngine(Storage storage, PeerTransport peers, AsyncDiskIo disk) {
         EngineConfig engineConfig = components.engine();
-        ReplicatedServer made = ReplicatedServer.create(
+        ReplicatedServer created = ReplicatedServer.create(
                 engineConfig,
                 machine.engineEnvironment(engineConfig, storage, peers)
                         .withDivergences(run.past())
@@ -262,11 +262,11 @@ public final class NodeVerticle extends VerticleBase {
                         .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, features, members)),
                 components.writeRules(capacity, features),
                 this::onEngineFailure);
-        close = made;
-        engine = made;
+        close = created;
+        engine = created;
         return vertx.executeBlocking(() -> {
-            made.start();
-            return made;
+            created.start();
+            return created;
         });
     }
 
@@ -294,15 +294,15 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     /** Warns about a dangerous setting, which stays in effect for the lifetime of this node. */
-    private void warn(String danger) {
-        attention.raise(danger, danger);
-        log.warn("{}", danger);
+    private void warn(String warning) {
+        attention.raise(warning, warning);
+        log.warn("{}", warning);
     }
 
     private ClusterStatus statuses(ZabServer engine) {
-        ClusterStatus made = statuses == null ? new ClusterStatus(engine::status, capacity, features) : statuses;
-        statuses = made;
-        return made;
+        ClusterStatus created = statuses == null ? new ClusterStatus(engine::status, capacity, features) : statuses;
+        statuses = created;
+        return created;
     }
 
     /** Returns the checker shared by all ports, so that it sees every authentication attempt. */

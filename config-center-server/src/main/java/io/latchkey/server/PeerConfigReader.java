@@ -40,14 +40,14 @@ record PeerConfigReader(SettingsValidator settings) {
         PeerCredentials trust = trust();
         boolean broken =
                 settings.problems().size() > found; // In that case it is unknown whether the credentials would suffice.
-        String stranger = firstUnprotectedAddress(servers, bind, trust);
-        if (servers.size() == 1 && stranger != null) {
+        String unprotected = firstUnprotectedAddress(servers, bind, trust);
+        if (servers.size() == 1 && unprotected != null) {
             // The server stays standalone, and an unauthenticated peer port must not be reachable.
             return null;
         }
-        if (stranger != null && !broken) {
+        if (unprotected != null && !broken) {
             settings.problems()
-                    .add(stranger
+                    .add(unprotected
                             + " and is reachable from other hosts, so peer authentication is required. On all servers, set"
                             + " peers.cluster and either peers.secretFile or peers.tlsCertificate, peers.tlsKey and"
                             + " peers.tlsCa. To disable this check, set peers.insecure to true");

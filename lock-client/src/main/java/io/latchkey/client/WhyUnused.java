@@ -21,8 +21,8 @@ public enum WhyUnused {
     }
 
     /** Returns the reason to pass to {@link ConfigView#refuse}, for example {@code overridden by the command line}. */
-    public String because(String why) {
-        return beginning + joint + why;
+    public String because(String reason) {
+        return beginning + joint + reason;
     }
 
     /** Classifies a reason. A reason without a known prefix is {@link #REFUSED}. */

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey-sample barrier open     resume all workers"
         })
 final class BarrierSample extends SampleCommand {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private enum Role {
         work,
@@ -78,7 +78,7 @@ final class BarrierSample extends SampleCommand {
         boolean open = false;
         while (!open) {
             try {
-                open = gate.await(PATIENCE);
+                open = gate.await(TIMEOUT);
                 if (!open) {
                     System.out.println("the barrier is closed; waiting ...");
                 }

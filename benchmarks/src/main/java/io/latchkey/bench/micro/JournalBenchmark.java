@@ -44,12 +44,12 @@ public class JournalBenchmark extends MicroBenchmark {
     /** Opens the journal and the plain file. */
     @Setup
     public void open() throws IOException {
-        Path made = Files.createTempDirectory("latchkey-journal");
-        DiskStorage opened = DiskStorage.open(DiskConfig.of(made.resolve("data")));
+        Path created = Files.createTempDirectory("latchkey-journal");
+        DiskStorage opened = DiskStorage.open(DiskConfig.of(created.resolve("data")));
         opened.recover();
-        dir = made;
+        dir = created;
         storage = opened;
-        file = FileChannel.open(made.resolve("file"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        file = FileChannel.open(created.resolve("file"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** Deletes full segments, as a server does after a snapshot. */

@@ -41,7 +41,7 @@ public class JudgementBenchmark extends MicroBenchmark {
     }
 
     @Param
-    public WriterIdentity who = WriterIdentity.ANYBODY;
+    public WriterIdentity writer = WriterIdentity.ANYBODY;
 
     private final Preparer preparer = new Preparer(List.of(
             new ClientPortAuthorizer(),
@@ -57,21 +57,21 @@ public class JudgementBenchmark extends MicroBenchmark {
     public void createTree() {
         create("/bench", "");
         String rules = "{\"rules\": [\"read config:\", \"read path:/\", \"write path:/bench\"]}";
-        if (who != WriterIdentity.ANYBODY) {
+        if (writer != WriterIdentity.ANYBODY) {
             create(AccessStore.ROOT, "");
             for (String kind : List.of("users", "roles")) {
                 create(AccessStore.ROOT + "/" + kind, "");
             }
             create(AccessStore.ROOT + "/roles/writer", rules);
-            create(AccessStore.ROOT + "/roles/anonymous", who == WriterIdentity.USER ? "{\"rules\": []}" : rules);
+            create(AccessStore.ROOT + "/roles/anonymous", writer == WriterIdentity.USER ? "{\"rules\": []}" : rules);
         }
         for (int i = 0; i < CLIENTS; i++) {
             create("/bench/" + i, "");
             Caller caller = new Caller(List.of(new Id("ip", "127.0.0.1")), false);
-            if (who != WriterIdentity.ANYBODY) {
+            if (writer != WriterIdentity.ANYBODY) {
                 create(AccessStore.ROOT + "/users/user-" + i, "{\"password\": \"hash\", \"roles\": [\"writer\"]}");
             }
-            if (who == WriterIdentity.USER) {
+            if (writer == WriterIdentity.USER) {
                 caller = ClientPortAuthorizer.withIdentity(caller, Identity.user("user-" + i));
             }
             writes[i] = new Submission(0, 0, caller, null, new Request.SetData("/bench/" + i, new byte[100], -1));

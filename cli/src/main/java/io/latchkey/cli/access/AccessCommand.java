@@ -58,7 +58,7 @@ public final class AccessCommand extends CommandGroup {
             })
     static final class Explain extends AdminCommand {
         @Parameters(index = "0", paramLabel = "WHO", description = "User name or access token ID.")
-        private String who = "";
+        private String principal = "";
 
         @Parameters(index = "1", paramLabel = "VERB", description = "Action: read, write, lock or administer.")
         private String verb = "";
@@ -73,8 +73,8 @@ public final class AccessCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode decision = queryNode("/access/explain?who=" + KeyName.encode(who) + "&verb=" + KeyName.encode(verb)
-                    + "&target=" + KeyName.encode(target));
+            JsonNode decision = queryNode("/access/explain?who=" + KeyName.encode(principal) + "&verb="
+                    + KeyName.encode(verb) + "&target=" + KeyName.encode(target));
             boolean allowed = decision.path("allowed").asBoolean();
             CommandResult answer = new CommandResult(
                             decision,
@@ -207,7 +207,7 @@ public final class AccessCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             AnonymousAccessPolicy port = port();
             if (port.isOpen()) {
-                return told(
+                return toResult(
                         port,
                         false,
                         "the client port is already open: unauthenticated clients can "
@@ -223,14 +223,14 @@ public final class AccessCommand extends CommandGroup {
             }
             String allowed = "unauthenticated clients can " + AnonymousAccessPolicy.describe(rules);
             if (confirmation.dryRun()) {
-                return told(port, false, "nothing was changed; after 'latchkey access open', " + allowed);
+                return toResult(port, false, "nothing was changed; after 'latchkey access open', " + allowed);
             }
             confirmation.require(this, "open the client port? Afterwards, " + allowed + ".");
             open(rules);
-            return told(new AnonymousAccessPolicy(rules, null), true, "the client port is open: " + allowed);
+            return toResult(new AnonymousAccessPolicy(rules, null), true, "the client port is open: " + allowed);
         }
 
-        private static CommandResult told(AnonymousAccessPolicy port, boolean changed, String text) {
+        private static CommandResult toResult(AnonymousAccessPolicy port, boolean changed, String text) {
             return new CommandResult(port.json().put("changed", changed), text);
         }
 
@@ -331,7 +331,7 @@ public final class AccessCommand extends CommandGroup {
         private final SortedSet<Integer> queried = new TreeSet<>();
         private final Set<String> sessions = new HashSet<>();
         private final Set<String> connected = new HashSet<>();
-        private long untold;
+        private long unreported;
 
         /** Adds one server's response. A server with two addresses is counted once. */
         void add(JsonNode cluster, JsonNode answer) {
@@ -343,8 +343,8 @@ public final class AccessCommand extends CommandGroup {
             if (!queried.add(cluster.path("serverId").asInt())) {
                 return;
             }
-            untold = Math.max(
-                    untold,
+            unreported = Math.max(
+                    unreported,
                     answer.path("total").asLong() - answer.path("sessions").size());
             for (JsonNode session : answer.path("sessions")) {
                 sessions.add(session.path("id").asText());
@@ -400,8 +400,9 @@ public final class AccessCommand extends CommandGroup {
                         + (sessions.size() - connected.size())
                         + " remaining sessions; list all servers with --api URL,URL,URL");
             }
-            if (untold > 0) {
-                missing.add("only the first " + sessions.size() + " sessions are listed; " + untold + " more exist");
+            if (unreported > 0) {
+                missing.add(
+                        "only the first " + sessions.size() + " sessions are listed; " + unreported + " more exist");
             }
             return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
         }

@@ -63,7 +63,7 @@ public final class AuditCommand extends AdminCommand {
             names = "--who",
             paramLabel = "NAME",
             description = "Filter by user, or by 'token ID' for an access token or a login.")
-    private @Nullable String who;
+    private @Nullable String principal;
 
     @Option(
             names = "--limit",
@@ -81,7 +81,7 @@ public final class AuditCommand extends AdminCommand {
         String query = "?limit=" + limit
                 + (since == null ? "" : "&since=" + parseTimeMs(since, now, false))
                 + (until == null ? "" : "&until=" + parseTimeMs(until, now, true))
-                + with("who", who)
+                + with("who", principal)
                 + with("action", action)
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
         JsonNode answer = queryNode("/access/audit" + query);
@@ -108,8 +108,8 @@ public final class AuditCommand extends AdminCommand {
     }
 
     private static String channel(JsonNode record) {
-        String says = record.path("says").asText();
-        return record.path("way").asText() + (says.isEmpty() ? "" : " (" + says + ")");
+        String clientInfo = record.path("says").asText();
+        return record.path("way").asText() + (clientInfo.isEmpty() ? "" : " (" + clientInfo + ")");
     }
 
     private static String with(String name, @Nullable String value) {

@@ -64,10 +64,10 @@ final class ListTokensCommand extends AdminCommand {
         if (unused != null && unused.toDays() < 1) {
             throw usageError("--unused must be at least 1d, because servers record only the day of the last use");
         }
-        String wishes = (nonExpiring || deprecatedNonExpiring ? "&neverExpires=true" : "")
+        String filters = (nonExpiring || deprecatedNonExpiring ? "&neverExpires=true" : "")
                 + (orphaned || deprecatedOrphaned ? "&makerGone=true" : "")
                 + (unused == null ? "" : "&unusedDays=" + unused.toDays());
-        return wishes.replaceFirst("&", "?");
+        return filters.replaceFirst("&", "?");
     }
 
     /** Servers track days in UTC. */

@@ -58,7 +58,7 @@ public final class LoginCommand extends ClientCommand {
                     "authentication is disabled on " + nodes.get(0)
                             + " because no users exist; create the first with: latchkey users add NAME --role admin");
         }
-        JsonNode made = createToken(client, me.path("roles"));
+        JsonNode created = createToken(client, me.path("roles"));
         TokenStore.Login before = logins.of(nodes.get(0));
         Path authority = api.authority(nodes);
         String user = String.valueOf(proof.user());
@@ -66,14 +66,14 @@ public final class LoginCommand extends ClientCommand {
                 nodes,
                 new TokenStore.Login(
                         user,
-                        made.path("id").asText(),
-                        made.path("token").asText(),
+                        created.path("id").asText(),
+                        created.path("token").asText(),
                         authority == null ? null : authority.toAbsolutePath()));
         if (before != null) {
             LogoutCommand.revoke(client, before.id());
         }
-        out().println("signed in to " + nodes.get(0) + " as " + user + " until " + ListTokensCommand.expiry(made) + " ("
-                + place + ")");
+        out().println("signed in to " + nodes.get(0) + " as " + user + " until " + ListTokensCommand.expiry(created)
+                + " (" + place + ")");
         return ExitCode.OK;
     }
 

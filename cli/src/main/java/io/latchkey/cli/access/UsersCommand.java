@@ -130,9 +130,9 @@ public final class UsersCommand extends CommandGroup {
             if (!withoutPassword) {
                 body.put("password", password.of(name));
             }
-            JsonNode made = send("PUT", USERS + "/" + KeyName.encode(name), body);
+            JsonNode created = send("PUT", USERS + "/" + KeyName.encode(name), body);
             CommandResult answer = new CommandResult(
-                    made, "created user " + name + " with roles: " + Table.joined(made.path("roles")));
+                    created, "created user " + name + " with roles: " + Table.joined(created.path("roles")));
             if (before.path("users").isEmpty()) {
                 answer = answer.withNote(
                         "the admin UI, HTTP API and CLI now require authentication; sign in with: latchkey login --api "

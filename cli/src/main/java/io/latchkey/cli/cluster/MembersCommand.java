@@ -46,10 +46,10 @@ public final class MembersCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        return told(client().get(PATH));
+        return toResult(client().get(PATH));
     }
 
-    private static CommandResult told(JsonNode answer) {
+    private static CommandResult toResult(JsonNode answer) {
         List<String> lines = new ArrayList<>(Table.of(
                         "SERVER=serverId, KIND, WEIGHT, ROLE, STATE, ACKNOWLEDGED=ackedZxid, ADDRESS, CLIENTS")
                 .with("KIND", member -> KINDS.getOrDefault(member.path("kind").asText(), "not a member"))
@@ -121,7 +121,7 @@ public final class MembersCommand extends ApiCommand {
             requireMembers(seen);
             // Make the change conditional on the membership being unchanged.
             String version = "\"" + seen.path("version").asInt() + "\"";
-            return told(send("POST", PATH, Map.of("If-Match", version), Map.of("remove", ids)));
+            return toResult(send("POST", PATH, Map.of("If-Match", version), Map.of("remove", ids)));
         }
 
         /** Rejects IDs that are not members, so that a typo cannot suggest that a server is safe to shut down. */
@@ -175,7 +175,7 @@ public final class MembersCommand extends ApiCommand {
          * @param servers {@code ID=HOST:PORT}, with any of the suffixes that {@code peers.servers} allows
          */
         final CommandResult change(String method, String field, List<String> servers) throws InterruptedException {
-            return told(send(
+            return toResult(send(
                     method,
                     PATH,
                     Map.of(field, servers.stream().map(MembersChange::member).toList())));

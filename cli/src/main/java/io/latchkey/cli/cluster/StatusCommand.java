@@ -106,39 +106,43 @@ public final class StatusCommand extends ApiCommand {
         if (responses.findValue("room") == null) {
             return; // An earlier release.
         }
-        Table rooms = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
+        Table capacities = new Table("NODE", "RESOURCE", "IN USE", "OF", "PERCENT");
         List<String> heaps = new ArrayList<>();
         for (JsonNode answer : responses) {
             String node = answer.path("serverId").asText();
-            JsonNode room = answer.path("room");
+            JsonNode capacity = answer.path("room");
             Stream.of(
-                            new Capacity("data", room.path("dataBytes"), room.path("dataBytesMax"), true),
-                            new Capacity("clients", room.path("clients"), room.path("clientsMax"), false),
-                            new Capacity("watches", room.path("watchBytes"), room.path("watchBytesMax"), true),
+                            new Capacity("data", capacity.path("dataBytes"), capacity.path("dataBytesMax"), true),
+                            new Capacity("clients", capacity.path("clients"), capacity.path("clientsMax"), false),
+                            new Capacity("watches", capacity.path("watchBytes"), capacity.path("watchBytesMax"), true),
                             new Capacity(
                                     "HTTP connections",
-                                    room.path("httpConnections"),
-                                    room.path("httpConnectionsMax"),
+                                    capacity.path("httpConnections"),
+                                    capacity.path("httpConnectionsMax"),
                                     false),
-                            new Capacity("HTTP waiting", room.path("httpWaiting"), room.path("httpWaitingMax"), false))
+                            new Capacity(
+                                    "HTTP waiting",
+                                    capacity.path("httpWaiting"),
+                                    capacity.path("httpWaitingMax"),
+                                    false))
                     .filter(each -> each.max.asLong() > 0)
                     .sorted(Comparator.comparing(Capacity::percent).reversed())
-                    .forEach(each -> rooms.row(
+                    .forEach(each -> capacities.row(
                             node,
                             each.what,
                             each.text(each.used),
                             each.text(each.max),
                             String.valueOf(each.percent())));
-            String shares = room.path("shares").properties().stream()
+            String shares = capacity.path("shares").properties().stream()
                     .map(share -> share.getKey() + " " + share.getValue().asLong() / Capacity.MB)
                     .collect(Collectors.joining(", "));
             if (!shares.isEmpty()) {
-                heaps.add("server " + node + " heap: " + room.path("heapBytes").asLong() / Capacity.MB
-                        + " MB; budgets in MB: " + shares);
+                heaps.add("server " + node + " heap: "
+                        + capacity.path("heapBytes").asLong() / Capacity.MB + " MB; budgets in MB: " + shares);
             }
         }
         lines.add("");
-        lines.addAll(rooms.lines());
+        lines.addAll(capacities.lines());
         lines.addAll(heaps);
     }
 
@@ -166,16 +170,16 @@ public final class StatusCommand extends ApiCommand {
      * or else the first that lists any.
      */
     private static JsonNode authoritativeResponse(ArrayNode responses) {
-        JsonNode teller = responses.path(0);
+        JsonNode reporter = responses.path(0);
         for (JsonNode answer : responses) {
             if (answer.path("role").asText().equals("LEADING")) {
                 return answer;
             }
-            if (teller.path("servers").isEmpty()) {
-                teller = answer;
+            if (reporter.path("servers").isEmpty()) {
+                reporter = answer;
             }
         }
-        return teller;
+        return reporter;
     }
 
     private static String state(JsonNode server) {

@@ -44,10 +44,10 @@ public final class ForceOption {
     }
 
     /** Prints the response's warnings about values that were accepted anyway. */
-    public static void printWarnings(JsonNode response, Consumer<String> say) {
+    public static void printWarnings(JsonNode response, Consumer<String> output) {
         response.path("warnings")
                 .forEach(finding ->
-                        say.accept("WARNING: " + finding.path("message").asText()));
+                        output.accept("WARNING: " + finding.path("message").asText()));
     }
 
     private static @Nullable String problem(String file, byte[] content) {

@@ -40,11 +40,11 @@ public record PlanExecutor(
      *
      * @return the JSON result for each plan, up to the first whose rollout fails or pauses
      */
-    public ArrayNode perform(ApiClient client, List<ChangePlan> plans, PrintWriter out, Consumer<String> say)
+    public ArrayNode perform(ApiClient client, List<ChangePlan> plans, PrintWriter out, Consumer<String> output)
             throws InterruptedException {
         PreflightReport report = preflight(client, plans);
-        report.enforce(dryRun, allowIrreversible, say);
-        return perform(client, plans, report, out, say);
+        report.enforce(dryRun, allowIrreversible, output);
+        return perform(client, plans, report, out, output);
     }
 
     /** Checks limits and retention for all plans together. */
@@ -97,18 +97,18 @@ public record PlanExecutor(
 
     /** Executes plans whose preflight report has been enforced. */
     ArrayNode perform(
-            ApiClient client, List<ChangePlan> plans, PreflightReport report, PrintWriter out, Consumer<String> say)
+            ApiClient client, List<ChangePlan> plans, PreflightReport report, PrintWriter out, Consumer<String> output)
             throws InterruptedException {
         List<PlanRoute> routes = new ArrayList<>();
         for (ChangePlan plan : plans) {
-            PlanRoute route = PlanRoute.of(client, plan, rollouts, signed, say);
+            PlanRoute route = PlanRoute.of(client, plan, rollouts, signed, output);
             routes.add(route);
             show(plan, out);
             route.describe(dryRun).forEach(out::println);
         }
         List<Set<Obstacle>> obstacles = new ArrayList<>();
         for (PlanRoute route : routes) {
-            obstacles.add(validate(client, route, plans.size() > 1, out, say));
+            obstacles.add(validate(client, route, plans.size() > 1, out, output));
         }
         if (dryRun) {
             out.println("dry run: nothing was changed");
@@ -123,7 +123,7 @@ public record PlanExecutor(
                 }
                 report.irreversible().forEach(result.putArray("irreversible")::add);
                 done.add(result);
-                execute(client, routes.get(i), result, out, say);
+                execute(client, routes.get(i), result, out, output);
             }
         } catch (CliException e) {
             throw withProgress(e, done);
@@ -161,7 +161,7 @@ public record PlanExecutor(
      * @return the obstacles, which only a dry run tolerates
      */
     private Set<Obstacle> validate(
-            ApiClient client, PlanRoute route, boolean several, PrintWriter out, Consumer<String> say)
+            ApiClient client, PlanRoute route, boolean several, PrintWriter out, Consumer<String> output)
             throws InterruptedException {
         ChangePlan plan = route.plan();
         List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, signed);
@@ -183,7 +183,7 @@ public record PlanExecutor(
             rolloutPlan = rolloutPlan.deepCopy().put("at", later.toString());
         }
         for (List<ChangePlan.Step> part : parts) {
-            JsonNode response = send(client, plan, part, rolloutPlan, true, say);
+            JsonNode response = send(client, plan, part, rolloutPlan, true, output);
             Stream.of(Obstacle.values())
                     .filter(each -> response.path(each.field).asBoolean())
                     .forEach(found::add);
@@ -191,7 +191,7 @@ public record PlanExecutor(
                 out.println(plan.to().namespace() + ": would start a rollout ("
                         + RolloutReport.plan(response.<ObjectNode>deepCopy().without("at")) + ")");
                 RolloutReport.reach(response).forEach(out::println);
-                RolloutReport.reachWarning(response).forEach(say);
+                RolloutReport.reachWarning(response).forEach(output);
             }
         }
 
@@ -205,7 +205,7 @@ public record PlanExecutor(
         return found;
     }
 
-    private void execute(ApiClient client, PlanRoute route, ObjectNode result, PrintWriter out, Consumer<String> say)
+    private void execute(ApiClient client, PlanRoute route, ObjectNode result, PrintWriter out, Consumer<String> output)
             throws InterruptedException {
         ChangePlan plan = route.plan();
         ActiveRollout active = route.active();
@@ -221,14 +221,14 @@ public record PlanExecutor(
             out.println(RolloutReport.name(active.json()) + " aborted");
         }
         if (dryRun || rollouts == null || route.rolloutPlan() == null) {
-            publish(client, plan, result.withArray("releases"), out, say);
+            publish(client, plan, result.withArray("releases"), out, output);
             return;
         }
-        RolloutFollower follower = rollouts.follower(client, signed, out, say);
+        RolloutFollower follower = rollouts.follower(client, signed, out, output);
         CommandResult outcome = active != null && route.joinsActive()
                 ? follower.report(active.json(), rollouts.waits())
                 : follower.reportNew(
-                        send(client, plan, plan.changes(), route.rolloutPlan(), false, say), rollouts.waits());
+                        send(client, plan, plan.changes(), route.rolloutPlan(), false, output), rollouts.waits());
         outcome.lines().forEach(out::println);
         JsonNode rollout = Objects.requireNonNull(outcome.json());
         result.set("rollout", rollout);
@@ -237,18 +237,18 @@ public record PlanExecutor(
         }
     }
 
-    private void publish(ApiClient client, ChangePlan plan, ArrayNode numbers, PrintWriter out, Consumer<String> say)
+    private void publish(ApiClient client, ChangePlan plan, ArrayNode numbers, PrintWriter out, Consumer<String> output)
             throws InterruptedException {
         List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, signed);
         if (parts.size() > 1) {
-            say.accept(plan.to().namespace() + ": the change is too large for one release and is split into "
+            output.accept(plan.to().namespace() + ": the change is too large for one release and is split into "
                     + parts.size() + " releases");
         }
         if (dryRun) {
             return;
         }
         for (List<ChangePlan.Step> part : parts) {
-            JsonNode response = send(client, plan, part, null, false, say);
+            JsonNode response = send(client, plan, part, null, false, output);
             numbers.add(response.path("number"));
             out.println(BulkKeyRequest.outcome(response));
         }
@@ -319,7 +319,7 @@ public record PlanExecutor(
             List<ChangePlan.Step> part,
             @Nullable ObjectNode rolloutPlan,
             boolean rehearsal,
-            Consumer<String> say)
+            Consumer<String> output)
             throws InterruptedException {
         ObjectNode body = signed.deepCopy();
         ArrayNode changes = body.putArray("changes");
@@ -332,7 +332,7 @@ public record PlanExecutor(
                     ? BulkKeyRequest.publish(client, plan.to(), body, check)
                     : BulkKeyRequest.rollOut(client, plan.to(), body.setAll(rolloutPlan), check);
             if (dryRun || (!rehearsal && rolloutPlan == null)) {
-                ForceOption.printWarnings(response, say);
+                ForceOption.printWarnings(response, output);
             }
             return response;
         } catch (CliException e) {

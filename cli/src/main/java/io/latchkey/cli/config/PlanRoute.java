@@ -56,9 +56,9 @@ record PlanRoute(
         if (active == null) {
             return List.of();
         }
-        String fate = joinsActive()
+        String consequence = joinsActive()
                 ? "; it already makes these changes"
                 : abortsActive() ? (dryRun ? "; it would be aborted" : "; it is to be aborted") : "";
-        return List.of("  " + active.describe() + fate);
+        return List.of("  " + active.describe() + consequence);
     }
 }

@@ -93,14 +93,14 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
     }
 
     /** Reports the findings, and rejects an irreversible operation unless it is a dry run or explicitly allowed. */
-    void enforce(boolean dryRun, boolean allowIrreversible, Consumer<String> say) {
-        warnings.forEach(warning -> say.accept("WARNING: " + warning));
+    void enforce(boolean dryRun, boolean allowIrreversible, Consumer<String> output) {
+        warnings.forEach(warning -> output.accept("WARNING: " + warning));
         if (isReversible()) {
             return;
         } else if (!dryRun && !allowIrreversible) {
             throw new CliException(
                     ExitCode.CONFLICT, describeLoss() + ". Nothing was changed; add " + FLAG + " to proceed");
         }
-        say.accept("WARNING: " + describeLoss() + (allowIrreversible ? "" : ". It requires " + FLAG));
+        output.accept("WARNING: " + describeLoss() + (allowIrreversible ? "" : ". It requires " + FLAG));
     }
 }

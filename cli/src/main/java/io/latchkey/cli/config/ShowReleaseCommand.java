@@ -60,14 +60,14 @@ public final class ShowReleaseCommand extends ApiCommand {
                         && before.path("kept").asBoolean()
                         && after.path("kept").asBoolean()
                 ? ValueFormatter.diff(label(key, before), before, label(key, after), after)
-                : List.of(key + ": " + told(before) + " -> " + told(after));
+                : List.of(key + ": " + describeValue(before) + " -> " + describeValue(after));
     }
 
     private static String label(String key, JsonNode value) {
         return key + " version " + value.path("version").asText();
     }
 
-    private static String told(JsonNode value) {
+    private static String describeValue(JsonNode value) {
         if (!value.path("kept").asBoolean()) {
             return "version " + value.path("version").asText() + " (no longer retained)";
         }

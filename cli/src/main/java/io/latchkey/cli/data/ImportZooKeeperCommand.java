@@ -158,7 +158,7 @@ public final class ImportZooKeeperCommand extends ClientCommand {
                 converter = DurationConverter.class,
                 defaultValue = "10m",
                 description = "With --live: connection timeout for each side. Default: ${DEFAULT-VALUE}.")
-        private Duration patience = Duration.ofMinutes(10);
+        private Duration timeout = Duration.ofMinutes(10);
 
         @Option(
                 names = "--super-file",
@@ -210,11 +210,11 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         }
 
         private ClientOptions.Builder builder(String servers) {
-            return ClientOptions.builder(servers).sessionTimeout(SESSION).connectTimeout(patience);
+            return ClientOptions.builder(servers).sessionTimeout(SESSION).connectTimeout(timeout);
         }
 
         private ClientOptions.Builder target() throws InterruptedException {
-            PortDiscovery.ClientPorts ports = PortDiscovery.clients(server, tls, signIn, patience);
+            PortDiscovery.ClientPorts ports = PortDiscovery.clients(server, tls, signIn, timeout);
             server = ports.servers();
             tls = ports.tls();
             ClientOptions.Builder to = builder(server);

@@ -176,7 +176,7 @@ public final class RestoreCommand extends PrintingCommand {
          *
          * @return the JSON result
          */
-        JsonNode publish(BackupSource backup, PrintWriter out, Consumer<String> say) throws InterruptedException {
+        JsonNode publish(BackupSource backup, PrintWriter out, Consumer<String> output) throws InterruptedException {
             KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
             boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
             if (prune && !folder) {
@@ -184,7 +184,7 @@ public final class RestoreCommand extends PrintingCommand {
                         ExitCode.USAGE, "--prune requires a folder or a namespace, but " + wanted + " is a key");
             }
             SortedMap<String, byte[]> then = read(backup, wanted, folder);
-            api.reportEndedRollouts(say);
+            api.reportEndedRollouts(output);
             ApiClient client = api.client();
             RemoteValues live = RemoteValues.read(client, wanted);
             ChangePlan plan = ChangePlan.of(wanted, then, live, prune);
@@ -192,7 +192,7 @@ public final class RestoreCommand extends PrintingCommand {
             if (run.dryRun()) {
                 plan.steps().forEach(step -> show(wanted.namespace(), step, out));
             }
-            JsonNode done = run.perform(client, List.of(plan), out, say).path(0);
+            JsonNode done = run.perform(client, List.of(plan), out, output).path(0);
             if (run.dryRun()) {
                 addValues(plan, done.withArray("changes"));
             }
@@ -201,7 +201,7 @@ public final class RestoreCommand extends PrintingCommand {
                 out.println("undo with: " + back);
             }
             if (wanted.key().isEmpty()) {
-                RolloutCommand.abortAfterRestore(client, wanted, run, say);
+                RolloutCommand.abortAfterRestore(client, wanted, run, output);
             }
             long others = folder && !prune
                     ? live.byKey().keySet().stream()
@@ -209,7 +209,7 @@ public final class RestoreCommand extends PrintingCommand {
                             .count()
                     : 0;
             if (others > 0) {
-                say.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
+                output.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
                         + " and left unchanged; --prune deletes such keys");
             }
             return done;
@@ -220,22 +220,22 @@ public final class RestoreCommand extends PrintingCommand {
          * ended.
          */
         private static SortedMap<String, byte[]> read(BackupSource backup, KeyName wanted, boolean folder) {
-            ConfigTree center;
+            ConfigTree config;
             try {
-                center = new ConfigTree(backup.read());
+                config = new ConfigTree(backup.read());
             } catch (IOException e) {
                 throw new CliException(e.getMessage());
             }
-            ZNode namespace = center.namespaceNode(wanted.namespace());
+            ZNode namespace = config.namespaceNode(wanted.namespace());
             if (namespace == null) {
-                throw missing(backup + " has no namespace '" + wanted.namespace() + "'", center.namespaces());
+                throw missing(backup + " has no namespace '" + wanted.namespace() + "'", config.namespaces());
             }
             SortedMap<String, byte[]> values = new TreeMap<>();
             List<String> keys =
                     new KeyIndex().page(namespace, "", Integer.MAX_VALUE).keys();
             for (String key : keys) {
                 boolean meant = folder ? key.startsWith(wanted.key()) : key.equals(wanted.key());
-                ZNode node = meant ? center.tree().node(new ConfigKey(wanted.namespace(), key).path()) : null;
+                ZNode node = meant ? config.tree().node(new ConfigKey(wanted.namespace(), key).path()) : null;
                 if (node != null && node.data() != null && node.kind() != NodeKind.EPHEMERAL) {
                     values.put(key.substring(wanted.key().length()), node.data());
                 }

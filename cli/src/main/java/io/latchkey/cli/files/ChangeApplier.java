@@ -27,7 +27,7 @@ final class ChangeApplier {
     private final FileDecryptor decryptor;
     private final @Nullable StagedCheck check;
     private final ChangeHook hook;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     private final Consumer<List<String>> onWritten;
 
     /** The keys that have changed since all steps last succeeded, oldest first. */
@@ -51,12 +51,12 @@ final class ChangeApplier {
             FileDecryptor decryptor,
             @Nullable StagedCheck check,
             ChangeHook hook,
-            Consumer<String> say,
+            Consumer<String> output,
             Consumer<List<String>> onWritten) {
         this.decryptor = decryptor;
         this.check = check;
         this.hook = hook;
-        this.say = say;
+        this.output = output;
         this.onWritten = onWritten;
         this.hookDue = hook.isDue();
     }
@@ -75,7 +75,7 @@ final class ChangeApplier {
                 validate(files, values, progress);
                 unchecked = false;
                 if (isRejecting()) {
-                    say.accept(rejection + "; the files are unchanged");
+                    output.accept(rejection + "; the files are unchanged");
                 }
             }
             if (accepted != null) {

@@ -27,7 +27,7 @@ final class ChangeHook {
     private final Path folder;
     private final Path mark;
     private final ShellRunner shell;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     /** The changes since the last run started, including those that triggered it. */
     private final AtomicInteger changes = new AtomicInteger();
 
@@ -38,12 +38,12 @@ final class ChangeHook {
      * @param mark the marker file
      * @param atMost the timeout of a run
      */
-    ChangeHook(@Nullable String command, Path mark, Duration atMost, Consumer<String> say) {
-        this.shell = new ShellRunner(atMost, say);
+    ChangeHook(@Nullable String command, Path mark, Duration atMost, Consumer<String> output) {
+        this.shell = new ShellRunner(atMost, output);
         this.command = command;
         this.mark = mark;
         this.folder = Objects.requireNonNull(mark.getParent(), "the marker file has a parent directory");
-        this.say = say;
+        this.output = output;
     }
 
     /** Returns whether the command has not succeeded since the last change. Call before the first change. */
@@ -65,7 +65,7 @@ final class ChangeHook {
             return shell.start(line, Map.of("LATCHKEY_DIR", folder.toString()))
                     .thenCompose(exitCode -> ended(line, seen, exitCode));
         } catch (IOException e) {
-            say.accept("cannot run the command: " + e.getMessage());
+            output.accept("cannot run the command: " + e.getMessage());
             changes.set(0);
             return CompletableFuture.completedFuture(ExitCode.FAILED);
         }
@@ -73,7 +73,8 @@ final class ChangeHook {
 
     private CompletableFuture<Integer> ended(String line, int seen, int exitCode) {
         if (exitCode != 0) {
-            say.accept("the command exited with " + exitCode + "; it will run again after the next change or restart");
+            output.accept(
+                    "the command exited with " + exitCode + "; it will run again after the next change or restart");
         } else {
             setMarker(false); // Update the marker before decrementing the count, which lets the next run start.
         }
@@ -89,7 +90,7 @@ final class ChangeHook {
                 RetryingFileOps.delete(mark);
             }
         } catch (IOException e) {
-            say.accept("cannot record the result of the command: " + IoErrorMessages.describe(e));
+            output.accept("cannot record the result of the command: " + IoErrorMessages.describe(e));
         }
     }
 

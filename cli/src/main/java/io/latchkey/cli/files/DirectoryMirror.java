@@ -35,7 +35,7 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
     private final StagingDirectory stage;
     private final String source;
     private final boolean overwrite;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     private String skipped = "";
     private final Set<String> files = new TreeSet<>();
     private final TreeSet<String> folders = new TreeSet<>();
@@ -47,21 +47,22 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
     /** The file contents known to this process. */
     private final Map<String, FileContent> written = new HashMap<>();
 
-    private DirectoryMirror(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
+    private DirectoryMirror(Path root, String source, boolean overwrite, Consumer<String> output) throws IOException {
         this.folder = new DirectoryWriter(root);
         this.stage = new StagingDirectory(root, folder);
         this.source = source;
         this.overwrite = overwrite;
-        this.say = say;
+        this.output = output;
     }
 
     /**
      * @param source the mirrored keys, which must stay the same for a directory
      * @param overwrite whether files created by others may be replaced
-     * @param say receives a message for each key that cannot be a file here
+     * @param output receives a message for each key that cannot be a file here
      */
-    static DirectoryMirror open(Path root, String source, boolean overwrite, Consumer<String> say) throws IOException {
-        DirectoryMirror mirror = new DirectoryMirror(root, source, overwrite, say);
+    static DirectoryMirror open(Path root, String source, boolean overwrite, Consumer<String> output)
+            throws IOException {
+        DirectoryMirror mirror = new DirectoryMirror(root, source, overwrite, output);
         Path list = root.resolve(MANIFEST);
         if (Files.exists(list)) {
             mirror.read(root, Files.readString(list));
@@ -154,11 +155,11 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
         SortedMap<String, FileContent> paths = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())
                 .forEach((key, path) -> paths.put(path, values.getOrDefault(key, FileContent.EMPTY)));
-        String odd = folder.removeUnwritable(paths, files);
-        if (!odd.isEmpty() && !odd.equals(skipped)) {
-            say.accept(odd);
+        String unwritable = folder.removeUnwritable(paths, files);
+        if (!unwritable.isEmpty() && !unwritable.equals(skipped)) {
+            output.accept(unwritable);
         }
-        skipped = odd;
+        skipped = unwritable;
         SortedMap<String, FileContent> placed = new TreeMap<>();
         for (Map.Entry<String, FileContent> one : paths.entrySet()) {
             String path = one.getKey();

@@ -56,18 +56,19 @@ final class DirectoryWriter {
     String removeUnwritable(Map<String, ?> files, Collection<String> there) throws IOException {
         Map<String, String> byLetters = new HashMap<>();
         there.stream().filter(files::containsKey).forEach(path -> byLetters.put(foldCase(path), path));
-        List<String> odd = new ArrayList<>();
+        List<String> unwritable = new ArrayList<>();
         for (String path : List.copyOf(files.keySet())) {
             String other = byLetters.putIfAbsent(foldCase(path), path);
             boolean twin = other != null && !other.equals(path) && !isCaseSensitive();
             if (twin || !Arrays.stream(path.split("/")).allMatch(Platform.of(root)::isValidFileName)) {
                 files.remove(path);
-                odd.add("'" + path + "'" + (twin ? " (conflicts with '" + other + "' on this file system)" : ""));
+                unwritable.add(
+                        "'" + path + "'" + (twin ? " (conflicts with '" + other + "' on this file system)" : ""));
             }
         }
-        return odd.isEmpty()
+        return unwritable.isEmpty()
                 ? ""
-                : "skipped keys that are not valid file names in " + root + ": " + String.join(", ", odd)
+                : "skipped keys that are not valid file names in " + root + ": " + String.join(", ", unwritable)
                         + "; rename these keys";
     }
 

@@ -166,11 +166,11 @@ public final class ExportCommand extends ClientCommand {
                 folder.delete(other);
             }
         }
-        List<String> odd =
+        List<String> unwritable =
                 files.keySet().stream().filter(KeyPathMapper::hasIgnoredName).toList();
-        if (!odd.isEmpty()) {
+        if (!unwritable.isEmpty()) {
             printNote("'latchkey import' will skip "
-                    + String.join(", ", odd.stream().limit(5).toList()) + (odd.size() > 5 ? ", ..." : "")
+                    + String.join(", ", unwritable.stream().limit(5).toList()) + (unwritable.size() > 5 ? ", ..." : "")
                     + " because of their file names; export to a zip archive to preserve them");
         }
         int written = 0;
@@ -186,7 +186,7 @@ public final class ExportCommand extends ClientCommand {
     }
 
     /** Exports namespaces in the import formats of other configuration centers. */
-    private record CompatExport(ApiClient client, KeyName from, Consumer<String> say) {
+    private record CompatExport(ApiClient client, KeyName from, Consumer<String> output) {
         SortedMap<String, byte[]> forNacos(String at) throws InterruptedException {
             Map<String, String> formats = new TreeMap<>();
             client.get(from.namespaceApiPath() + "/formats")
@@ -194,7 +194,7 @@ public final class ExportCommand extends ClientCommand {
                     .properties()
                     .forEach(key -> formats.put(
                             key.getKey(), key.getValue().path("format").asText("any")));
-            return NacosExport.write(RemoteValues.read(client, from, at).bytes(), formats, say);
+            return NacosExport.write(RemoteValues.read(client, from, at).bytes(), formats, output);
         }
 
         SortedMap<String, byte[]> forApollo(ApolloArchive.ApolloLocation as) throws InterruptedException {

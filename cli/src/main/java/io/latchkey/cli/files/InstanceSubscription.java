@@ -35,7 +35,7 @@ final class InstanceSubscription {
 
     private final KeyName source;
     private final ObjectNode identity;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     private long sequence;
     private @Nullable ApiClient registeredWith;
     private JsonNode lastRejected = ApiClient.object().arrayNode();
@@ -58,9 +58,9 @@ final class InstanceSubscription {
     }
 
     InstanceSubscription(
-            KeyName source, String application, String instance, Map<String, String> labels, Consumer<String> say) {
+            KeyName source, String application, String instance, Map<String, String> labels, Consumer<String> output) {
         this.source = source;
-        this.say = say;
+        this.output = output;
         this.identity = ApiClient.object()
                 .put("id", UUID.randomUUID().toString())
                 .put("prefix", source.key())
@@ -100,7 +100,7 @@ final class InstanceSubscription {
         boolean missing = isNamespaceMissing();
         while (page != null) {
             if (page.path("replaced").asBoolean()) {
-                say.accept("the cluster's data was replaced, for example by restoring a backup: reloading all keys");
+                output.accept("the cluster's data was replaced, for example by restoring a backup: reloading all keys");
             }
             if (page.path("reset").asBoolean()) {
                 next.clear();
@@ -136,7 +136,7 @@ final class InstanceSubscription {
                 send(client, cursor, Duration.ZERO, status);
             }
         } catch (CliException e) {
-            say.accept("cannot report the delivery status: " + e.getMessage());
+            output.accept("cannot report the delivery status: " + e.getMessage());
         }
     }
 
@@ -179,17 +179,17 @@ final class InstanceSubscription {
         RemoteValues loaded = null;
         while (true) {
             Duration next = loaded == null ? wait : Duration.ZERO;
-            JsonNode news = client.poll(
+            JsonNode response = client.poll(
                     source.namespaceApiPath() + "/changes?after=" + zxid + "&waitMs=" + next.toMillis(), null, next);
             if (!zxid.isEmpty()
-                    && news.path("changes").isEmpty()
-                    && !news.path("restart").asBoolean()) {
-                legacyZxid = news.path("zxid").asText();
+                    && response.path("changes").isEmpty()
+                    && !response.path("restart").asBoolean()) {
+                legacyZxid = response.path("zxid").asText();
                 break;
             }
             // The pages of a large namespace are consistent only if nothing changed while they were read.
             loaded = RemoteValues.read(client, source);
-            zxid = loaded.isAbsent() ? news.path("zxid").asText() : loaded.zxid();
+            zxid = loaded.isAbsent() ? response.path("zxid").asText() : loaded.zxid();
         }
         if (loaded != null) {
             install(loaded);
@@ -227,7 +227,7 @@ final class InstanceSubscription {
             closing.get(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             registeredWith = null;
-            say.accept("cannot deregister this instance; the delivery status will list it as offline");
+            output.accept("cannot deregister this instance; the delivery status will list it as offline");
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param atMost the maximum run time of a command
  */
-record ShellRunner(Duration atMost, Consumer<String> say) {
+record ShellRunner(Duration atMost, Consumer<String> output) {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final Duration KILL_GRACE = Duration.ofSeconds(10);
 
@@ -50,10 +50,10 @@ record ShellRunner(Duration atMost, Consumer<String> say) {
             after(
                     LONG,
                     process,
-                    () -> say.accept("the command is still running; it will be terminated after " + limit));
+                    () -> output.accept("the command is still running; it will be terminated after " + limit));
         }
         after(atMost, process, () -> {
-            say.accept("terminating the command after " + limit + "; raise --exec-timeout to allow more time");
+            output.accept("terminating the command after " + limit + "; raise --exec-timeout to allow more time");
             List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                     .toList();
             all.forEach(ProcessHandle::destroy);

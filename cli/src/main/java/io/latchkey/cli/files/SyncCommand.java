@@ -276,10 +276,10 @@ public final class SyncCommand extends ClientCommand {
                     subscription.poll(client, status.pending() ? Duration.ZERO : CHECK_INTERVAL, status);
                 }
             } catch (CliException e) {
-                boolean shut = waitReported && e instanceof AccessDeniedException;
-                if (once || (!shut && e.exitCode() != ExitCode.UNAVAILABLE)) {
+                boolean denied = waitReported && e instanceof AccessDeniedException;
+                if (once || (!denied && e.exitCode() != ExitCode.UNAVAILABLE)) {
                     throw e;
-                } else if (shut) {
+                } else if (denied) {
                     client = withFreshCredentials(client);
                     pauseSeconds = DENIED_RETRY_SECONDS;
                     deniedReason = printIfChanged(deniedReason, String.valueOf(e.getMessage()));
@@ -517,15 +517,15 @@ public final class SyncCommand extends ClientCommand {
         /**
          * Locks a directory, creating it if it is missing.
          *
-         * @param say receives a warning if the file system does not support locks
+         * @param output receives a warning if the file system does not support locks
          * @throws CliException if another process holds the lock
          */
-        static FolderLock acquire(Path folder, Consumer<String> say) throws IOException {
+        static FolderLock acquire(Path folder, Consumer<String> output) throws IOException {
             Files.createDirectories(folder);
             FileChannel file = FileChannel.open(
                     folder.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             try {
-                if (tryLock(file, folder, say) == null) {
+                if (tryLock(file, folder, output) == null) {
                     throw new CliException(folder + " is in use by another 'latchkey sync' (" + read(file, folder)
                             + "); stop it or use a separate directory");
                 }
@@ -540,13 +540,13 @@ public final class SyncCommand extends ClientCommand {
         }
 
         /** Returns null if the lock is already held. */
-        private static @Nullable Object tryLock(FileChannel file, Path folder, Consumer<String> say) {
+        private static @Nullable Object tryLock(FileChannel file, Path folder, Consumer<String> output) {
             try {
                 return file.tryLock(LOCK_OFFSET, 1, false);
             } catch (OverlappingFileLockException e) {
                 return null; // Held within this process.
             } catch (IOException e) {
-                say.accept("the file system of " + folder + " does not support locking (" + e.getMessage()
+                output.accept("the file system of " + folder + " does not support locking (" + e.getMessage()
                         + "); make sure that no other 'latchkey sync' uses this directory");
                 return file;
             }
@@ -555,11 +555,12 @@ public final class SyncCommand extends ClientCommand {
         private static String read(FileChannel file, Path folder) throws IOException {
             ByteBuffer text = ByteBuffer.allocate(TEXT_BYTES_MAX);
             file.read(text, 0);
-            String said = StandardCharsets.UTF_8.decode(text.flip()).toString().strip();
+            String content =
+                    StandardCharsets.UTF_8.decode(text.flip()).toString().strip();
             // The file was written when the lock was acquired.
             Instant since =
                     Files.getLastModifiedTime(folder.resolve(NAME)).toInstant().truncatedTo(ChronoUnit.SECONDS);
-            return said.isEmpty() ? "just started" : said + " since " + since;
+            return content.isEmpty() ? "just started" : content + " since " + since;
         }
 
         @Override

@@ -140,11 +140,11 @@ public final class ElectCommand extends PrintingCommand {
      * while disconnected.
      */
     private int observe(LockClient client, LockedProcessRunner runs) throws InterruptedException {
-        Semaphore news = new Semaphore(0);
+        Semaphore changes = new Semaphore(0);
         LeaderElection election = client.election(name);
-        var unused = election.observe(leader -> news.release(), Runnable::run);
+        var unused = election.observe(leader -> changes.release(), Runnable::run);
         long shown = -1;
-        boolean troubled = false;
+        boolean errorReported = false;
         while (true) {
             try {
                 Optional<LockInfo.Entry> leader =
@@ -154,25 +154,26 @@ public final class ElectCommand extends PrintingCommand {
                     show(leader.orElse(null));
                     shown = epoch;
                 }
-                troubled = false;
+                errorReported = false;
             } catch (ExecutionException e) {
-                if (!troubled && !runs.terminating()) {
+                if (!errorReported && !runs.terminating()) {
                     printNote("cannot determine the leader: " + (e.getCause() == null ? e : e.getCause()).getMessage());
                 }
-                troubled = true;
+                errorReported = true;
             }
-            awaitChange(client, news, troubled);
+            awaitChange(client, changes, errorReported);
         }
     }
 
-    private static void awaitChange(LockClient client, Semaphore news, boolean troubled) throws InterruptedException {
+    private static void awaitChange(LockClient client, Semaphore changes, boolean errorReported)
+            throws InterruptedException {
         boolean due = false;
         while (!due) {
-            due = news.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-                    || troubled
+            due = changes.tryAcquire(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                    || errorReported
                     || client.state() != ConnectionState.CONNECTED;
         }
-        news.drainPermits();
+        changes.drainPermits();
     }
 
     private void show(LockInfo.@Nullable Entry leader) {

@@ -180,11 +180,11 @@ final class LockedProcessOptions {
      * @param atMost the connect timeout, or zero for the default
      * @throws LatchkeyException if none opens a session in time
      */
-    LockClient connect(Duration atMost, Consumer<String> say) throws InterruptedException {
-        LockClient client = open(client(atMost), say);
+    LockClient connect(Duration atMost, Consumer<String> output) throws InterruptedException {
+        LockClient client = open(client(atMost), output);
         Duration granted = client.sessionTimeout().orElse(session);
         if (granted.toMillis() != session.toMillis()) {
-            say.accept("--session " + exact(session) + " is outside the range that the server allows; using "
+            output.accept("--session " + exact(session) + " is outside the range that the server allows; using "
                     + exact(granted));
             session = granted;
         }
@@ -195,14 +195,14 @@ final class LockedProcessOptions {
         return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
 
-    private LockClient open(ClientOptions options, Consumer<String> say) throws InterruptedException {
+    private LockClient open(ClientOptions options, Consumer<String> output) throws InterruptedException {
         CompletableFuture<LockClient> client = LockClient.connectAsync(options).toCompletableFuture();
         try {
             try {
                 return client.get(
                         Math.min(options.connectTimeout().toMillis() / 2, SLOW_CONNECT_MS), TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                say.accept("no response from " + servers + " yet; retrying for up to "
+                output.accept("no response from " + servers + " yet; retrying for up to "
                         + DurationConverter.format(options.connectTimeout().toMillis()));
                 return client.get();
             }

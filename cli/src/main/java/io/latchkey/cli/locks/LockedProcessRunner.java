@@ -41,7 +41,7 @@ public final class LockedProcessRunner implements AutoCloseable {
 
     private final LockClient client;
     private final LockedProcessOptions options;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     private final Thread onSignal = new Thread(this::end, "latchkey-stop");
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean terminating;
@@ -67,12 +67,12 @@ public final class LockedProcessRunner implements AutoCloseable {
      * Installs the signal handling.
      *
      * @param client closed together with this object
-     * @param say receives messages for the user
+     * @param output receives messages for the user
      */
-    LockedProcessRunner(LockClient client, LockedProcessOptions options, Consumer<String> say) {
+    LockedProcessRunner(LockClient client, LockedProcessOptions options, Consumer<String> output) {
         this.client = client;
         this.options = options;
-        this.say = say;
+        this.output = output;
         Runtime.getRuntime().addShutdownHook(onSignal);
     }
 
@@ -120,17 +120,17 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
         String lost = "LOST " + held.what() + " (" + held.lost().join() + "): ";
         if (options.onLost == LockedProcessOptions.OnLost.warn) {
-            say.accept(lost + "another client may hold it now");
+            output.accept(lost + "another client may hold it now");
             return child.process().waitFor();
         }
-        say.accept(lost + "terminating the command");
+        output.accept(lost + "terminating the command");
         stop(child);
         return ExitCode.LOST;
     }
 
     private void stop(ChildCommand child) throws InterruptedException {
         for (ProcessHandle survivor : child.stop()) {
-            say.accept("cannot terminate process " + survivor.pid()
+            output.accept("cannot terminate process " + survivor.pid()
                     + ", which belongs to another user and is STILL RUNNING"
                     + survivor.info().command().map(command -> ": " + command).orElse(""));
         }
@@ -297,10 +297,10 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         private void send(String word) {
-            OutputStream ear = watcher.getOutputStream();
+            OutputStream watcherInput = watcher.getOutputStream();
             try {
-                ear.write((word + "\n").getBytes(StandardCharsets.UTF_8));
-                ear.flush();
+                watcherInput.write((word + "\n").getBytes(StandardCharsets.UTF_8));
+                watcherInput.flush();
             } catch (IOException e) {
                 watcher.destroy(); // The watchdog was killed and cannot receive the message.
             }

@@ -128,14 +128,14 @@ public final class LocksCommand extends ApiCommand {
                             + " leader or close its session instead");
         }
         JsonNode entry = forcing.choose(lock, String.valueOf(name));
-        String whom = holder(entry) + " (token " + entry.path("token").asText() + ")";
+        String description = holder(entry) + " (token " + entry.path("token").asText() + ")";
         if (!forcing.confirmed) {
-            confirm("force-release " + name + ", held by " + whom
+            confirm("force-release " + name + ", held by " + description
                     + "? The next waiter acquires it immediately, even if the holder is still running.");
         }
         JsonNode done = forcing.send(client(), lock, entry);
         return new CommandResult(
-                done, "force-released " + name + "; the previous holder " + whom + " may still be running");
+                done, "force-released " + name + "; the previous holder " + description + " may still be running");
     }
 
     private String describeEmpty(JsonNode answer) {

@@ -28,9 +28,9 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
     /**
      * Returns the selected namespaces.
      *
-     * @param say receives a message for each namespace that cannot be imported
+     * @param output receives a message for each namespace that cannot be imported
      */
-    public List<ApolloNamespace> select(List<ApolloNamespace> all, Consumer<String> say) {
+    public List<ApolloNamespace> select(List<ApolloNamespace> all, Consumer<String> output) {
         List<ApolloNamespace> chosen = all.stream()
                 .filter(each -> (each.path() + "/").startsWith(below.isEmpty() ? "" : below + "/"))
                 .filter(each -> environment.isEmpty() || environment.equalsIgnoreCase(each.environment()))
@@ -60,12 +60,12 @@ public record ApolloNamespaceFilter(@Nullable KeyName to, String below, String e
             throw usage("the export contains several environments; select one, for example with --env "
                     + environments.get(0) + ". Environments: " + String.join(", ", environments));
         }
-        return chosen.stream().filter(each -> isServed(each, say)).toList();
+        return chosen.stream().filter(each -> isServed(each, output)).toList();
     }
 
-    private static boolean isServed(ApolloNamespace each, Consumer<String> say) {
+    private static boolean isServed(ApolloNamespace each, Consumer<String> output) {
         if (each.isShared() && !each.isInDefaultCluster()) {
-            say.accept("skipped " + each.path() + ": public namespaces are supported only in the default cluster");
+            output.accept("skipped " + each.path() + ": public namespaces are supported only in the default cluster");
             return false;
         }
         return true;

@@ -42,7 +42,7 @@ public final class ApolloReleases {
      *
      * @throws CliException if the service has no release of any namespace. A wrong URL also returns 404 for everything
      */
-    public List<ApolloNamespace> released(List<ApolloNamespace> exported, Consumer<String> say)
+    public List<ApolloNamespace> released(List<ApolloNamespace> exported, Consumer<String> output)
             throws InterruptedException {
         List<String> notes = new ArrayList<>();
         List<ApolloNamespace> released = new ArrayList<>();
@@ -54,12 +54,12 @@ public final class ApolloReleases {
                     URI.create(service),
                     "HTTP 404 for every namespace, so either the URL is wrong or none of them has been released");
         }
-        notes.forEach(say);
+        notes.forEach(output);
         return released;
     }
 
-    /** @param say receives a message for each namespace that differs from the export */
-    public ApolloNamespace released(ApolloNamespace exported, Consumer<String> say) throws InterruptedException {
+    /** @param output receives a message for each namespace that differs from the export */
+    public ApolloNamespace released(ApolloNamespace exported, Consumer<String> output) throws InterruptedException {
         if (exported.application().isEmpty()) {
             throw new CliException(
                     ExitCode.USAGE,
@@ -81,7 +81,7 @@ public final class ApolloReleases {
                         .equals(exported.items().getOrDefault(name, "\0")))
                 .count();
         if (different > 0) {
-            say.accept(exported.path() + ": skipped " + different + " unreleased"
+            output.accept(exported.path() + ": skipped " + different + " unreleased"
                     + (different == 1 ? " edit" : " edits") + "; importing the released items");
         }
         return exported.with(released);

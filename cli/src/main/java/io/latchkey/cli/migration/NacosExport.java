@@ -131,16 +131,16 @@ public final class NacosExport {
      * Returns the files of an archive for the Nacos console.
      *
      * @param formats the formats of keys whose names do not imply one
-     * @param say receives a message for each key that Nacos cannot store
+     * @param output receives a message for each key that Nacos cannot store
      */
     public static SortedMap<String, byte[]> write(
-            SortedMap<String, byte[]> values, Map<String, String> formats, Consumer<String> say) {
+            SortedMap<String, byte[]> values, Map<String, String> formats, Consumer<String> output) {
         SortedMap<String, byte[]> files = new TreeMap<>();
         StringBuilder metadata = new StringBuilder("metadata:\n");
         values.forEach((key, value) -> {
             String problem = problem(key, value);
             if (problem != null) {
-                say.accept("skipped " + key + ": " + problem);
+                output.accept("skipped " + key + ": " + problem);
                 return;
             }
             String path = key.contains("/") ? key : DEFAULT_GROUP + key;

@@ -77,11 +77,11 @@ public final class DevCommand extends ClientCommand {
             names = "--adapters",
             paramLabel = "NAME",
             split = ",",
-            converter = CenterConverter.class,
+            converter = AdapterConverter.class,
             description = "Also serve the clients of these configuration centers: spring-cloud-config, apollo, nacos.")
     private List<CompatProtocol> adapters = List.of();
 
-    @Option(names = "--clients-of", paramLabel = "NAME", split = ",", converter = CenterConverter.class, hidden = true)
+    @Option(names = "--clients-of", paramLabel = "NAME", split = ",", converter = AdapterConverter.class, hidden = true)
     void setDeprecatedAdapters(List<CompatProtocol> protocols) {
         adapters = protocols;
     }
@@ -111,8 +111,8 @@ public final class DevCommand extends ClientCommand {
     }
 
     /** Returns the setting that points that center's client at the node. */
-    private static String setting(CompatProtocol center, DevNode node) {
-        return switch (center) {
+    private static String setting(CompatProtocol protocol, DevNode node) {
+        return switch (protocol) {
             case SPRING_CLOUD_CONFIG -> "spring.config.import=configserver:" + node.http() + "/spring";
             case APOLLO -> "apollo.meta=" + node.http() + "/apollo";
             case NACOS -> "serverAddr=" + DevNode.HOST + ":" + node.httpPort();
@@ -138,8 +138,8 @@ public final class DevCommand extends ClientCommand {
         unused.forEach(other -> out.println("unused data: " + other));
         adapters.stream()
                 .distinct()
-                .forEach(center -> out.println(center.externalName() + " clients: "
-                        + setting(center, plan.nodes().get(0))));
+                .forEach(protocol -> out.println(protocol.externalName() + " clients: "
+                        + setting(protocol, plan.nodes().get(0))));
         out.println();
         out.println("Try these in another terminal:");
         String api = plan.nodes().stream()
@@ -159,11 +159,11 @@ public final class DevCommand extends ClientCommand {
     }
 
     /** Parses a configuration center's name, as in the setting {@code http.adapters}. */
-    private static final class CenterConverter implements ITypeConverter<CompatProtocol> {
+    private static final class AdapterConverter implements ITypeConverter<CompatProtocol> {
         @Override
         public CompatProtocol convert(String word) {
             return Stream.of(CompatProtocol.values())
-                    .filter(center -> center.externalName().equals(word.strip()))
+                    .filter(protocol -> protocol.externalName().equals(word.strip()))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException(
                             "must be one of " + CompatProtocol.allNames() + ", not '" + word + "'"));

@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs {@code latchkey server} with parsed arguments.
  *
- * @param say receives the configuration errors, line by line
+ * @param output receives the configuration errors, line by line
  */
-public record ServerLauncher(ProcessContext context, ServerArguments arguments, Consumer<String> say) {
+public record ServerLauncher(ProcessContext context, ServerArguments arguments, Consumer<String> output) {
     /** Not a constant, because every command calls {@link #runIfSimple}, and most never initialize logging. */
     private static Logger log() {
         return LoggerFactory.getLogger(ServerLauncher.class);
@@ -47,9 +47,9 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
         if (arguments == null) {
             return null;
         }
-        Consumer<String> say = line -> err.println("latchkey " + ServerArguments.COMMAND + ": " + line);
+        Consumer<String> output = line -> err.println("latchkey " + ServerArguments.COMMAND + ": " + line);
         try {
-            return new ServerLauncher(context, arguments, say).run();
+            return new ServerLauncher(context, arguments, output).run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.INTERRUPTED;
@@ -72,7 +72,7 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             config = ServerConfig.of(settings);
             settings.notices().forEach(notice -> log().warn("{}", notice));
         } catch (ConfigException e) {
-            String.valueOf(e.getMessage()).lines().forEach(say);
+            String.valueOf(e.getMessage()).lines().forEach(output);
             return ExitCode.USAGE;
         }
         if (!config.ignoreZooKeeper() && hasZooKeeperData(config)) {
@@ -89,11 +89,11 @@ public record ServerLauncher(ProcessContext context, ServerArguments arguments, 
             String problem = ZooKeeperDataCheck.problem(
                     config.dataDir(), config.logDir(), config.logDir().resolve("journal"));
             if (problem != null) {
-                say.accept(problem);
+                output.accept(problem);
             }
             return problem != null;
         } catch (IOException e) {
-            say.accept("cannot read " + config.dataDir() + ": " + e);
+            output.accept("cannot read " + config.dataDir() + ": " + e);
             return true;
         }
     }

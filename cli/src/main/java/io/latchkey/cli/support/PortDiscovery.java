@@ -111,10 +111,10 @@ public final class PortDiscovery {
      * Discovers the servers' client ports.
      *
      * @param named client ports or HTTP API URLs
-     * @param patience how long to wait for one of them to respond
+     * @param timeout how long to wait for one of them to respond
      * @throws CliException if none responds, because the default port may belong to a different server
      */
-    public static ClientPorts clients(String named, boolean byTls, CredentialOptions signIn, Duration patience)
+    public static ClientPorts clients(String named, boolean byTls, CredentialOptions signIn, Duration timeout)
             throws InterruptedException {
         if (!named.contains("://")) {
             return new ClientPorts(named, byTls);
@@ -125,7 +125,7 @@ public final class PortDiscovery {
                 || signIn.authority() != null
                 || signIn.hasCertificate()
                 || nodes.stream().anyMatch(PortDiscovery::needsTls);
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
                 return new ClientPorts(clients(api, nodes, tls), tls);

@@ -68,8 +68,8 @@ public final class AuditEventRecorder {
      *
      * @param known whether a user with this name exists
      */
-    public void recordFailedSignIn(String name, boolean known, String address, String door) {
-        refused.updateAndGet(counted -> counted.plus(name, known, address, door));
+    public void recordFailedSignIn(String name, boolean known, String address, String entryPoint) {
+        refused.updateAndGet(counted -> counted.plus(name, known, address, entryPoint));
     }
 
     /** Writes the aggregated failures if they are due, and the audited reads. Call on the view's event loop. */
@@ -183,12 +183,12 @@ public final class AuditEventRecorder {
         static final FailedSignIns NONE = new FailedSignIns(0, Tally.EMPTY, Tally.EMPTY, Tally.EMPTY);
 
         /** @param known whether a user with this name exists */
-        FailedSignIns plus(String name, boolean known, String address, String door) {
+        FailedSignIns plus(String name, boolean known, String address, String entryPoint) {
             return new FailedSignIns(
                     count == Integer.MAX_VALUE ? count : count + 1,
                     names.plus(User.isValidName(name) ? name : "?", known),
                     addresses.plus(address, false),
-                    channels.plus(door, false));
+                    channels.plus(entryPoint, false));
         }
 
         RequestAttribution sources() {

@@ -85,10 +85,10 @@ public final class AuditFile implements AuditForwarder.Sink {
     }
 
     /** Reports a failure. The write is retried, because an operator may first have to create the directory. */
-    private void failed(Throwable why) {
-        String reason = why instanceof AccessDeniedException
+    private void failed(Throwable cause) {
+        String reason = cause instanceof AccessDeniedException
                 ? "permission denied"
-                : why instanceof NoSuchFileException ? "the directory does not exist" : why.toString();
+                : cause instanceof NoSuchFileException ? "the directory does not exist" : cause.toString();
         String what = "cannot write the audit log to " + file + ": " + reason
                 + "; retrying for as long as the servers retain the records";
         if (attention.raise(ActiveAlerts.AUDIT_FILE, what)) {

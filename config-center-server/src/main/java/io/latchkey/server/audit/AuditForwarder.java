@@ -42,10 +42,10 @@ public final class AuditForwarder {
 
     /** Forwards records for as long as the view is active. Call on the view's event loop. */
     public static void send(Vertx vertx, LocalTreeView view, Sink receiver) {
-        AuditForwarder courier = new AuditForwarder(vertx, view, receiver);
+        AuditForwarder forwarder = new AuditForwarder(vertx, view, receiver);
         view.started().onSuccess(started -> {
-            view.addListener(batch -> courier.poll());
-            courier.poll();
+            view.addListener(batch -> forwarder.poll());
+            forwarder.poll();
         });
     }
 

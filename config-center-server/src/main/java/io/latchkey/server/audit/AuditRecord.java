@@ -60,7 +60,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
      */
     static JsonObject buildFields(RequestAttribution by, String action, String target, String result, String detail) {
         JsonObject storedFields = new JsonObject()
-                .put("who", by.who())
+                .put("who", by.principal())
                 .put("from", by.address())
                 .put("door", by.entryPoint())
                 .put("action", action)
@@ -71,8 +71,8 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
         if (!origin.channel().isEmpty()) {
             storedFields.put("way", origin.channel());
         }
-        String says = origin.sanitizedClientInfo();
-        return says.isEmpty() ? storedFields : storedFields.put("says", says);
+        String clientInfo = origin.sanitizedClientInfo();
+        return clientInfo.isEmpty() ? storedFields : storedFields.put("says", clientInfo);
     }
 
     /** Builds the fields of one record for several keys of a namespace. */
@@ -136,7 +136,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
     }
 
     /** Returns the authenticated identity, not a name that the client merely claims. */
-    public String who() {
+    public String principal() {
         return text("who");
     }
 
@@ -157,7 +157,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
     /** Returns the retention class, which records from earlier releases do not store. */
     AuditRetentionClass kind() {
         AuditRetentionClass kind = AuditRetentionClass.of(text(KIND));
-        return kind == null ? AuditRetentionClass.of(this, who -> false) : kind;
+        return kind == null ? AuditRetentionClass.of(this, principal -> false) : kind;
     }
 
     /** Returns the namespace, or namespace and key, that the record refers to, or null for any other target. */

@@ -50,8 +50,10 @@ public enum AuditRetentionClass {
         String target = record.target();
         if (record.action().equals("read")) {
             return READS;
-        } else if (target.equals("session") || target.startsWith("token ") || target.equals("user " + record.who())) {
-            return administers.test(record.who()) ? ADMINISTRATION : SIGN_INS;
+        } else if (target.equals("session")
+                || target.startsWith("token ")
+                || target.equals("user " + record.principal())) {
+            return administers.test(record.principal()) ? ADMINISTRATION : SIGN_INS;
         } else if (record.action().equals("override review")
                 || target.startsWith("settings ")
                 || target.equals("lock")) {

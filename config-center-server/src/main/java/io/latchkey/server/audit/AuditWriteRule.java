@@ -69,8 +69,8 @@ public final class AuditWriteRule implements WriteRule {
 
     @Override
     public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
-        Map<AuditedLocation, String> deeds = actionsByLocation(before, changes);
-        if (deeds.isEmpty() || after.get().node(AccessStore.ROOT) == null) {
+        Map<AuditedLocation, String> actions = actionsByLocation(before, changes);
+        if (actions.isEmpty() || after.get().node(AccessStore.ROOT) == null) {
             return List.of();
         }
         DataTree tree = after.get();
@@ -79,7 +79,7 @@ public final class AuditWriteRule implements WriteRule {
                 tree,
                 RequestAttribution.of(context.caller()),
                 ReleaseRule.releases(stores, before, after, changes, context));
-        deeds.forEach(records::add);
+        actions.forEach(records::add);
         List<JsonObject> all = records.all();
         return all.isEmpty() ? List.of() : new AuditAppender(tree, newest, limits).with(all);
     }
@@ -90,7 +90,7 @@ public final class AuditWriteRule implements WriteRule {
 
     /** Returns the action performed on each audited location. */
     private static Map<AuditedLocation, String> actionsByLocation(DataTree before, List<Change> changes) {
-        Map<AuditedLocation, String> deeds = Map.of(); // The common case.
+        Map<AuditedLocation, String> actions = Map.of(); // The common case.
         for (Change change : changes) {
             String path = change instanceof Change.OfNode c ? c.path() : null;
             String action = change instanceof Change.Created
@@ -103,23 +103,24 @@ public final class AuditWriteRule implements WriteRule {
                             ? AuditRecord.parseFields(c.node().data())
                             : null;
             if (path != null && (submittedRecord != null || targetOf(path) != null)) {
-                deeds = deeds.isEmpty() ? new LinkedHashMap<>() : deeds;
+                actions = actions.isEmpty() ? new LinkedHashMap<>() : actions;
                 add(
-                        deeds,
+                        actions,
                         before,
                         new AuditedLocation(path, change instanceof Change.AclChanged, submittedRecord),
                         action);
             }
         }
-        return deeds;
+        return actions;
     }
 
-    private static void add(Map<AuditedLocation, String> deeds, DataTree before, AuditedLocation place, String action) {
-        String earlier = deeds.get(place);
+    private static void add(
+            Map<AuditedLocation, String> actions, DataTree before, AuditedLocation place, String action) {
+        String earlier = actions.get(place);
         if (action.equals("delete") && "make".equals(earlier) && before.node(place.path()) == null) {
-            deeds.remove(place);
+            actions.remove(place);
         } else if (!action.equals("change") || earlier == null) {
-            deeds.put(place, action);
+            actions.put(place, action);
         }
     }
 
@@ -186,7 +187,7 @@ public final class AuditWriteRule implements WriteRule {
                 int slash = target.indexOf('/');
                 keys.computeIfAbsent(
                                 new KeyAction(action, target.substring(KEYS.length(), slash)),
-                                deed -> new ArrayList<>())
+                                keyAction -> new ArrayList<>())
                         .add(target.substring(slash + 1));
             } else if (path.startsWith(DRAFTS) && DraftStore.isDecline(after.node(path))) {
                 put(AuditRecord.buildFields(by, "make", "decline " + Resource.path(path), "done", ""));
@@ -224,17 +225,17 @@ public final class AuditWriteRule implements WriteRule {
         }
 
         List<JsonObject> all() {
-            keys.forEach((deed, names) -> {
-                Release release = releases.get(deed.namespace());
+            keys.forEach((action, names) -> {
+                Release release = releases.get(action.namespace());
                 if (names.size() <= SINGLE_KEYS_MAX) {
                     names.forEach(name -> put(AuditRecord.withRelease(
                             AuditRecord.buildFields(
-                                    by, deed.action(), KEYS + deed.namespace() + "/" + name, "done", ""),
+                                    by, action.action(), KEYS + action.namespace() + "/" + name, "done", ""),
                             release)));
                 } else {
                     AuditRecord.partitionKeys(names)
                             .forEach(part -> put(AuditRecord.withRelease(
-                                    AuditRecord.buildFields(by, deed.action(), deed.namespace(), part), release)));
+                                    AuditRecord.buildFields(by, action.action(), action.namespace(), part), release)));
                 }
             });
             return records;
@@ -243,7 +244,7 @@ public final class AuditWriteRule implements WriteRule {
         private void put(JsonObject submittedRecord) {
             AuditRecord record = new AuditRecord(0, 0, 0, submittedRecord);
             AuditRetentionClass kind =
-                    AuditRetentionClass.of(record, who -> access.of(after).isAdministrator(who));
+                    AuditRetentionClass.of(record, principal -> access.of(after).isAdministrator(principal));
             records.add(submittedRecord.put(AuditRecord.KIND, kind.externalName()));
         }
 
@@ -263,7 +264,9 @@ public final class AuditWriteRule implements WriteRule {
          */
         private boolean isConsequence(String path) {
             String user = AccessStore.userOfSession(before, path);
-            return user != null && !user.equals(by.who()) && !by.entryPoint().equals("server");
+            return user != null
+                    && !user.equals(by.principal())
+                    && !by.entryPoint().equals("server");
         }
 
         private boolean hasEnded(String path) {

@@ -52,7 +52,8 @@ public final class ReadAuditor {
     /** @param key empty for all keys that the reader may read */
     private record Read(Reader reader, String key) {}
 
-    private record Reader(String who, String door, RequestOrigin origin, String namespace, boolean allowed) {
+    private record Reader(
+            String principal, String entryPoint, RequestOrigin origin, String namespace, boolean allowed) {
         /** @param key empty for the namespace */
         JsonObject audit(String key, String detail) {
             Resource target = key.isEmpty() ? Resource.namespace(namespace) : Resource.key(namespace, key);
@@ -66,7 +67,7 @@ public final class ReadAuditor {
         }
 
         private RequestAttribution by() {
-            return new RequestAttribution(who, door, origin);
+            return new RequestAttribution(principal, entryPoint, origin);
         }
 
         private String result() {
@@ -102,10 +103,12 @@ public final class ReadAuditor {
         int slash = target.name().indexOf('/');
         String namespace = slash < 0 ? target.name() : target.name().substring(0, slash);
         if (target.kind() == Resource.ResourceType.CONFIG && isAudited(tree, namespace)) {
-            RequestAttribution who = by.get();
+            RequestAttribution attribution = by.get();
             RequestOrigin origin = new RequestOrigin(
-                    who.address(), who.origin().channel(), ""); // Client-supplied details may differ on each request.
-            Reader reader = new Reader(who.who(), who.entryPoint(), origin, namespace, allowed);
+                    attribution.address(),
+                    attribution.origin().channel(),
+                    ""); // Client-supplied details may differ on each request.
+            Reader reader = new Reader(attribution.principal(), attribution.entryPoint(), origin, namespace, allowed);
             add(new Read(
                     reader,
                     slash < 0 || target.isNamespaceRecord() ? "" : target.name().substring(slash + 1)));

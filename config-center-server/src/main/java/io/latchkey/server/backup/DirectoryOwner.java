@@ -50,14 +50,14 @@ public final class DirectoryOwner {
      *
      * @throws IOException if this is not permitted; the message gives the fix
      */
-    public void transferOwnership(List<Path> made) throws IOException {
+    public void transferOwnership(List<Path> created) throws IOException {
         if (owner == null) {
             return;
         }
         for (Path path = folder; path != null && !path.equals(nearest); path = path.getParent()) {
             transferOwnership(path);
         }
-        for (Path path : made) {
+        for (Path path : created) {
             if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
                 try (Stream<Path> all = Files.walk(path)) {
                     for (Path each : all.toList()) {

@@ -69,10 +69,10 @@ public final class ImportTarget {
     public static Path quarantine(Path dataDir, Path logDir, String reason) throws IOException {
         DirectoryOwner dataOwner = DirectoryOwner.of(dataDir);
         DirectoryOwner logOwner = DirectoryOwner.of(logDir);
-        Path aside = DiskStorage.retire(config(dataDir, logDir), reason);
+        Path quarantine = DiskStorage.retire(config(dataDir, logDir), reason);
         dataOwner.transferOwnership(serverFiles(dataDir));
         logOwner.transferOwnership(serverFiles(logDir));
-        return aside;
+        return quarantine;
     }
 
     /** Returns the server's own files in a directory, which may also contain ZooKeeper's. */

@@ -106,10 +106,10 @@ public final class AcceptedConnections {
     /**
      * Filters new connections to a port, and rejects those for which the process has no spare file descriptors.
      *
-     * @param door tests whether to keep a connection; called on the single acceptor thread
+     * @param admission tests whether to keep a connection; called on the single acceptor thread
      */
-    public void guard(int port, Predicate<Channel> door) {
-        policies.put(port, new AdmissionPolicy(true, door, () -> {}));
+    public void guard(int port, Predicate<Channel> admission) {
+        policies.put(port, new AdmissionPolicy(true, admission, () -> {}));
     }
 
     /**
@@ -127,17 +127,17 @@ public final class AcceptedConnections {
     }
 
     private boolean mayStay(Channel listener, Channel accepted) {
-        AdmissionPolicy door =
+        AdmissionPolicy admission =
                 listener.localAddress() instanceof InetSocketAddress address ? policies.get(address.getPort()) : null;
-        if (door == null) {
+        if (admission == null) {
             return true;
         }
-        if (!descriptors.hasCapacity(door.priority())) {
+        if (!descriptors.hasCapacity(admission.priority())) {
             rejectionLog.warn("descriptors", String.valueOf(descriptors.alert()));
-            door.onFull().run();
+            admission.onFull().run();
             return false;
         }
-        if (!door.mayStay().test(accepted)) {
+        if (!admission.mayStay().test(accepted)) {
             return false;
         }
         descriptors.opened();

@@ -48,7 +48,7 @@ public final class RateLimitedLogger {
     }
 
     private void warn(Silence silence, long now, String message) {
-        if (!message.equals(silence.told) || now - silence.seenNanos > RESET_NANOS) {
+        if (!message.equals(silence.logged) || now - silence.seenNanos > RESET_NANOS) {
             silence.quietNanos = QUIET_NANOS;
         }
         silence.seenNanos = now;
@@ -56,13 +56,13 @@ public final class RateLimitedLogger {
             silence.suppressed++;
             return;
         }
-        String more = silence.told == null || silence.suppressed == 0
+        String more = silence.logged == null || silence.suppressed == 0
                 ? ""
                 : " (" + silence.suppressed + " similar messages suppressed)";
         silence.lastNanos = now;
         silence.suppressed = 0;
         silence.quietNanos = Math.min(GROWTH * silence.quietNanos, QUIET_NANOS_MAX);
-        silence.told = message;
+        silence.logged = message;
         log.warn("{}{}", message, more);
     }
 
@@ -78,7 +78,7 @@ public final class RateLimitedLogger {
         int suppressed;
 
         @Nullable
-        String told;
+        String logged;
 
         Silence(long lastNanos) {
             this.lastNanos = lastNanos;

@@ -31,10 +31,10 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
 
     /** Returns the transaction's change to a key, or null if the key is a folder that never had a value. */
     public static @Nullable KeyChange of(Committed committed, ConfigKey key) {
-        ConfigTree center = new ConfigTree(committed.tree());
-        KeyChange change = of(center, key);
+        ConfigTree config = new ConfigTree(committed.tree());
+        KeyChange change = of(config, key);
         // Deleting more keys than the history retains evicts some of them immediately.
-        return change == null && center.prunedUpTo(key.namespace()) == committed.zxid()
+        return change == null && config.prunedUpTo(key.namespace()) == committed.zxid()
                 ? new KeyChange(key, forgotten(committed), null)
                 : change;
     }
@@ -44,12 +44,12 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
     }
 
     /** Returns the key's latest change, or null if the key is a folder that never had a value. */
-    static @Nullable KeyChange of(ConfigTree center, ConfigKey key) {
-        ConfigKeyEntry entry = center.get(key);
+    static @Nullable KeyChange of(ConfigTree config, ConfigKey key) {
+        ConfigKeyEntry entry = config.get(key);
         if (entry != null) {
             return new KeyChange(key, entry.newest(), entry.value());
         }
-        Revision newest = center.newest(key);
+        Revision newest = config.newest(key);
         return newest == null ? null : new KeyChange(key, newest, null);
     }
 

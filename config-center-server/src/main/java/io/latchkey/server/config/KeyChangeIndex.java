@@ -28,11 +28,11 @@ public final class KeyChangeIndex {
      * @param max the maximum number of changes
      * @return empty if there are more, or if the history is incomplete, in which case the client must reload everything
      */
-    public Optional<List<KeyChange>> changesAfter(ConfigTree center, String namespace, long zxid, int max) {
-        if (zxid < prunedUpTo(center, namespace)) {
+    public Optional<List<KeyChange>> changesAfter(ConfigTree config, String namespace, long zxid, int max) {
+        if (zxid < prunedUpTo(config, namespace)) {
             return Optional.empty();
         }
-        ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
+        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
         if (histories == null) {
             return Optional.of(List.of());
         }
@@ -41,7 +41,7 @@ public final class KeyChangeIndex {
         int from = -Arrays.binarySearch(all, new LastChange("", zxid + 1), ORDER) - 1;
         return all.length - from > max
                 ? Optional.empty()
-                : resolve(center, namespace, Arrays.asList(all).subList(from, all.length));
+                : resolve(config, namespace, Arrays.asList(all).subList(from, all.length));
     }
 
     /**
@@ -50,8 +50,8 @@ public final class KeyChangeIndex {
      * @param zxid the transaction, or 0 for the latest
      * @return empty if there are none
      */
-    public List<KeyChange> changedBy(ConfigTree center, String namespace, long zxid) {
-        ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
+    public List<KeyChange> changedBy(ConfigTree config, String namespace, long zxid) {
+        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
         LastChange[] all = histories == null ? new LastChange[0] : ordered.of(histories);
         if (all.length == 0) {
             return List.of();
@@ -59,7 +59,7 @@ public final class KeyChangeIndex {
         long wanted = zxid == 0 ? all[all.length - 1].zxid() : zxid;
         int from = -Arrays.binarySearch(all, new LastChange("", wanted), ORDER) - 1;
         int to = -Arrays.binarySearch(all, new LastChange("", wanted + 1), ORDER) - 1;
-        return resolve(center, namespace, Arrays.asList(all).subList(from, to)).orElse(List.of());
+        return resolve(config, namespace, Arrays.asList(all).subList(from, to)).orElse(List.of());
     }
 
     private static LastChange[] order(ZNode histories) {
@@ -74,11 +74,11 @@ public final class KeyChangeIndex {
         return touched.toArray(LastChange[]::new);
     }
 
-    private static Optional<List<KeyChange>> resolve(ConfigTree center, String namespace, List<LastChange> touched) {
+    private static Optional<List<KeyChange>> resolve(ConfigTree config, String namespace, List<LastChange> touched) {
         List<KeyChange> changes = new ArrayList<>(touched.size());
         for (LastChange one : touched) {
             String name = HistoryKeyEncoder.keyOf(one.history());
-            KeyChange change = name == null ? null : KeyChange.of(center, new ConfigKey(namespace, name));
+            KeyChange change = name == null ? null : KeyChange.of(config, new ConfigKey(namespace, name));
             if (change == null) {
                 return Optional.empty();
             }
@@ -88,10 +88,10 @@ public final class KeyChangeIndex {
     }
 
     /** Returns the zxid up to which deletions may be missing from the history. */
-    static long prunedUpTo(ConfigTree center, String namespace) {
-        ZNode line = center.tree().node(HistoryLayout.deletedPath(namespace));
+    static long prunedUpTo(ConfigTree config, String namespace) {
+        ZNode line = config.tree().node(HistoryLayout.deletedPath(namespace));
         byte[] zxid = line == null ? null : line.data();
         long evicted = zxid == null ? 0 : Long.parseLong(new String(zxid, StandardCharsets.US_ASCII));
-        return Math.max(evicted, PurgeWatermark.of(center.tree(), namespace));
+        return Math.max(evicted, PurgeWatermark.of(config.tree(), namespace));
     }
 }

@@ -38,8 +38,8 @@ public final class KeyIndex {
     }
 
     /** Returns all keys of a namespace, for one-time use. */
-    public static List<String> all(ConfigTree center, String namespace) {
-        ZNode node = center.namespaceNode(namespace);
+    public static List<String> all(ConfigTree config, String namespace) {
+        ZNode node = config.namespaceNode(namespace);
         return node == null ? List.of() : Arrays.asList(sort(node));
     }
 

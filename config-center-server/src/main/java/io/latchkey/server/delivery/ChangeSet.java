@@ -60,11 +60,11 @@ public final class ChangeSet {
     /** @param encoding the cache key, which must be the same object on each call */
     @SuppressWarnings("unchecked") // The value stored under a function is that function's result.
     public <T> T encode(Function<ChangeSet, T> encoding) {
-        Object made = encodings.get(encoding);
-        if (made == null) {
-            made = encoding.apply(this);
-            encodings.put(encoding, made);
+        Object encoded = encodings.get(encoding);
+        if (encoded == null) {
+            encoded = encoding.apply(this);
+            encodings.put(encoding, encoded);
         }
-        return (T) made;
+        return (T) encoded;
     }
 }

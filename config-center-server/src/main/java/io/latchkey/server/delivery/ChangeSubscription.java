@@ -76,13 +76,13 @@ public final class ChangeSubscription {
 
     /** Sends the changes, or returns false if the client's buffer is full. {@link #onDrain} resumes later. */
     private boolean trySend(ChangeSet changes) {
-        boolean room = !reader.isFull();
-        if (room) {
+        boolean hasCapacity = !reader.isFull();
+        if (hasCapacity) {
             hub.beforeExpose(changes.zxid());
             reader.send(changes);
             sentZxid(changes.zxid());
         }
-        return room;
+        return hasCapacity;
     }
 
     /** Marks the feed as lagging, so that it must catch up before sending more. */
@@ -260,16 +260,16 @@ public final class ChangeSubscription {
                 reader.skip(new ChangeSet(all, tree, tree.zxid(), true));
             }
             int at = 0;
-            boolean room = true;
-            while (at < missed.size() && room) {
+            boolean hasCapacity = true;
+            while (at < missed.size() && hasCapacity) {
                 long zxid = missed.get(at).revision().zxid();
                 List<KeyChange> ofOne = new ArrayList<>();
                 while (at < missed.size() && missed.get(at).revision().zxid() == zxid) {
                     ofOne.add(missed.get(at++));
                 }
-                room = trySend(new ChangeSet(ofOne, tree, zxid, at == missed.size()));
+                hasCapacity = trySend(new ChangeSet(ofOne, tree, zxid, at == missed.size()));
             }
-            return room;
+            return hasCapacity;
         }
     }
 }

@@ -102,8 +102,8 @@ public final class DeliveryGossip implements PeerGossip {
         // skip.
         Buffer piece = Buffer.buffer();
         for (DeliveryTable.LocalSubscriber each : changed) {
-            if (each.joined() > from && each.who().identity().who() != null) {
-                piece = append(piece, DeliveryGossipCodec.identity(each.who()), pieces);
+            if (each.joined() > from && each.subscriber().identity().principal() != null) {
+                piece = append(piece, DeliveryGossipCodec.identity(each.subscriber()), pieces);
             }
         }
         if (piece.length() > 0) {
@@ -112,8 +112,8 @@ public final class DeliveryGossip implements PeerGossip {
         }
         for (DeliveryTable.LocalSubscriber each : changed) {
             Buffer one = each.joined() > from
-                    ? DeliveryGossipCodec.whole(each.who(), each.receipt())
-                    : DeliveryGossipCodec.receipt(each.who().id(), each.receipt());
+                    ? DeliveryGossipCodec.whole(each.subscriber(), each.receipt())
+                    : DeliveryGossipCodec.receipt(each.subscriber().id(), each.receipt());
             piece = append(piece, one, pieces);
         }
         if (piece.length() > 0) {
@@ -154,36 +154,36 @@ public final class DeliveryGossip implements PeerGossip {
 
         private static final int REASON_CHARACTERS_MAX = 200;
 
-        static Buffer whole(ConfigSubscriber who, DeliveryAck receipt) {
+        static Buffer whole(ConfigSubscriber subscriber, DeliveryAck receipt) {
             Buffer out = Buffer.buffer().appendByte(WHOLE);
-            id(out, who.id());
-            text(out, who.namespace());
-            text(out, who.prefix());
-            text(out, who.application());
-            text(out, who.instance());
-            text(out, who.address());
-            out.appendByte((byte) who.labels().size());
-            who.labels().forEach((name, value) -> {
+            id(out, subscriber.id());
+            text(out, subscriber.namespace());
+            text(out, subscriber.prefix());
+            text(out, subscriber.application());
+            text(out, subscriber.instance());
+            text(out, subscriber.address());
+            out.appendByte((byte) subscriber.labels().size());
+            subscriber.labels().forEach((name, value) -> {
                 text(out, name);
                 text(out, value);
             });
             return body(out, receipt);
         }
 
-        static Buffer receipt(ConfigSubscriber.Id who, DeliveryAck receipt) {
+        static Buffer receipt(ConfigSubscriber.Id id, DeliveryAck receipt) {
             Buffer out = Buffer.buffer().appendByte(RECEIPT);
-            id(out, who);
+            id(out, id);
             return body(out, receipt);
         }
 
         /** Omits the ACL IDs that do not fit in one message, so the subscriber may count for fewer keys than it reads. */
         static Buffer identity(ConfigSubscriber subscriber) {
-            Identity who = Objects.requireNonNull(subscriber.identity().who());
+            Identity identity = Objects.requireNonNull(subscriber.identity().principal());
             Caller caller = subscriber.identity().clientPortCaller();
             Buffer out = Buffer.buffer().appendByte(IDENTITY);
             id(out, subscriber.id());
-            text(out, who.kind().name());
-            text(out, who.name());
+            text(out, identity.kind().name());
+            text(out, identity.name());
             out.appendByte(caller == null ? OVER_HTTP : caller.trusted() ? TRUSTED : ON_CLIENT_PORT);
             for (Id id : caller == null ? List.<Id>of() : caller.ids()) {
                 Buffer one = Buffer.buffer();
@@ -198,14 +198,14 @@ public final class DeliveryGossip implements PeerGossip {
         }
 
         private SubscriberIdentity identity() {
-            Identity who = new Identity(Identity.IdentityType.valueOf(text()), text());
+            Identity identity = new Identity(Identity.IdentityType.valueOf(text()), text());
             byte port = in.get();
             List<Id> ids = new ArrayList<>();
             for (String scheme = text(); !scheme.isEmpty(); scheme = text()) {
                 ids.add(new Id(scheme, text()));
             }
             return new SubscriberIdentity(
-                    who, port == OVER_HTTP ? null : new Caller(List.copyOf(ids), port == TRUSTED));
+                    identity, port == OVER_HTTP ? null : new Caller(List.copyOf(ids), port == TRUSTED));
         }
 
         static Buffer anonymous(String namespace, int count) {
@@ -286,11 +286,12 @@ public final class DeliveryGossip implements PeerGossip {
                 } else if (kind == IDENTITY) {
                     announced.put(new ConfigSubscriber.Id(in.getLong(), in.getInt()), identity());
                 } else if (kind == WHOLE) {
-                    ConfigSubscriber who = new ConfigSubscriber(
+                    ConfigSubscriber subscriber = new ConfigSubscriber(
                             in.getLong(), in.getInt(), text(), text(), text(), text(), text(), labels());
                     SubscriberIdentity identity =
-                            Objects.requireNonNullElse(announced.remove(who.id()), SubscriberIdentity.UNKNOWN);
-                    table.peerUpdate(peer, who.with(who.client(), identity, who.readable()), receipt());
+                            Objects.requireNonNullElse(announced.remove(subscriber.id()), SubscriberIdentity.UNKNOWN);
+                    table.peerUpdate(
+                            peer, subscriber.with(subscriber.client(), identity, subscriber.readable()), receipt());
                 } else if (kind == ANONYMOUS) {
                     table.anonymous().setPeerCount(peer, text(), in.getInt());
                 } else if (kind == RECEIPT) {

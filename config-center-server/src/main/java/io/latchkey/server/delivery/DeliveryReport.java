@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
     private static final Comparator<ClientStatus> ORDER = Comparator.comparing(
-                    (ClientStatus client) -> client.known().who().application())
-            .thenComparing(client -> client.known().who().instance())
-            .thenComparing(client -> client.known().who().client())
-            .thenComparing(client -> client.known().who().feed());
+                    (ClientStatus client) -> client.known().subscriber().application())
+            .thenComparing(client -> client.known().subscriber().instance())
+            .thenComparing(client -> client.known().subscriber().client())
+            .thenComparing(client -> client.known().subscriber().feed());
 
     /**
      * @param sinceMs when the client entered this state
@@ -47,10 +47,10 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
         List<Long> latencies = new ArrayList<>();
         Map<List<Object>, @Nullable LastChange> byKeys = new HashMap<>(); // Most clients subscribe to the same keys.
         for (SubscriberEntry known : all) {
-            ConfigSubscriber who = known.who();
-            List<Object> keys = List.of(who.prefix(), who.readable());
+            ConfigSubscriber subscriber = known.subscriber();
+            List<Object> keys = List.of(subscriber.prefix(), subscriber.readable());
             if (!byKeys.containsKey(keys)) {
-                byKeys.put(keys, wanted.lastFor(who));
+                byKeys.put(keys, wanted.lastFor(subscriber));
             }
             LastChange last = byKeys.get(keys);
             if (last != null) {
@@ -68,7 +68,7 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
 
     private static ClientStatus client(SubscriberEntry known, LastChange last, ExpectedValues wanted) {
         DeliveryAck receipt = known.receipt();
-        Map<String, Integer> gray = wanted.gray(known.who());
+        Map<String, Integer> gray = wanted.gray(known.subscriber());
         List<RejectedValue> refused = new ArrayList<>();
         List<RejectedValue> others = new ArrayList<>();
         List<RejectedValue> unconfirmed = new ArrayList<>();

@@ -62,26 +62,26 @@ public final class DeliveryTable {
      * @param joined the table change that added it
      * @param changed the table change of its last acknowledgment
      */
-    record LocalSubscriber(ConfigSubscriber who, long session, DeliveryAck receipt, long joined, long changed) {}
+    record LocalSubscriber(ConfigSubscriber subscriber, long session, DeliveryAck receipt, long joined, long changed) {}
 
     /** Registers a subscriber. */
-    public void joined(ConfigSubscriber who, long session) {
+    public void joined(ConfigSubscriber subscriber, long session) {
         long change = changesStarted.incrementAndGet();
         DeliveryAck first = new DeliveryAck(SubscriberPresence.CONNECTED, nowMs.getAsLong(), 0, 0, List.of());
-        own.put(who.id(), new LocalSubscriber(who, session, first, change, change));
+        own.put(subscriber.id(), new LocalSubscriber(subscriber, session, first, change, change));
         changesCompleted.incrementAndGet();
     }
 
     /** Records a client's acknowledgment. */
-    public void acknowledge(ConfigSubscriber who, long zxid, long tookMicros, List<RejectedValue> refused) {
-        acknowledge(who, zxid, tookMicros, refused, false);
+    public void acknowledge(ConfigSubscriber subscriber, long zxid, long tookMicros, List<RejectedValue> refused) {
+        acknowledge(subscriber, zxid, tookMicros, refused, false);
     }
 
     /** @param late whether the client applied a change more than a second after it was sent */
     public void acknowledge(
-            ConfigSubscriber who, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
+            ConfigSubscriber subscriber, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
         update(
-                who,
+                subscriber,
                 was -> new DeliveryAck(
                         was.presence(),
                         late || (was.zxid() == 0 && zxid > 0) ? nowMs.getAsLong() : was.sinceMs(),
@@ -94,28 +94,28 @@ public final class DeliveryTable {
      * Records that a client was sent different values from the others, or a full snapshot, and has not yet acknowledged
      * them.
      */
-    public void markPending(ConfigSubscriber who) {
-        update(who, was -> new DeliveryAck(was.presence(), was.sinceMs(), 0, 0, was.refused()));
+    public void markPending(ConfigSubscriber subscriber) {
+        update(subscriber, was -> new DeliveryAck(was.presence(), was.sinceMs(), 0, 0, was.refused()));
     }
 
     /** Records that a client is no longer subscribed. */
-    public void unregister(ConfigSubscriber who, boolean byItself) {
+    public void unregister(ConfigSubscriber subscriber, boolean byItself) {
         update(
-                who,
+                subscriber,
                 was -> was.withPresence(
                         byItself ? SubscriberPresence.LEFT : SubscriberPresence.LOST, nowMs.getAsLong()));
     }
 
     /** Does not affect a later connection of the same client, which uses a different object. */
     @SuppressWarnings("ReferenceEquality")
-    private void update(ConfigSubscriber who, UnaryOperator<DeliveryAck> change) {
+    private void update(ConfigSubscriber subscriber, UnaryOperator<DeliveryAck> change) {
         long number = changesStarted.incrementAndGet();
         own.computeIfPresent(
-                who.id(),
-                (id, was) -> was.who() != who
+                subscriber.id(),
+                (id, was) -> was.subscriber() != subscriber
                         ? was
                         : new LocalSubscriber(
-                                who,
+                                subscriber,
                                 was.session(),
                                 change.apply(was.receipt()),
                                 was.joined(),
@@ -157,7 +157,7 @@ public final class DeliveryTable {
         if (gone.size() > GONE_MAX) {
             gone.sort((a, b) -> Long.compare(a.receipt().sinceMs(), b.receipt().sinceMs()));
             gone.subList(0, gone.size() - GONE_MAX)
-                    .forEach(each -> own.remove(each.who().id(), each));
+                    .forEach(each -> own.remove(each.subscriber().id(), each));
         }
     }
 
@@ -181,8 +181,8 @@ public final class DeliveryTable {
         peerUpdate.incrementAndGet();
     }
 
-    void peerUpdate(int peer, ConfigSubscriber who, DeliveryAck receipt) {
-        ofPeer(peer).put(who.id(), new SubscriberEntry(who, receipt, peer));
+    void peerUpdate(int peer, ConfigSubscriber subscriber, DeliveryAck receipt) {
+        ofPeer(peer).put(subscriber.id(), new SubscriberEntry(subscriber, receipt, peer));
         peerUpdate.incrementAndGet();
     }
 
@@ -193,7 +193,7 @@ public final class DeliveryTable {
 
     /** Records an acknowledgment from a client that the peer has already announced. */
     void peerUpdate(int peer, ConfigSubscriber.Id id, DeliveryAck receipt) {
-        ofPeer(peer).computeIfPresent(id, (same, known) -> new SubscriberEntry(known.who(), receipt, peer));
+        ofPeer(peer).computeIfPresent(id, (same, known) -> new SubscriberEntry(known.subscriber(), receipt, peer));
         peerUpdate.incrementAndGet();
     }
 
@@ -205,7 +205,7 @@ public final class DeliveryTable {
         ofPeer(peer)
                 .replaceAll((id, known) -> known.receipt().presence() == SubscriberPresence.CONNECTED
                         ? new SubscriberEntry(
-                                known.who(), known.receipt().withPresence(SubscriberPresence.LOST, now), peer)
+                                known.subscriber(), known.receipt().withPresence(SubscriberPresence.LOST, now), peer)
                         : known);
         peerUpdate.incrementAndGet();
     }
@@ -221,11 +221,11 @@ public final class DeliveryTable {
     public List<SubscriberEntry> of(DataTree tree, String namespace) {
         Map<ConfigSubscriber.Id, SubscriberEntry> found = merged(namespace);
         Map<SubscriberSlot, SubscriberEntry> last = new HashMap<>();
-        found.values().forEach(each -> last.merge(SubscriberSlot.of(each.who()), each, DeliveryTable::newer));
+        found.values().forEach(each -> last.merge(SubscriberSlot.of(each.subscriber()), each, DeliveryTable::newer));
         found.values()
                 .removeIf(each -> each.receipt().presence() == SubscriberPresence.LEFT
                         || (each.receipt().presence() == SubscriberPresence.LOST
-                                && last.get(SubscriberSlot.of(each.who())) != each));
+                                && last.get(SubscriberSlot.of(each.subscriber())) != each));
         return restricted(tree, namespace, found.values());
     }
 
@@ -239,18 +239,18 @@ public final class DeliveryTable {
         Map<SubscriberIdentity, Predicate<String>> readable = new HashMap<>();
         List<SubscriberEntry> restricted = new ArrayList<>(entries.size());
         for (SubscriberEntry entry : entries) {
-            SubscriberIdentity identity = entry.who().identity();
-            ConfigSubscriber who = entry.who()
+            SubscriberIdentity identity = entry.subscriber().identity();
+            ConfigSubscriber subscriber = entry.subscriber()
                     .with(
-                            entry.who().client(),
+                            entry.subscriber().client(),
                             identity,
                             readable.computeIfAbsent(identity, each -> each.readableKeys(tree, policy, namespace)));
             DeliveryAck ack = entry.receipt();
             List<RejectedValue> refused = ack.refused().stream()
-                    .filter(each -> who.subscribesTo(each.key()))
+                    .filter(each -> subscriber.subscribesTo(each.key()))
                     .toList();
             restricted.add(new SubscriberEntry(
-                    who,
+                    subscriber,
                     new DeliveryAck(ack.presence(), ack.sinceMs(), ack.zxid(), ack.tookMicros(), refused),
                     entry.server()));
         }
@@ -259,7 +259,7 @@ public final class DeliveryTable {
 
     private Map<ConfigSubscriber.Id, SubscriberEntry> merged(String namespace) {
         Map<ConfigSubscriber.Id, SubscriberEntry> found = new HashMap<>();
-        own.values().forEach(each -> add(new SubscriberEntry(each.who(), each.receipt(), 0), namespace, found));
+        own.values().forEach(each -> add(new SubscriberEntry(each.subscriber(), each.receipt(), 0), namespace, found));
         others.values().forEach(known -> known.values().forEach(each -> add(each, namespace, found)));
         return found;
     }
@@ -267,20 +267,20 @@ public final class DeliveryTable {
     /** Returns the namespaces in which a connected subscriber matches, sorted. */
     public Set<String> namespaces(BiPredicate<ConfigSubscriber, DeliveryAck> matches) {
         return Stream.concat(
-                        own.values().stream().map(each -> new SubscriberEntry(each.who(), each.receipt(), 0)),
+                        own.values().stream().map(each -> new SubscriberEntry(each.subscriber(), each.receipt(), 0)),
                         others.values().stream().flatMap(known -> known.values().stream()))
                 .filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED
-                        && matches.test(each.who(), each.receipt()))
-                .map(each -> each.who().namespace())
+                        && matches.test(each.subscriber(), each.receipt()))
+                .map(each -> each.subscriber().namespace())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether this subscription is connected to any server. */
-    public boolean isConnected(ConfigSubscriber who) {
-        LocalSubscriber local = own.get(who.id());
+    public boolean isConnected(ConfigSubscriber subscriber) {
+        LocalSubscriber local = own.get(subscriber.id());
         return (local != null && local.receipt().presence() == SubscriberPresence.CONNECTED)
                 || others.values().stream()
-                        .map(known -> known.get(who.id()))
+                        .map(known -> known.get(subscriber.id()))
                         .anyMatch(entry -> entry != null && entry.receipt().presence() == SubscriberPresence.CONNECTED);
     }
 
@@ -291,9 +291,12 @@ public final class DeliveryTable {
 
     /** A client with the same name, identity and keys replaces a lost one. */
     private record SubscriberSlot(String application, String instance, String identity, String prefix) {
-        static SubscriberSlot of(ConfigSubscriber who) {
+        static SubscriberSlot of(ConfigSubscriber subscriber) {
             return new SubscriberSlot(
-                    who.application(), who.instance(), who.identity().name(), who.prefix());
+                    subscriber.application(),
+                    subscriber.instance(),
+                    subscriber.identity().name(),
+                    subscriber.prefix());
         }
     }
 
@@ -302,12 +305,13 @@ public final class DeliveryTable {
         return own.values().stream()
                 .filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED)
                 .collect(Collectors.groupingBy(
-                        LocalSubscriber::session, Collectors.mapping(LocalSubscriber::who, Collectors.toList())));
+                        LocalSubscriber::session,
+                        Collectors.mapping(LocalSubscriber::subscriber, Collectors.toList())));
     }
 
     private static void add(SubscriberEntry known, String namespace, Map<ConfigSubscriber.Id, SubscriberEntry> found) {
-        if (known.who().namespace().equals(namespace)) {
-            found.merge(known.who().id(), known, DeliveryTable::current);
+        if (known.subscriber().namespace().equals(namespace)) {
+            found.merge(known.subscriber().id(), known, DeliveryTable::current);
         }
     }
 
@@ -316,7 +320,7 @@ public final class DeliveryTable {
      * servers that it has polled only see it time out, so its clean exit takes precedence.
      */
     private static SubscriberEntry current(SubscriberEntry a, SubscriberEntry b) {
-        if (a.who().feed() == HttpSubscribers.FEED) {
+        if (a.subscriber().feed() == HttpSubscribers.FEED) {
             for (SubscriberEntry each : List.of(a, b)) {
                 if (each.receipt().presence() == SubscriberPresence.LEFT) {
                     return each;

@@ -25,8 +25,8 @@ public record GrayDrafts(DraftWrite.Publish publish) implements ConfigWrite {
     }
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
-        return publish.keys(center);
+    public Collection<String> keys(ConfigTree config) {
+        return publish.keys(config);
     }
 
     @Override
@@ -35,8 +35,8 @@ public record GrayDrafts(DraftWrite.Publish publish) implements ConfigWrite {
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        List<Draft> drafts = publish.publishableDrafts(center);
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        List<Draft> drafts = publish.publishableDrafts(config);
         Draft first = drafts.get(0);
         for (Draft draft : drafts) {
             if (!draft.initialAudience().equals(first.initialAudience())) {
@@ -51,13 +51,13 @@ public record GrayDrafts(DraftWrite.Publish publish) implements ConfigWrite {
         }
         JsonObject rules = first.audience();
         if (rules == null) {
-            return publish.plan(center, by);
+            return publish.plan(config, by);
         }
         List<GrayRelease.Item> items = drafts.stream()
                 .map(draft -> new GrayRelease.Item(draft.key(), draft.value(), draft.base()))
                 .toList();
         return new GrayWrite.Start(namespace(), GrayTargeting.of(rules), rules.getInteger("priority", 0), items, 0)
-                .plan(center, by.with(DraftApprovals.of(center.tree(), drafts).and(by.approval())))
-                .withRequests(DraftWrite.removal(center, drafts));
+                .plan(config, by.with(DraftApprovals.of(config.tree(), drafts).and(by.approval())))
+                .withRequests(DraftWrite.removal(config, drafts));
     }
 }

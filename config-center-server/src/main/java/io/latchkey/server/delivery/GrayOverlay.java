@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
 /** Tracks one client's gray values: those it should have and those it has been sent. Confined to one thread. */
 public final class GrayOverlay {
     private final GrayReleaseStore releases;
-    private final ConfigSubscriber who;
+    private final ConfigSubscriber subscriber;
     /** The keys for which the client has a gray value, with the zxid of each. */
     private final Map<String, Long> sent = new HashMap<>();
     /** Whether {@link #sent} is complete. A reconnecting client may hold earlier gray values. */
     private boolean complete;
 
-    public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber who) {
+    public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber subscriber) {
         this.releases = releases;
-        this.who = who;
+        this.subscriber = subscriber;
     }
 
     /** Returns the gray values that the client should have at this tree. */
@@ -41,16 +41,16 @@ public final class GrayOverlay {
      * @param listening whether a rollback would reach the client; if not, it receives no values of a rollout
      */
     public Map<String, KeyChange> values(DataTree tree, BooleanSupplier listening) {
-        List<GrayRelease> all = releases.of(tree, who.namespace());
+        List<GrayRelease> all = releases.of(tree, subscriber.namespace());
         if (all.isEmpty()) {
             return Map.of();
         }
         Map<String, KeyChange> values = new LinkedHashMap<>();
         for (GrayRelease release : all) {
-            if (release.audience().matches(who, release.number())
+            if (release.audience().matches(subscriber, release.number())
                     && (release.rollout() == 0 || listening.getAsBoolean())) {
                 release.items().stream()
-                        .filter(item -> who.subscribesTo(item.key().key()))
+                        .filter(item -> subscriber.subscribesTo(item.key().key()))
                         .forEach(item -> values.putIfAbsent(item.key().key(), release.change(item)));
             }
         }
@@ -59,7 +59,7 @@ public final class GrayOverlay {
 
     /** Returns whether the client has missed gray release changes, so that its gray values are unknown. */
     public boolean hasMissed(long zxid, DataTree tree) {
-        return !complete && GrayReleaseStore.changedAt(tree, who.namespace()) > zxid;
+        return !complete && GrayReleaseStore.changedAt(tree, subscriber.namespace()) > zxid;
     }
 
     /**
@@ -74,32 +74,32 @@ public final class GrayOverlay {
         if (now.isEmpty() && sent.isEmpty()) {
             return published;
         }
-        Map<String, KeyChange> tell = new LinkedHashMap<>();
+        Map<String, KeyChange> toDeliver = new LinkedHashMap<>();
         for (KeyChange change : published) {
             if (!now.containsKey(change.key().key())) {
-                tell.put(change.key().key(), change);
+                toDeliver.put(change.key().key(), change);
             }
         }
         now.forEach((key, value) -> {
             if (!Long.valueOf(value.revision().zxid()).equals(sent.get(key))) {
-                tell.put(key, value);
+                toDeliver.put(key, value);
             }
         });
-        ConfigTree center = new ConfigTree(tree);
+        ConfigTree config = new ConfigTree(tree);
         for (String key : sent.keySet()) {
-            if (!now.containsKey(key) && !tell.containsKey(key)) {
-                tell.put(key, published(center, new ConfigKey(who.namespace(), key)));
+            if (!now.containsKey(key) && !toDeliver.containsKey(key)) {
+                toDeliver.put(key, published(config, new ConfigKey(subscriber.namespace(), key)));
             }
         }
-        return new ArrayList<>(tell.values());
+        return new ArrayList<>(toDeliver.values());
     }
 
     /** Returns the published value, for a client that had a gray value. */
-    public static KeyChange published(ConfigTree center, ConfigKey key) {
-        ConfigKeyEntry entry = center.get(key);
-        long now = center.tree().zxid();
+    public static KeyChange published(ConfigTree config, ConfigKey key) {
+        ConfigKeyEntry entry = config.get(key);
+        long now = config.tree().zxid();
         return entry == null
-                ? new KeyChange(key, new Revision(center.version(key), ChangeType.DELETE, "", "", 0, now, 0), null)
+                ? new KeyChange(key, new Revision(config.version(key), ChangeType.DELETE, "", "", 0, now, 0), null)
                 : new KeyChange(
                         key, new Revision(entry.newest().version(), ChangeType.PUT, "", "", 0, now, 0), entry.value());
     }

@@ -61,20 +61,22 @@ public record GrayRelease(
         }
 
         /** Returns this item based on the key's live version, unless it names a version. */
-        Item basedOn(ConfigTree center) {
-            return base != ANY ? this : new Item(key, value, center.liveVersion(key));
+        Item basedOn(ConfigTree config) {
+            return base != ANY ? this : new Item(key, value, config.liveVersion(key));
         }
 
         /** Returns whether this value is already published to all clients. */
-        public boolean isLive(ConfigTree center) {
-            ConfigKeyEntry live = center.get(key);
+        public boolean isLive(ConfigTree config) {
+            ConfigKeyEntry live = config.get(key);
             return Arrays.equals(value, live == null ? null : live.value());
         }
     }
 
     /** Returns whether the client receives a key from this release, unless another takes precedence. */
-    public boolean appliesTo(ConfigSubscriber who) {
-        return items.stream().anyMatch(item -> who.subscribesTo(item.key().key())) && audience.matches(who, number);
+    public boolean appliesTo(ConfigSubscriber subscriber) {
+        return items.stream()
+                        .anyMatch(item -> subscriber.subscribesTo(item.key().key()))
+                && audience.matches(subscriber, number);
     }
 
     /** Returns a copy with a different audience. */

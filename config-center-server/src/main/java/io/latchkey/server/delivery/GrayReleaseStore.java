@@ -79,22 +79,22 @@ public final class GrayReleaseStore {
     }
 
     /** Returns whether a different value has been published for the key since the release started. */
-    public static boolean isOutdated(ConfigTree center, GrayRelease release, GrayRelease.Item item) {
+    public static boolean isOutdated(ConfigTree config, GrayRelease release, GrayRelease.Item item) {
         if (item.base() != GrayRelease.Item.ANY) {
-            return item.base() != center.liveVersion(item.key());
+            return item.base() != config.liveVersion(item.key());
         }
-        Revision newest = center.newest(item.key());
-        ZNode node = center.tree().node(path(item.key().namespace(), release.number()));
+        Revision newest = config.newest(item.key());
+        ZNode node = config.tree().node(path(item.key().namespace(), release.number()));
         return newest != null && node != null && newest.zxid() > node.stat().czxid();
     }
 
     /** Returns a key that was written after the release started, even with an unchanged value, or null if none was. */
-    public static @Nullable String rewrittenKey(ConfigTree center, GrayRelease release) {
+    public static @Nullable String rewrittenKey(ConfigTree config, GrayRelease release) {
         for (GrayRelease.Item item : release.items()) {
-            ZNode key = center.tree().node(item.key().path());
-            ZNode gray = center.tree().node(path(item.key().namespace(), release.number()));
+            ZNode key = config.tree().node(item.key().path());
+            ZNode gray = config.tree().node(path(item.key().namespace(), release.number()));
             boolean rewritten = key != null && key.data() != null && gray != null && key.mzxid() > gray.czxid();
-            if (rewritten || isOutdated(center, release, item)) {
+            if (rewritten || isOutdated(config, release, item)) {
                 return item.key().key();
             }
         }

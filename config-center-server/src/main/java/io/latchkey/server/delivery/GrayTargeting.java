@@ -177,31 +177,34 @@ public record GrayTargeting(
     }
 
     /** @param release the release number, which makes each release select different instances */
-    public boolean matches(ConfigSubscriber who, int release) {
-        Share share = applications.get(who.group());
-        if (share != null && !share.except().contains(who.instance()) && bucket(who, release) < share.percent()) {
+    public boolean matches(ConfigSubscriber subscriber, int release) {
+        Share share = applications.get(subscriber.group());
+        if (share != null
+                && !share.except().contains(subscriber.instance())
+                && bucket(subscriber, release) < share.percent()) {
             return true;
         }
         return labels.entrySet().stream()
-                        .allMatch(label -> label.getValue().equals(who.labels().get(label.getKey())))
-                && (addresses.isEmpty() || addresses.stream().anyMatch(address -> isIn(who.address(), address)))
-                && (instances.isEmpty() || (instances.contains(who.instance()) && hasIdentity(who)))
-                && (percent == ALL || bucket(who, release) < percent);
+                        .allMatch(label ->
+                                label.getValue().equals(subscriber.labels().get(label.getKey())))
+                && (addresses.isEmpty() || addresses.stream().anyMatch(address -> isIn(subscriber.address(), address)))
+                && (instances.isEmpty() || (instances.contains(subscriber.instance()) && hasIdentity(subscriber)))
+                && (percent == ALL || bucket(subscriber, release) < percent);
     }
 
     /** Returns false if the subscriber's name is selected for another identity. */
-    private boolean hasIdentity(ConfigSubscriber who) {
-        String required = identities.get(who.instance());
+    private boolean hasIdentity(ConfigSubscriber subscriber) {
+        String required = identities.get(subscriber.instance());
         return required == null
-                || who.identity().who() == null
-                || required.equals(who.identity().name());
+                || subscriber.identity().principal() == null
+                || required.equals(subscriber.identity().name());
     }
 
     /**
      * Returns a bucket from 0 to 99 that is the same for all of an instance's connections and keys, on every server.
      */
-    private static int bucket(ConfigSubscriber who, int release) {
-        int hash = (release + " " + who.instance()).hashCode();
+    private static int bucket(ConfigSubscriber subscriber, int release) {
+        int hash = (release + " " + subscriber.instance()).hashCode();
         hash ^= hash >>> 16;
         hash *= 0x45d9f3b;
         hash ^= hash >>> 16;

@@ -43,16 +43,16 @@ public final class GrayValues {
     }
 
     /** Returns the release number for each key for which the client has a different value. */
-    public Map<String, Integer> of(ConfigSubscriber who) {
+    public Map<String, Integer> of(ConfigSubscriber subscriber) {
         if (parts.isEmpty()) {
             return Map.of();
         }
         Map<String, Integer> found = new HashMap<>();
         Set<String> decided = new HashSet<>();
         for (ReleaseKeys part : parts) {
-            if (part.release().audience().matches(who, part.release().number())) {
+            if (part.release().audience().matches(subscriber, part.release().number())) {
                 for (String key : part.keys()) {
-                    if (who.subscribesTo(key)
+                    if (subscriber.subscribesTo(key)
                             && decided.add(key)
                             && part.others().contains(key)) {
                         found.put(key, part.release().number());

@@ -74,15 +74,15 @@ public sealed interface GrayWrite extends ConfigWrite {
     }
 
     /** Returns a request that signals the change and fails if there has been another since this tree. */
-    private static Request change(ConfigTree center, String namespace, int last) {
-        ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
+    private static Request change(ConfigTree config, String namespace, int last) {
+        ZNode folder = config.tree().node(GrayReleaseStore.path(namespace));
         return folder == null
                 ? ConfigTree.createInternalNode(GrayReleaseStore.path(namespace), number(last))
                 : new Request.SetData(GrayReleaseStore.path(namespace), number(last), folder.version());
     }
 
-    private static GrayRelease find(ConfigTree center, String namespace, int number) {
-        for (GrayRelease release : GrayReleaseStore.read(center.tree(), namespace)) {
+    private static GrayRelease find(ConfigTree config, String namespace, int number) {
+        for (GrayRelease release : GrayReleaseStore.read(config.tree(), namespace)) {
             if (release.number() == number) {
                 return release;
             }
@@ -93,30 +93,30 @@ public sealed interface GrayWrite extends ConfigWrite {
                         + "'; it may have been promoted or aborted");
     }
 
-    private static List<String> keysOf(ConfigTree center, String namespace, int number) {
-        return find(center, namespace, number).keys();
+    private static List<String> keysOf(ConfigTree config, String namespace, int number) {
+        return find(config, namespace, number).keys();
     }
 
     /** @param isAsSeen tests whether a key is unchanged since the caller read it */
     private static void require(
-            ConfigTree center, List<GrayRelease.Item> items, Predicate<GrayRelease.Item> isAsSeen, String what) {
+            ConfigTree config, List<GrayRelease.Item> items, Predicate<GrayRelease.Item> isAsSeen, String what) {
         List<KeyConflict> conflicts = items.stream()
                 .filter(isAsSeen.negate())
-                .map(item -> new KeyConflict(item.key().key(), center.liveVersion(item.key())))
+                .map(item -> new KeyConflict(item.key().key(), config.liveVersion(item.key())))
                 .toList();
         if (!conflicts.isEmpty()) {
             throw ConfigWriteException.changedSince(conflicts, what);
         }
     }
 
-    private static void removal(ConfigTree center, String namespace, GrayRelease release, List<Request> ops) {
+    private static void removal(ConfigTree config, String namespace, GrayRelease release, List<Request> ops) {
         String path = GrayReleaseStore.path(namespace, release.number());
-        ZNode node = center.tree().node(path);
+        ZNode node = config.tree().node(path);
         if (node != null) {
             node.childNames().forEach(child -> ops.add(new Request.Delete(path + "/" + child, Request.ANY_VERSION)));
         }
         ops.add(new Request.Delete(path, Request.ANY_VERSION));
-        ops.add(change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace)))));
+        ops.add(change(config, namespace, last(config.tree().node(GrayReleaseStore.path(namespace)))));
     }
 
     /**
@@ -132,18 +132,18 @@ public sealed interface GrayWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return items.stream().map(item -> item.key().key()).toList();
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            center.requireNamespace(namespace);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            config.requireNamespace(namespace);
 
-            requireCurrentBase(center);
+            requireCurrentBase(config);
             checkSize(items);
-            requireNoRolloutConflict(center);
-            ZNode folder = center.tree().node(GrayReleaseStore.path(namespace));
+            requireNoRolloutConflict(config);
+            ZNode folder = config.tree().node(GrayReleaseStore.path(namespace));
             if (folder != null && folder.childCount() >= RELEASES_MAX) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.TOO_LARGE,
@@ -151,34 +151,34 @@ public sealed interface GrayWrite extends ConfigWrite {
                                 + " gray releases; promote or abort one first");
             }
             int number = last(folder) + 1;
-            List<Request> ops = new ArrayList<>(center.createInternalFolders(GrayReleaseStore.ROOT));
-            ops.add(change(center, namespace, number));
+            List<Request> ops = new ArrayList<>(config.createInternalFolders(GrayReleaseStore.ROOT));
+            ops.add(change(config, namespace, number));
             String path = GrayReleaseStore.path(namespace, number);
-            GrayRelease made = new GrayRelease(
+            GrayRelease created = new GrayRelease(
                     number,
                     audience,
                     priority,
                     by,
                     0,
                     0,
-                    items.stream().map(item -> item.basedOn(center)).toList(),
+                    items.stream().map(item -> item.basedOn(config)).toList(),
                     rollout);
-            ops.add(ConfigTree.createInternalNode(path, GrayReleaseStore.encode(made)));
+            ops.add(ConfigTree.createInternalNode(path, GrayReleaseStore.encode(created)));
             int place = 0;
-            for (GrayRelease.Item item : made.items()) {
+            for (GrayRelease.Item item : created.items()) {
                 ops.add(new Request.Create(
                         path + "/" + place++,
                         GrayReleaseStore.encode(item),
-                        center.readers(item.key()),
+                        config.readers(item.key()),
                         CreateMode.PERSISTENT));
             }
             return new WritePlan(ops);
         }
 
         /** A rollout can judge its values only if nothing else changes what its instances receive. */
-        private void requireNoRolloutConflict(ConfigTree center) {
+        private void requireNoRolloutConflict(ConfigTree config) {
             Set<ConfigKey> keys = items.stream().map(GrayRelease.Item::key).collect(Collectors.toSet());
-            for (GrayRelease other : GrayReleaseStore.read(center.tree(), namespace)) {
+            for (GrayRelease other : GrayReleaseStore.read(config.tree(), namespace)) {
                 boolean overlaps = other.items().stream().anyMatch(item -> keys.contains(item.key()));
                 if (other.rollout() != 0 && (overlaps || rollout != 0)) {
                     throw new ConfigWriteException(
@@ -194,11 +194,11 @@ public sealed interface GrayWrite extends ConfigWrite {
         }
 
         /** Rejects values based on an outdated version, which would revert later changes. */
-        private void requireCurrentBase(ConfigTree center) {
+        private void requireCurrentBase(ConfigTree config) {
             require(
-                    center,
+                    config,
                     items,
-                    item -> item.base() == GrayRelease.Item.ANY || item.base() == center.liveVersion(item.key()),
+                    item -> item.base() == GrayRelease.Item.ANY || item.base() == config.liveVersion(item.key()),
                     "Review the current versions and retry");
         }
     }
@@ -210,56 +210,56 @@ public sealed interface GrayWrite extends ConfigWrite {
      */
     record ChangeAudience(String namespace, int number, GrayTargeting audience, int seen) implements GrayWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            return keysOf(center, namespace, number);
+        public Collection<String> keys(ConfigTree config) {
+            return keysOf(config, namespace, number);
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            GrayRelease release = find(center, namespace, number);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            GrayRelease release = find(config, namespace, number);
             String path = GrayReleaseStore.path(namespace, number);
-            center.requireVersion(
+            config.requireVersion(
                     path, seen, "the rules of gray release " + number + " in namespace '" + namespace + "'");
 
             byte[] data = GrayReleaseStore.encode(release.withAudience(audience));
             return new WritePlan(List.of(
-                    new Request.SetData(path, data, center.writeCount(path) - 1),
-                    change(center, namespace, last(center.tree().node(GrayReleaseStore.path(namespace))))));
+                    new Request.SetData(path, data, config.writeCount(path) - 1),
+                    change(config, namespace, last(config.tree().node(GrayReleaseStore.path(namespace))))));
         }
     }
 
     /** A user's change to a gray release. It is rejected if a rollout controls the release, whose plan it would bypass. */
     record Manual(String namespace, int number, GrayWrite write) implements GrayWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            return keysOf(center, namespace, number);
+        public Collection<String> keys(ConfigTree config) {
+            return keysOf(config, namespace, number);
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            int rollout = find(center, namespace, number).rollout();
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            int rollout = find(config, namespace, number).rollout();
             if (rollout != 0) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NOT_ACCEPTED,
                         "gray release " + number + " is controlled by rollout " + rollout
                                 + "; pause, resume or abort the rollout, or publish the values directly");
             }
-            return write.plan(center, by);
+            return write.plan(config, by);
         }
     }
 
     /** Aborts a gray release, returning its clients to the published values. */
     record Abort(String namespace, int number) implements GrayWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            return keysOf(center, namespace, number);
+        public Collection<String> keys(ConfigTree config) {
+            return keysOf(config, namespace, number);
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            GrayRelease release = find(center, namespace, number);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            GrayRelease release = find(config, namespace, number);
             List<Request> ops = new ArrayList<>();
-            removal(center, namespace, release, ops);
+            removal(config, namespace, release, ops);
             return new WritePlan(ops);
         }
     }
@@ -275,11 +275,11 @@ public sealed interface GrayWrite extends ConfigWrite {
             versions = Map.copyOf(versions);
         }
 
-        private boolean isLive(ConfigTree center, GrayRelease release, GrayRelease.Item item) {
+        private boolean isLive(ConfigTree config, GrayRelease release, GrayRelease.Item item) {
             Integer version = versions.get(item.key().key());
             return version == null
-                    ? !GrayReleaseStore.isOutdated(center, release, item)
-                    : version == center.liveVersion(item.key());
+                    ? !GrayReleaseStore.isOutdated(config, release, item)
+                    : version == config.liveVersion(item.key());
         }
     }
 
@@ -289,43 +289,43 @@ public sealed interface GrayWrite extends ConfigWrite {
      */
     record Promote(String namespace, int number, ExpectedVersions seen) implements GrayWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            return keysOf(center, namespace, number);
+        public Collection<String> keys(ConfigTree config) {
+            return keysOf(config, namespace, number);
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            GrayRelease release = find(center, namespace, number);
-            boolean reviewed = NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null;
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            GrayRelease release = find(config, namespace, number);
+            boolean reviewed = NamespaceSettings.reviewingNamespace(config.tree(), namespace) != null;
             if (reviewed
                     && !by.approval().isOverridden()
                     && release.provenance().approval().approved()) {
                 require(
-                        center,
+                        config,
                         release.items(),
-                        item -> !GrayReleaseStore.isOutdated(center, release, item),
+                        item -> !GrayReleaseStore.isOutdated(config, release, item),
                         "The approval applies to the previously published values; abort the gray release and save new drafts");
             } else if (!seen.force()) {
                 require(
-                        center,
+                        config,
                         release.items(),
-                        item -> seen.isLive(center, release, item) || item.isLive(center),
+                        item -> seen.isLive(config, release, item) || item.isLive(config),
                         "Compare the values, then force the promotion, or abort the gray release to keep the published values");
             }
             List<KeyWrite> edits = new ArrayList<>();
             for (GrayRelease.Item item : release.items()) {
-                boolean live = center.has(item.key());
+                boolean live = config.has(item.key());
                 if (live || item.value() != null) {
                     // Never overwrite a change made between planning and commit.
                     WriteCondition condition =
-                            live ? WriteCondition.version(center.liveVersion(item.key())) : WriteCondition.ABSENT;
+                            live ? WriteCondition.version(config.liveVersion(item.key())) : WriteCondition.ABSENT;
                     edits.add(new KeyWrite(item.key(), item.value(), condition));
                 }
             }
-            List<Request> ops = new ArrayList<>(KeyWrite.requests(center, edits));
+            List<Request> ops = new ArrayList<>(KeyWrite.requests(config, edits));
             String path = GrayReleaseStore.path(namespace, number);
             ops.add(new Request.SetData(path, GrayReleaseStore.encodePromoted(release), Request.ANY_VERSION));
-            removal(center, namespace, release, ops);
+            removal(config, namespace, release, ops);
             return new WritePlan(ops);
         }
     }

@@ -33,7 +33,7 @@ public final class HttpSubscribers {
     /** Accessed only within the map's compute methods, which are atomic for each subscription. */
     private static final class Instance {
         private final SubscriptionCharge charge;
-        private final ConfigSubscriber who;
+        private final ConfigSubscriber subscriber;
         private long sequence;
 
         /** The number of requests that were recorded, which identifies the current one. */
@@ -51,8 +51,8 @@ public final class HttpSubscribers {
         private boolean unacknowledged;
         private long tookMicros;
 
-        Instance(ConfigSubscriber who, SubscriptionCharge charge) {
-            this.who = who;
+        Instance(ConfigSubscriber subscriber, SubscriptionCharge charge) {
+            this.subscriber = subscriber;
             this.charge = charge;
         }
     }
@@ -79,20 +79,20 @@ public final class HttpSubscribers {
      * @param sequence increases by 1 with each request of the subscription, to any server
      * @return null if the memory for the subscription is not available
      */
-    public @Nullable Request begin(ConfigSubscriber who, long sequence, List<RejectedValue> refused) {
+    public @Nullable Request begin(ConfigSubscriber subscriber, long sequence, List<RejectedValue> refused) {
         AtomicReference<@Nullable Request> request = new AtomicReference<>();
-        instances.compute(who.client(), (id, known) -> {
+        instances.compute(subscriber.client(), (id, known) -> {
             if (known != null && (known.closed || sequence < known.sequence)) {
                 request.set(new Request(known, -1));
                 return known;
             }
-            Instance instance = known != null && known.who.equals(who)
+            Instance instance = known != null && known.subscriber.equals(subscriber)
                     ? known
-                    : new Instance(who, new SubscriptionCharge(account, who));
+                    : new Instance(subscriber, new SubscriptionCharge(account, subscriber));
             if (!instance.charge.tryCharge(refused)) {
                 return known;
             }
-            if (known != null && !known.who.equals(who)) { // for example, its address has changed
+            if (known != null && !known.subscriber.equals(subscriber)) { // for example, its address has changed
                 known.closed = true;
                 known.charge.release();
             }
@@ -108,11 +108,11 @@ public final class HttpSubscribers {
         boolean joins = instance.sequence == 0 || sequence > instance.sequence + 1;
         if (joins) {
             instance.zxid = 0;
-            table.joined(instance.who, 0);
+            table.joined(instance.subscriber, 0);
         }
         if (joins || !refused.equals(instance.refused)) {
             instance.refused = List.copyOf(refused);
-            table.acknowledge(instance.who, instance.zxid, instance.tookMicros, refused);
+            table.acknowledge(instance.subscriber, instance.zxid, instance.tookMicros, refused);
         }
         instance.sequence = sequence;
         instance.polling = true;
@@ -129,7 +129,7 @@ public final class HttpSubscribers {
                     }
                     releaseCharge.accept(instance.charge);
                     if (!instance.closed) {
-                        table.unregister(instance.who, false);
+                        table.unregister(instance.subscriber, false);
                     }
                     instance.closed = true;
                     return null;
@@ -147,7 +147,7 @@ public final class HttpSubscribers {
         }
 
         private void ifCurrent(Runnable action) {
-            instances.computeIfPresent(instance.who.client(), (id, current) -> {
+            instances.computeIfPresent(instance.subscriber.client(), (id, current) -> {
                 if (instance.requests == number && !instance.closed) {
                     action.run();
                 }
@@ -171,7 +171,7 @@ public final class HttpSubscribers {
                 instance.unacknowledged = false;
                 instance.zxid = zxid;
                 table.acknowledge(
-                        instance.who,
+                        instance.subscriber,
                         zxid,
                         instance.tookMicros,
                         instance.refused,
@@ -193,7 +193,7 @@ public final class HttpSubscribers {
         public void sendingSnapshot() {
             ifCurrent(() -> {
                 instance.zxid = 0;
-                table.markPending(instance.who);
+                table.markPending(instance.subscriber);
             });
         }
 
@@ -202,7 +202,7 @@ public final class HttpSubscribers {
             ifCurrent(() -> {
                 startGrace(RESPONSE_GRACE_NANOS);
                 instance.closed = true;
-                table.unregister(instance.who, true);
+                table.unregister(instance.subscriber, true);
             });
         }
 

@@ -5,4 +5,4 @@ package io.latchkey.server.delivery;
  *
  * @param server the server that it is or was connected to, or 0 for this one
  */
-public record SubscriberEntry(ConfigSubscriber who, DeliveryAck receipt, int server) {}
+public record SubscriberEntry(ConfigSubscriber subscriber, DeliveryAck receipt, int server) {}

@@ -22,15 +22,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The authenticated identity of a subscriber. Unlike its instance name, the subscriber cannot choose it.
  *
- * @param who null if the subscriber's server runs an earlier release, which does not report it
+ * @param principal null if the subscriber's server runs an earlier release, which does not report it
  * @param clientPortCaller the IDs that ACLs are checked against, or null for a subscriber over HTTP
  */
 public record SubscriberIdentity(
-        @Nullable Identity who, @Nullable Caller clientPortCaller) {
+        @Nullable Identity principal, @Nullable Caller clientPortCaller) {
     public static final SubscriberIdentity UNKNOWN = new SubscriberIdentity(null, null);
 
-    public static SubscriberIdentity overHttp(Identity who) {
-        return new SubscriberIdentity(who, null);
+    public static SubscriberIdentity overHttp(Identity identity) {
+        return new SubscriberIdentity(identity, null);
     }
 
     public static SubscriberIdentity onClientPort(Caller caller) {
@@ -39,7 +39,9 @@ public record SubscriberIdentity(
 
     /** Returns the name as in audit records, or an empty string if the subscriber is not known to be authenticated. */
     public String name() {
-        return who == null || who.equals(Identity.ANYBODY) || who.equals(Identity.NOBODY) ? "" : who.id();
+        return principal == null || principal.equals(Identity.ANYBODY) || principal.equals(Identity.NOBODY)
+                ? ""
+                : principal.id();
     }
 
     /** Derives a client ID from the one that the client chose, so that it cannot take over another identity's record. */
@@ -51,7 +53,7 @@ public record SubscriberIdentity(
 
     /** Returns a test of whether this identity may read a key of the namespace. */
     Predicate<String> readableKeys(DataTree tree, AccessPolicy policy, String namespace) {
-        Identity identity = who;
+        Identity identity = principal;
         Caller caller = clientPortCaller;
         if (identity == null) {
             return key -> true;

@@ -18,11 +18,14 @@ public final class SubscriptionCharge {
     private final Reservation reservation;
     private final long clientBytes;
 
-    public SubscriptionCharge(MemoryAccount account, ConfigSubscriber who) {
+    public SubscriptionCharge(MemoryAccount account, ConfigSubscriber subscriber) {
         this.account = account;
         this.reservation = account.reserve(0);
-        long bytes = bytes(who.namespace()) + bytes(who.prefix()) + bytes(who.application()) + bytes(who.instance());
-        for (Map.Entry<String, String> label : who.labels().entrySet()) {
+        long bytes = bytes(subscriber.namespace())
+                + bytes(subscriber.prefix())
+                + bytes(subscriber.application())
+                + bytes(subscriber.instance());
+        for (Map.Entry<String, String> label : subscriber.labels().entrySet()) {
             bytes += bytes(label.getKey()) + bytes(label.getValue());
         }
         this.clientBytes = bytes;

@@ -205,8 +205,8 @@ public final class SubscriptionDispatcher implements LoopObserver {
         @Override
         public Future<Optional<List<KeyChange>>> missedChanges(
                 DataTree tree, String namespace, long notified, int max) {
-            ConfigTree center = new ConfigTree(tree);
-            return vertx.executeBlocking(() -> history.changesAfter(center, namespace, notified, max), false)
+            ConfigTree config = new ConfigTree(tree);
+            return vertx.executeBlocking(() -> history.changesAfter(config, namespace, notified, max), false)
                     .onFailure(e -> log.error(
                             "cannot send the changes of {} after {} to clients; will retry", namespace, notified, e));
         }

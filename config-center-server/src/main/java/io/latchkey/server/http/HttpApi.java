@@ -101,13 +101,13 @@ public final class HttpApi {
         AcceptedConnections connections = AcceptedConnections.of(vertx);
         if (connections != null) {
             boolean tls = config.tls() != null;
-            SchemeMismatchResponder strangers = new SchemeMismatchResponder(vertx.getOrCreateContext(), tls);
+            SchemeMismatchResponder schemeMismatch = new SchemeMismatchResponder(vertx.getOrCreateContext(), tls);
             HttpDependencies server = shared.dependencies();
             BooleanSupplier hasDescriptors = () -> connections.descriptors().hasCapacity(false);
             ConnectionGate gate = new ConnectionGate("the HTTP port", false, config, server, hasDescriptors);
             server.usage().countConnections(gate::open);
             connections.guard(shared.port().boundPort(), gate.and(accepted -> {
-                accepted.pipeline().addFirst(new TlsDetectionHandler(tls, strangers));
+                accepted.pipeline().addFirst(new TlsDetectionHandler(tls, schemeMismatch));
                 return true;
             }));
             CompatConfig.Port adapterPort = config.compat().port();
@@ -268,11 +268,11 @@ public final class HttpApi {
                     .setMaxFormAttributeSize(config.limits().releaseBytesMax())
                     .setCompressionSupported(false)
                     .setDecompressionSupported(false);
-            HttpServer made = vertx.createHttpServer(
+            HttpServer created = vertx.createHttpServer(
                             config.applyTo(options, "the HTTP client", "the client must use an https:// URL"))
                     .exceptionHandler(HttpVerticle::onConnectionFailure)
                     .requestHandler(new ApiRouter(vertx, shared, loop, events, others).router());
-            server = made;
+            server = created;
             vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.heartbeat());
             vertx.setPeriodic(
                     SUBSCRIBER_EXPIRY_MS, ignored -> shared.subscribers().expire());
@@ -285,7 +285,7 @@ public final class HttpApi {
                             () -> Future.join(
                                     signIns.audit().flush(attached),
                                     signIns.tokens().flush(attached)));
-            return made.listen(shared.port().requestedPort(), config.address())
+            return created.listen(shared.port().requestedPort(), config.address())
                     .onSuccess(bound -> shared.port().onBound(bound.actualPort()))
                     .compose(bound -> others.open());
         }

@@ -49,7 +49,7 @@ public record Deadlock(List<Wait> waits, boolean certain) {
             Wait wait = waits.get(i);
             Wait before = waits.get((i + waits.size() - 1) % waits.size());
             text.append(i == 0 ? "" : "; ")
-                    .append(who(wait))
+                    .append(describeWaiter(wait))
                     .append(before.held() ? " holds " : " is queued first for ")
                     .append(LockInspector.name(before.lock()))
                     .append(" and waits for ")
@@ -58,7 +58,7 @@ public record Deadlock(List<Wait> waits, boolean certain) {
         return text.toString();
     }
 
-    private static String who(Wait wait) {
+    private static String describeWaiter(Wait wait) {
         String session = "session 0x" + Long.toHexString(wait.session());
         return wait.owner().isEmpty() ? session : wait.owner() + " (" + session + ")";
     }

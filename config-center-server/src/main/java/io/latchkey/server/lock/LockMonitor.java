@@ -70,12 +70,12 @@ public final class LockMonitor extends VerticleBase {
 
     /** @param nanoClock a monotonic clock that paces the deadlock searches */
     public static Future<LockMonitor> start(Vertx vertx, ZabServer engine, LongSupplier nanoClock) {
-        LockMonitor made = new LockMonitor(engine, nanoClock);
+        LockMonitor created = new LockMonitor(engine, nanoClock);
         DeploymentOptions ownThread = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("latchkey-locks")
                 .setWorkerPoolSize(1);
-        return vertx.deployVerticle(made, ownThread).map(made);
+        return vertx.deployVerticle(created, ownThread).map(created);
     }
 
     @Override

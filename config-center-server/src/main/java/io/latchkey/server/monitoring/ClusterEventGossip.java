@@ -89,18 +89,18 @@ public final class ClusterEventGossip implements PeerGossip {
             return;
         }
         Buffer read = Buffer.buffer(piece);
-        boolean news = false;
+        boolean isNew = false;
         for (int at = 1; at + BYTES <= read.length(); at += BYTES) {
             ClusterEvent.ClusterEventType kind = ClusterEvent.ClusterEventType.of(read.getByte(at + Long.BYTES));
             if (kind != null) {
-                news |= addEvent(new ClusterEvent(
+                isNew |= addEvent(new ClusterEvent(
                         read.getLong(at),
                         kind,
                         read.getUnsignedByte(at + Long.BYTES + 1),
                         read.getUnsignedByte(at + Long.BYTES + 2)));
             }
         }
-        if (news) {
+        if (isNew) {
             Set<ClusterEvent> own = Set.copyOf(events.localEvents());
             events.merge(known.stream().filter(event -> !own.contains(event)).toList());
         }

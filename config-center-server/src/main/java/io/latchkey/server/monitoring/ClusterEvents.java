@@ -108,7 +108,7 @@ public final class ClusterEvents {
         Collections.reverse(all); // Restore the order of observation, including within one observation.
         all.addAll(remoteEvents);
         all.sort(Comparator.comparingLong(ClusterEvent::timeMs));
-        List<ReportedEvent> story = new ArrayList<>();
+        List<ReportedEvent> timeline = new ArrayList<>();
         Map<String, ReportedEvent> last = new HashMap<>();
         for (ClusterEvent event : all) {
             ReportedEvent before = last.get(subjectOf(event));
@@ -120,10 +120,10 @@ public final class ClusterEvents {
             }
             ReportedEvent notified = new ReportedEvent(event, new TreeSet<>(Set.of(event.by())));
             last.put(subjectOf(event), notified);
-            story.add(notified);
+            timeline.add(notified);
         }
-        Collections.reverse(story);
-        return List.copyOf(story.subList(0, Math.min(story.size(), RETAINED_MAX)));
+        Collections.reverse(timeline);
+        return List.copyOf(timeline.subList(0, Math.min(timeline.size(), RETAINED_MAX)));
     }
 
     /** Returns the subject whose state the event changes. */

@@ -25,7 +25,7 @@ public final class ClusterStatus implements PeerStatus {
     private final ClockSkew clockSkew = new ClockSkew();
     private final ClusterCapacity capacity;
     private final FeatureLevels features;
-    private final Map<Integer, ServerStatus> heard = new ConcurrentHashMap<>();
+    private final Map<Integer, ServerStatus> received = new ConcurrentHashMap<>();
 
     /** @param status supplies this server's status */
     public ClusterStatus(Supplier<EngineStatus> status) {
@@ -71,7 +71,7 @@ public final class ClusterStatus implements PeerStatus {
     public void onStatus(int peer, byte[] status) {
         ServerStatus decoded = ServerStatus.decode(status);
         if (decoded != null) {
-            heard.put(peer, decoded);
+            received.put(peer, decoded);
             features.reported().put(peer, decoded.featureLevel());
             capacity.recordLimit(peer, decoded.dataBytesMax());
             Map<Integer, Long> reported = new TreeMap<>(decoded.memberLimits());
@@ -87,7 +87,7 @@ public final class ClusterStatus implements PeerStatus {
 
     @Override
     public void onLinkDown(int peer) {
-        heard.remove(peer);
+        received.remove(peer);
 
         clockSkew.forget(peer);
     }
@@ -102,7 +102,7 @@ public final class ClusterStatus implements PeerStatus {
         if (own.state().leading()) {
             return ReplicationLag.of(own);
         }
-        ServerStatus leader = heard.get(own.state().leader());
+        ServerStatus leader = received.get(own.state().leader());
         return leader == null ? null : leader.behind();
     }
 
@@ -129,7 +129,7 @@ public final class ClusterStatus implements PeerStatus {
 
     /** Returns the statuses by server ID, omitting servers that have no link or have not reported yet. */
     public Map<Integer, ServerStatus> all() {
-        return new TreeMap<>(heard);
+        return new TreeMap<>(received);
     }
 
     /**

@@ -21,7 +21,7 @@ public final class EditPresenceTracker {
     private final Map<Long, LocalEditor> own = new ConcurrentHashMap<>();
     private final LongSupplier nanos;
 
-    private record LocalEditor(PresenceEntry present, long saidNanos) {}
+    private record LocalEditor(PresenceEntry present, long reportedNanos) {}
 
     /** @param nanos a clock like {@link System#nanoTime} */
     public EditPresenceTracker(LongSupplier nanos) {
@@ -60,7 +60,7 @@ public final class EditPresenceTracker {
         all.remove(window);
         return all.values().stream()
                 .filter(present -> present.where().equals(place))
-                .map(PresenceEntry::who)
+                .map(PresenceEntry::editor)
                 .distinct()
                 .toList();
     }
@@ -68,7 +68,7 @@ public final class EditPresenceTracker {
     /** Returns the editors registered with this server, by window. */
     public Map<Long, PresenceEntry> localEditors() {
         long now = nanos.getAsLong();
-        own.values().removeIf(one -> now - one.saidNanos() > EXPIRY_NANOS);
+        own.values().removeIf(one -> now - one.reportedNanos() > EXPIRY_NANOS);
         Map<Long, PresenceEntry> here = new TreeMap<>();
         own.forEach((window, one) -> here.put(window, one.present()));
         return here;

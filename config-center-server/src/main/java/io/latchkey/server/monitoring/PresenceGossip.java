@@ -137,7 +137,7 @@ public final class PresenceGossip implements PeerGossip {
     private static Buffer encoded(Change change) {
         PresenceEntry present = change.present();
         Buffer out = Buffer.buffer().appendLong(change.id()).appendByte((byte) (present == null ? 0 : 1));
-        for (String text : present == null ? List.of("", "") : List.of(present.where(), present.who())) {
+        for (String text : present == null ? List.of("", "") : List.of(present.where(), present.editor())) {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             out.appendShort((short) bytes.length).appendBytes(bytes);
         }

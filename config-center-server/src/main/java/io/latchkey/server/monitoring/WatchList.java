@@ -22,13 +22,13 @@ public record WatchList(List<WatchEntry> watching, long omitted) {
     public static WatchList of(List<WatchList> parts) {
         List<WatchEntry> all = new ArrayList<>();
         long omitted = 0;
-        int room = LISTED_MAX;
+        int capacity = LISTED_MAX;
         for (WatchList part : parts) {
             omitted += part.omitted;
             for (WatchEntry w : part.watching) {
-                int taken = Math.min(room, w.paths.size());
+                int taken = Math.min(capacity, w.paths.size());
                 omitted += w.paths.size() - taken;
-                room -= taken;
+                capacity -= taken;
                 if (taken > 0) {
                     all.add(new WatchEntry(w.sessionId, w.paths.subList(0, taken)));
                 }

@@ -58,10 +58,10 @@ final class DuplicateServerIdDetector {
 
     /** Records a message from the linked server. */
     void alive(int id, String at) {
-        Conflicts meetings = conflicts.get(id);
-        if (meetings != null && meetings.rejected != null) {
-            String from = meetings.rejected;
-            meetings.rejected = null;
+        Conflicts recentConflicts = conflicts.get(id);
+        if (recentConflicts != null && recentConflicts.rejected != null) {
+            String from = recentConflicts.rejected;
+            recentConflicts.rejected = null;
             recordConflict(id, from, at);
         }
     }
@@ -73,11 +73,11 @@ final class DuplicateServerIdDetector {
 
     /** Records a connection under the ID of a linked server. */
     void recordConflict(int id, String from, String at) {
-        Conflicts meetings = of(id);
+        Conflicts conflicts = of(id);
         long now = nanoClock.getAsLong();
-        meetings.count = now - meetings.lastNanos > FORGET_NANOS ? 1 : meetings.count + 1;
-        meetings.lastNanos = now;
-        if (meetings.count >= CONFLICTS_MIN) {
+        conflicts.count = now - conflicts.lastNanos > FORGET_NANOS ? 1 : conflicts.count + 1;
+        conflicts.lastNanos = now;
+        if (conflicts.count >= CONFLICTS_MIN) {
             report(
                     id,
                     "two servers use ID " + id + ", at " + at + " and " + from + "; each server must have a unique ID");

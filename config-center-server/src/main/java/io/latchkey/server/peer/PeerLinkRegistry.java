@@ -37,7 +37,7 @@ final class PeerLinkRegistry {
     private final AtomicReferenceArray<@Nullable PeerLink> links =
             new AtomicReferenceArray<>(EnsembleConfig.SERVERS_MAX + 1);
     private PeerStatus status = PeerStatus.NONE;
-    private PeerGossip news = PeerGossip.NONE;
+    private PeerGossip gossip = PeerGossip.NONE;
     private @Nullable Listener listener;
     private long lastNumber;
 
@@ -94,8 +94,8 @@ final class PeerLinkRegistry {
         }
     }
 
-    void startGossip(PeerGossip news) {
-        this.news = news;
+    void startGossip(PeerGossip gossip) {
+        this.gossip = gossip;
     }
 
     /** Sends each peer its pending gossip. */
@@ -103,7 +103,7 @@ final class PeerLinkRegistry {
         for (int peer = 0; peer < links.length(); peer++) {
             PeerLink link = links.get(peer);
             if (link != null && link.hasCapacity()) {
-                news.pendingMessages(peer, link.number).forEach(link::sendReliably);
+                gossip.pendingMessages(peer, link.number).forEach(link::sendReliably);
             }
         }
     }
@@ -167,7 +167,7 @@ final class PeerLinkRegistry {
                         if (frame.length > 0 && frame[0] == INTRODUCTION) {
                             onIntroduction(frame);
                         } else if (frame.length > 0 && frame[0] != '{') {
-                            news.onMessage(peer, frame);
+                            gossip.onMessage(peer, frame);
                         } else {
                             status.onStatus(peer, frame);
                         }
@@ -208,7 +208,7 @@ final class PeerLinkRegistry {
         }
         link.destroy();
         status.onLinkDown(peer);
-        news.onPeerLost(peer);
+        gossip.onPeerLost(peer);
         duplicateIds.lost(peer);
         log.info("disconnected from server {}: {}", peer, reason);
         if (listener != null) {
@@ -309,11 +309,11 @@ final class PeerLinkRegistry {
          * Sends gossip even if the link is congested, because it would not be resent on this link. Confined to the
          * event loop.
          */
-        void sendReliably(byte[] news) {
-            ByteBuf bytes = socket.buffer(FrameDecoder.HEADER_BYTES + news.length + seal.bytes())
-                    .writeInt(news.length + seal.bytes() | FrameDecoder.STATUS_BIT)
-                    .writeBytes(news)
-                    .writeBytes(seal.sign(news, true));
+        void sendReliably(byte[] payload) {
+            ByteBuf bytes = socket.buffer(FrameDecoder.HEADER_BYTES + payload.length + seal.bytes())
+                    .writeInt(payload.length + seal.bytes() | FrameDecoder.STATUS_BIT)
+                    .writeBytes(payload)
+                    .writeBytes(seal.sign(payload, true));
             socket.write(bytes);
         }
 

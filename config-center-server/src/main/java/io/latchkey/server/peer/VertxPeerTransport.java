@@ -147,10 +147,10 @@ public final class VertxPeerTransport implements PeerTransport {
     }
 
     /** Starts exchanging gossip with the peers, several times per second. Thread-safe. */
-    public void startGossip(PeerGossip news) {
+    public void startGossip(PeerGossip gossip) {
         loop.runOnContext(ignored -> {
             vertx.cancelTimer(gossipTimer);
-            links.startGossip(news);
+            links.startGossip(gossip);
             gossipTimer = vertx.setPeriodic(GOSSIP_INTERVAL_MS, fired -> links.sendGossip());
         });
     }

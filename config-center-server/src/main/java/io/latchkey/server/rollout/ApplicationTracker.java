@@ -22,7 +22,7 @@ final class ApplicationTracker {
 
     private final String name;
     private final boolean excluded;
-    private final Patience patience;
+    private final RolloutTimeouts timeouts;
     private final Map<Long, Track> byId = new HashMap<>();
     private final List<Track> tracks = new ArrayList<>();
     private final Deque<Exit> exited = new ArrayDeque<>();
@@ -59,10 +59,10 @@ final class ApplicationTracker {
      */
     record Moment(Rollout rollout, long nowMs, boolean reliable, long transitionMs) {}
 
-    ApplicationTracker(String name, Rollout rollout, Patience patience, long nowMs) {
+    ApplicationTracker(String name, Rollout rollout, RolloutTimeouts timeouts, long nowMs) {
         this.name = name;
         this.excluded = rollout.spec().plan().exclude().contains(name);
-        this.patience = patience;
+        this.timeouts = timeouts;
         Roster stored = rollout.canaries().rosters().get(name);
         expected = stored == null ? -1 : stored.expected();
         processes.putAll(stored == null ? Map.of() : stored.processes());
@@ -121,7 +121,7 @@ final class ApplicationTracker {
         Roster roster = roster(moment);
         if (size > 0) {
             populatedMs = moment.nowMs();
-        } else if (!roster.hasCanary() && moment.nowMs() - populatedMs >= patience.timeoutMs()) {
+        } else if (!roster.hasCanary() && moment.nowMs() - populatedMs >= timeouts.timeoutMs()) {
             expected = roster.writtenOff(); // It has stopped without ever receiving the values.
         }
         return interrupted;
@@ -286,7 +286,7 @@ final class ApplicationTracker {
             }
             if (report.presence() == SubscriberPresence.LEFT) {
                 end(State.EXITED, moment);
-            } else if (moment.nowMs() - stateSinceMs >= patience.graceMs()) {
+            } else if (moment.nowMs() - stateSinceMs >= timeouts.graceMs()) {
                 end(excused ? State.MISSING : State.CRASHED, moment);
             }
         }

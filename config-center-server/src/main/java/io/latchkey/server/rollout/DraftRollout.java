@@ -34,8 +34,8 @@ public record DraftRollout(
     }
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
-        return publish.keys(center);
+    public Collection<String> keys(ConfigTree config) {
+        return publish.keys(config);
     }
 
     @Override
@@ -44,20 +44,20 @@ public record DraftRollout(
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        List<Draft> drafts = publish.publishableDrafts(center);
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        List<Draft> drafts = publish.publishableDrafts(config);
         Draft planned = drafts.stream()
                 .filter(draft -> draft.plan() != null)
                 .findFirst()
                 .orElse(null);
         if (planned == null) {
             RolloutSettings policy =
-                    NamespaceSettings.of(center.tree(), namespace()).rollouts();
+                    NamespaceSettings.of(config.tree(), namespace()).rollouts();
             boolean rolledOut =
                     byDefaultPlan && policy.isDefault() && drafts.stream().allMatch(draft -> draft.audience() == null);
             return rolledOut
-                    ? rollOut(center, by, drafts, RolloutPlan.defaultOf(policy))
-                    : withoutPlan.plan(center, by);
+                    ? rollOut(config, by, drafts, RolloutPlan.defaultOf(policy))
+                    : withoutPlan.plan(config, by);
         }
         for (Draft draft : drafts) {
             if (!draft.initialAudience().equals(planned.initialAudience())) {
@@ -70,10 +70,10 @@ public record DraftRollout(
                                 .text(" have different plans; publish them separately"));
             }
         }
-        return rollOut(center, by, drafts, RolloutPlan.decode(Objects.requireNonNull(planned.plan())));
+        return rollOut(config, by, drafts, RolloutPlan.decode(Objects.requireNonNull(planned.plan())));
     }
 
-    private WritePlan rollOut(ConfigTree center, Provenance by, List<Draft> drafts, RolloutPlan plan) {
+    private WritePlan rollOut(ConfigTree config, Provenance by, List<Draft> drafts, RolloutPlan plan) {
         String timeError = plan.timeError(nowMs);
         if (unsupported != null) {
             throw rejection(unsupported);
@@ -84,8 +84,8 @@ public record DraftRollout(
                 .map(draft -> new KeyWrite(draft.key(), draft.value(), WriteCondition.NONE))
                 .toList();
         return new RolloutWrite.Create(publish.namespace(), edits, plan, nowMs, schedulesUnsupported)
-                .plan(center, by.with(DraftApprovals.of(center.tree(), drafts).and(by.approval())))
-                .withRequests(DraftWrite.removal(center, drafts));
+                .plan(config, by.with(DraftApprovals.of(config.tree(), drafts).and(by.approval())))
+                .withRequests(DraftWrite.removal(config, drafts));
     }
 
     private static ConfigWriteException rejection(String message) {

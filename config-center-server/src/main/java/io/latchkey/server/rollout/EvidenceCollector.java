@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * state is lost with the leader, which only restarts the hold. Not thread-safe.
  */
 final class EvidenceCollector {
-    private final Patience patience;
+    private final RolloutTimeouts timeouts;
     private final StartupFilter startups;
     private final Map<String, ApplicationTracker> trackers = new TreeMap<>();
 
@@ -27,9 +27,9 @@ final class EvidenceCollector {
     /** The zxid of the gray release when the hold elapsed. */
     private long elapsedZxid;
 
-    EvidenceCollector(Patience patience) {
-        this.patience = patience;
-        this.startups = new StartupFilter(patience);
+    EvidenceCollector(RolloutTimeouts timeouts) {
+        this.timeouts = timeouts;
+        this.startups = new StartupFilter(timeouts);
     }
 
     /**
@@ -40,7 +40,7 @@ final class EvidenceCollector {
      */
     Evidence observe(Rollout rollout, long grayZxid, Collection<ProcessReport> reports, long nowMs, long faultMs) {
         boolean first = eventCount == 0;
-        boolean settled = nowMs - faultMs >= patience.graceMs();
+        boolean settled = nowMs - faultMs >= timeouts.graceMs();
         boolean repeated = rollout.eventCount() != eventCount && rollout.isRepeated();
         if (repeated) {
             trackers.values().forEach(ApplicationTracker::forgetEnded);
@@ -103,6 +103,6 @@ final class EvidenceCollector {
     }
 
     private void track(String application, Rollout rollout, long nowMs) {
-        trackers.computeIfAbsent(application, name -> new ApplicationTracker(name, rollout, patience, nowMs));
+        trackers.computeIfAbsent(application, name -> new ApplicationTracker(name, rollout, timeouts, nowMs));
     }
 }

@@ -117,24 +117,24 @@ final class KeySchedules {
 
     /** Returns the requests that base the other schedules on the versions which publishing these values creates. */
     List<Request> rebaseOthers(List<GrayRelease.Item> published) {
-        ConfigTree center = new ConfigTree(store.tree());
+        ConfigTree config = new ConfigTree(store.tree());
         Map<String, GrayRelease.Item> changed = new HashMap<>();
         published.stream()
-                .filter(item -> !item.isLive(center))
+                .filter(item -> !item.isLive(config))
                 .forEach(item -> changed.put(item.key().key(), item));
         return others.stream()
                 .map(other -> other.withKeys(other.spec().keys().stream()
-                        .map(key -> rebased(center, key, changed.get(key.name())))
+                        .map(key -> rebased(config, key, changed.get(key.name())))
                         .toList()))
                 .map(store::update)
                 .toList();
     }
 
-    private RolloutSpec.Key rebased(ConfigTree center, RolloutSpec.Key key, GrayRelease.@Nullable Item published) {
+    private RolloutSpec.Key rebased(ConfigTree config, RolloutSpec.Key key, GrayRelease.@Nullable Item published) {
         if (published == null) {
             return key;
         }
-        int version = center.version(new ConfigKey(store.namespace(), key.name())) + 1;
+        int version = config.version(new ConfigKey(store.namespace(), key.name())) + 1;
         return new RolloutSpec.Key(key.name(), key.delete(), published.isDeletion() ? 0 : version, version);
     }
 }

@@ -38,7 +38,7 @@ record Need(
     }
 
     /** The application must have no canary that is pending or lost. */
-    static Need of(ApplicationEvidence application, CanarySelection selection, Patience patience) {
+    static Need of(ApplicationEvidence application, CanarySelection selection, RolloutTimeouts timeouts) {
         boolean used = application.any(ProcessEvidence::isWitness);
         if (used && application.vacancies() <= 0) {
             return of(Kind.NOTHING, application);
@@ -67,12 +67,15 @@ record Need(
                     ? of(Kind.FIRST_CANARIES, application)
                     : present ? lackOfEvidence(application, false) : time(application);
         }
-        return replacement(application, used, candidate, patience);
+        return replacement(application, used, candidate, timeouts);
     }
 
     /** @param used whether another canary uses the values, in which case the last replacement is kept in reserve */
     private static Need replacement(
-            ApplicationEvidence application, boolean used, @Nullable ProcessEvidence candidate, Patience patience) {
+            ApplicationEvidence application,
+            boolean used,
+            @Nullable ProcessEvidence candidate,
+            RolloutTimeouts timeouts) {
         int spare = Roster.REPLACEMENTS_MAX - application.roster().replacements() - (used ? 1 : 0);
         boolean possible = candidate != null
                 && spare > 0
@@ -81,9 +84,9 @@ record Need(
         if (application.vacancies() <= 0 && application.exited().isEmpty()) {
             waitMs = 0;
         } else if (used || candidate == null || !possible) {
-            waitMs = patience.timeoutMs();
+            waitMs = timeouts.timeoutMs();
         } else {
-            waitMs = candidate.newcomer() || spare > 1 ? patience.graceMs() : patience.lastReplacementMs();
+            waitMs = candidate.newcomer() || spare > 1 ? timeouts.graceMs() : timeouts.lastReplacementMs();
         }
         if (application.quietMs() < waitMs) {
             return time(application);

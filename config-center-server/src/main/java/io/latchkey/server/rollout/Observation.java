@@ -15,5 +15,5 @@ record Observation(
         boolean restored,
 
         @Nullable GrayTargeting audience,
-        Patience patience,
+        RolloutTimeouts timeouts,
         Evidence evidence) {}

@@ -94,10 +94,10 @@ public record ProcessReport(
         Map<String, String> owners = owners(relevant, gray.audience());
         Map<Long, ProcessReport> reports = new HashMap<>();
         for (SubscriberEntry entry : relevant) {
-            ConfigSubscriber who = entry.who();
-            boolean namesake =
-                    who.identity().who() != null && !who.identity().name().equals(owners.get(who.instance()));
-            reports.merge(who.client(), of(entry, namesake, gray, keys), ProcessReport::merge);
+            ConfigSubscriber subscriber = entry.subscriber();
+            boolean namesake = subscriber.identity().principal() != null
+                    && !subscriber.identity().name().equals(owners.get(subscriber.instance()));
+            reports.merge(subscriber.client(), of(entry, namesake, gray, keys), ProcessReport::merge);
         }
         return reports.values();
     }
@@ -107,8 +107,8 @@ public record ProcessReport(
         Map<List<Object>, Boolean> coversKeys = new HashMap<>();
         return subscriptions.stream()
                 .filter(entry -> coversKeys.computeIfAbsent(
-                        List.of(entry.who().prefix(), entry.who().readable()),
-                        any -> keys.stream().anyMatch(entry.who()::subscribesTo)))
+                        List.of(entry.subscriber().prefix(), entry.subscriber().readable()),
+                        any -> keys.stream().anyMatch(entry.subscriber()::subscribesTo)))
                 .toList();
     }
 
@@ -116,19 +116,20 @@ public record ProcessReport(
     private static Map<String, String> owners(List<SubscriberEntry> subscriptions, GrayTargeting audience) {
         Map<String, String> owners = new HashMap<>(audience.identities());
         subscriptions.stream()
-                .filter(entry -> entry.who().identity().who() != null)
+                .filter(entry -> entry.subscriber().identity().principal() != null)
                 .sorted(Comparator.comparing(
                                 (SubscriberEntry entry) -> entry.receipt().presence() != SubscriberPresence.CONNECTED)
                         .thenComparingLong(entry -> entry.receipt().sinceMs()))
                 .forEach(entry -> owners.putIfAbsent(
-                        entry.who().instance(), entry.who().identity().name()));
+                        entry.subscriber().instance(),
+                        entry.subscriber().identity().name()));
         return owners;
     }
 
     private static ProcessReport of(SubscriberEntry entry, boolean namesake, GrayRelease gray, Set<String> keys) {
-        ConfigSubscriber who = entry.who();
+        ConfigSubscriber subscriber = entry.subscriber();
         DeliveryAck ack = entry.receipt();
-        boolean selected = gray.audience().matches(who, gray.number());
+        boolean selected = gray.audience().matches(subscriber, gray.number());
         boolean connected = ack.presence() == SubscriberPresence.CONNECTED;
         boolean current = selected && connected && ack.zxid() >= gray.zxid();
         Status status =
@@ -148,18 +149,19 @@ public record ProcessReport(
             }
         }
         return new ProcessReport(
-                who.client(),
+                subscriber.client(),
                 namesake
-                        ? who.instance() + " ("
-                                + Objects.requireNonNull(who.identity().who()).id() + ")"
-                        : who.instance(),
-                who.identity().name(),
+                        ? subscriber.instance() + " ("
+                                + Objects.requireNonNull(subscriber.identity().principal())
+                                        .id() + ")"
+                        : subscriber.instance(),
+                subscriber.identity().name(),
                 namesake,
-                who.group(),
-                who.isPush(),
+                subscriber.group(),
+                subscriber.isPush(),
                 selected,
-                who.isPush() && who.feed() != HttpSubscribers.FEED && ack.zxid() == 0,
-                who.labels().containsKey(PARENT_LABEL),
+                subscriber.isPush() && subscriber.feed() != HttpSubscribers.FEED && ack.zxid() == 0,
+                subscriber.labels().containsKey(PARENT_LABEL),
                 ack.presence(),
                 status,
                 decisive == null ? "" : decisive.key(),
@@ -222,7 +224,7 @@ public record ProcessReport(
         Set<String> lost = new HashSet<>();
         Set<String> behind = new HashSet<>();
         for (SubscriberEntry entry : subscriptions) {
-            String name = entry.who().instance();
+            String name = entry.subscriber().instance();
             confirmed.add(name);
             if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
                 (entry.receipt().zxid() >= zxid ? connected : behind).add(name);

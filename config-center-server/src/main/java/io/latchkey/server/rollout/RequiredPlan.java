@@ -16,9 +16,9 @@ record RequiredPlan(RolloutPlan required) {
      *
      * @throws ConfigWriteException if its plan is less careful than required
      */
-    static void check(ConfigTree center, Rollout rollout) {
+    static void check(ConfigTree config, Rollout rollout) {
         RolloutSettings policy =
-                NamespaceSettings.of(center.tree(), rollout.namespace()).rollouts();
+                NamespaceSettings.of(config.tree(), rollout.namespace()).rollouts();
         RolloutSpec spec = rollout.spec();
         boolean applies = policy.required()
                 && policy.plan() != null

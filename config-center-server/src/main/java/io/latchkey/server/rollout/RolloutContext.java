@@ -22,12 +22,12 @@ record RolloutContext(RolloutStore store) {
     /** Returns the transition that ends an active rollout because its keys or its namespace have changed, or null. */
     @Nullable
     RolloutEvent obsolescence(Rollout rollout, long nowMs) {
-        ConfigTree center = new ConfigTree(store.tree());
-        String key = changedKey(center, rollout);
+        ConfigTree config = new ConfigTree(store.tree());
+        String key = changedKey(config, rollout);
         if (key == null) {
             return store.isOrphaned(rollout.number()) ? ending(rollout, NamespaceReset.DELETED, nowMs) : null;
         }
-        boolean exists = center.has(new ConfigKey(store.namespace(), key));
+        boolean exists = config.has(new ConfigKey(store.namespace(), key));
         String summary = rollout.isScheduled()
                 ? (exists ? " changed" : " was deleted") + " after the change was scheduled"
                 : (exists ? " was published" : " was deleted") + " during the rollout";
@@ -35,20 +35,20 @@ record RolloutContext(RolloutStore store) {
         return RolloutEvent.of(type, nowMs, rollout.step(), key + summary).withReason(key, "");
     }
 
-    private @Nullable String changedKey(ConfigTree center, Rollout rollout) {
+    private @Nullable String changedKey(ConfigTree config, Rollout rollout) {
         GrayRelease gray = store.gray(rollout);
-        String rewritten = gray == null ? null : GrayReleaseStore.rewrittenKey(center, gray);
+        String rewritten = gray == null ? null : GrayReleaseStore.rewrittenKey(config, gray);
         if (rewritten != null) {
             return rewritten;
         }
         long createdZxid = record(rollout).czxid();
         for (RolloutSpec.Key each : rollout.spec().keys()) {
             ConfigKey key = new ConfigKey(store.namespace(), each.name());
-            Revision newest = center.newest(key);
+            Revision newest = config.newest(key);
             // Only the history shows that a key was created and deleted again.
             boolean rewrittenSince =
                     newest != null && newest.zxid() > createdZxid && newest.version() != each.follows();
-            if (each.base() != center.liveVersion(key) || rewrittenSince) {
+            if (each.base() != config.liveVersion(key) || rewrittenSince) {
                 return each.name();
             }
         }
@@ -73,15 +73,15 @@ record RolloutContext(RolloutStore store) {
 
     /** Returns the requests that end all active rollouts and schedules. An earlier reason to end one takes precedence. */
     List<Request> endAll(NamespaceReset reset, Provenance by, long nowMs) {
-        ConfigTree center = new ConfigTree(store.tree());
+        ConfigTree config = new ConfigTree(store.tree());
         List<Request> requests = new ArrayList<>();
         for (Rollout rollout : active()) {
             RolloutEvent event = Objects.requireNonNullElse(
                     obsolescence(rollout, nowMs),
                     ending(rollout, reset, nowMs).withAuthor(by.author()).withReason("", by.comment()));
-            int seen = center.writeCount(store.path(rollout.number()));
+            int seen = config.writeCount(store.path(rollout.number()));
             requests.addAll(new RolloutWrite.Commit(new Decision(rollout.after(event)), seen)
-                    .plan(center, by)
+                    .plan(config, by)
                     .requests());
         }
         if (reset != NamespaceReset.RESTORED) {

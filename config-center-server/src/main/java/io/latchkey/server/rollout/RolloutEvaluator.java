@@ -19,7 +19,7 @@ final class RolloutEvaluator {
     private static final long CONFIRM_MS = 60_000;
 
     private final DeliveryTable deliveries;
-    private final Patience patience;
+    private final RolloutTimeouts timeouts;
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
     private final RolloutIndex index = new RolloutIndex();
 
@@ -74,7 +74,7 @@ final class RolloutEvaluator {
 
     RolloutEvaluator(DeliveryTable deliveries, long graceMs) {
         this.deliveries = deliveries;
-        this.patience = new Patience(graceMs);
+        this.timeouts = new RolloutTimeouts(graceMs);
     }
 
     /** Returns the warnings as of the last round. Thread-safe. */
@@ -92,7 +92,7 @@ final class RolloutEvaluator {
             if (entry.state().isActive() || confirming) {
                 RolloutStore store = new RolloutStore(round.tree(), entry.namespace());
                 String path = store.path(entry.number());
-                Driven state = driven.computeIfAbsent(path, any -> new Driven(new EvidenceCollector(patience)));
+                Driven state = driven.computeIfAbsent(path, any -> new Driven(new EvidenceCollector(timeouts)));
                 Rollout rollout = state.rollout(store, entry);
                 Decision decision =
                         rollout.state().isActive() ? decide(round, store, rollout, state) : confirmEnd(store, rollout);
@@ -147,7 +147,7 @@ final class RolloutEvaluator {
                         ProcessReport.of(deliveries.withDeparted(round.tree(), rollout.namespace()), gray),
                         round.nowMs(),
                         round.faultMs());
-        return new Observation(round, restored, gray == null ? null : gray.audience(), patience, evidence);
+        return new Observation(round, restored, gray == null ? null : gray.audience(), timeouts, evidence);
     }
 
     /** Removes the instances that have dropped the values, so that the record names only those that may have them. */

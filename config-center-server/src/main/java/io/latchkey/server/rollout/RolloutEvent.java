@@ -107,9 +107,9 @@ public record RolloutEvent(
                 type, timeMs, step, name, summary, cause, instances, count, total, key, reason, reportedBy, awaiting);
     }
 
-    RolloutEvent withCause(@Nullable Cause why) {
+    RolloutEvent withCause(@Nullable Cause cause) {
         return new RolloutEvent(
-                type, timeMs, step, author, summary, why, instances, count, total, key, reason, reportedBy, awaiting);
+                type, timeMs, step, author, summary, cause, instances, count, total, key, reason, reportedBy, awaiting);
     }
 
     RolloutEvent withInstances(List<String> names, int connected) {

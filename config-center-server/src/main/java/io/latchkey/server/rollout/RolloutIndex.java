@@ -86,7 +86,7 @@ public final class RolloutIndex {
         Provenance by = rollout.spec().provenance();
         return by.actor().equals(RequestAttribution.SERVER)
                 ? by.author()
-                : by.actor().who();
+                : by.actor().principal();
     }
 
     /** Returns the warnings. They omit keys and instances, which readers of the cluster status may not see. */

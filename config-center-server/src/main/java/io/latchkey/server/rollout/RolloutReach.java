@@ -26,16 +26,16 @@ public final class RolloutReach {
         RolloutReach reach = new RolloutReach(plan);
         for (SubscriberEntry entry : ProcessReport.subscribingTo(keys, subscriptions)) {
             if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
-                reach.add(entry.who());
+                reach.add(entry.subscriber());
             }
         }
         return reach.json();
     }
 
-    private void add(ConfigSubscriber who) {
-        instances.computeIfAbsent(who.group(), any -> new HashSet<>()).add(who.instance());
-        if (who.isPush()) {
-            observable.add(who.group());
+    private void add(ConfigSubscriber subscriber) {
+        instances.computeIfAbsent(subscriber.group(), any -> new HashSet<>()).add(subscriber.instance());
+        if (subscriber.isPush()) {
+            observable.add(subscriber.group());
         }
     }
 

@@ -81,13 +81,13 @@ public final class RolloutRecords implements PendingStore {
     }
 
     @Override
-    public List<Request> end(ConfigTree center, String namespace, NamespaceReset reset, Provenance by, long nowMs) {
-        return new RolloutContext(new RolloutStore(center.tree(), namespace)).endAll(reset, by, nowMs);
+    public List<Request> end(ConfigTree config, String namespace, NamespaceReset reset, Provenance by, long nowMs) {
+        return new RolloutContext(new RolloutStore(config.tree(), namespace)).endAll(reset, by, nowMs);
     }
 
     @Override
-    public List<Request> discardRetained(ConfigTree center, String namespace) {
-        return new RetainedValues(new RolloutStore(center.tree(), namespace)).discard();
+    public List<Request> discardRetained(ConfigTree config, String namespace) {
+        return new RetainedValues(new RolloutStore(config.tree(), namespace)).discard();
     }
 
     /** A schedule has its values as children, and a rollout in progress has a gray release. */

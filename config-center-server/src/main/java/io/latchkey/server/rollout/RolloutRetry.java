@@ -17,8 +17,8 @@ import java.util.List;
 /** Starts a new rollout with the plan of a failed one, and takes over its {@link RetainedValues}. */
 public record RolloutRetry(String namespace, int number, long nowMs) implements ConfigWrite {
     @Override
-    public Collection<String> keys(ConfigTree center) {
-        return new RolloutStore(center.tree(), namespace).require(number).spec().keyNames();
+    public Collection<String> keys(ConfigTree config) {
+        return new RolloutStore(config.tree(), namespace).require(number).spec().keyNames();
     }
 
     @Override
@@ -27,8 +27,8 @@ public record RolloutRetry(String namespace, int number, long nowMs) implements 
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        RolloutStore store = new RolloutStore(center.tree(), namespace);
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        RolloutStore store = new RolloutStore(config.tree(), namespace);
         Rollout failed = store.require(number);
         if (!failed.isRetryable() || store.isOrphaned(number)) {
             throw new ConfigWriteException(
@@ -41,8 +41,8 @@ public record RolloutRetry(String namespace, int number, long nowMs) implements 
         }
         List<GrayRelease.Item> items = store.items(failed);
         List<KeyConflict> conflicts = items.stream()
-                .filter(item -> item.base() != center.liveVersion(item.key()))
-                .map(item -> new KeyConflict(item.key().key(), center.liveVersion(item.key())))
+                .filter(item -> item.base() != config.liveVersion(item.key()))
+                .map(item -> new KeyConflict(item.key().key(), config.liveVersion(item.key())))
                 .toList();
         if (!conflicts.isEmpty()) {
             throw ConfigWriteException.changedSince(conflicts, "Compare the values and start a new rollout");
@@ -57,7 +57,7 @@ public record RolloutRetry(String namespace, int number, long nowMs) implements 
         return new WritePlan(new RetainedValues(store).discard())
                 .withRequests(new RolloutWrite.Create(
                                 namespace, edits, failed.spec().plan().startingNow(), nowMs, null)
-                        .plan(center, retry)
+                        .plan(config, retry)
                         .requests());
     }
 }

@@ -45,22 +45,22 @@ public sealed interface RolloutWrite extends ConfigWrite {
         return new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED, message);
     }
 
-    private static List<Request> grayStart(ConfigTree center, Rollout rollout, List<GrayRelease.Item> items) {
+    private static List<Request> grayStart(ConfigTree config, Rollout rollout, List<GrayRelease.Item> items) {
         return new GrayWrite.Start(rollout.namespace(), GrayTargeting.NO_INSTANCES, 0, items, rollout.number())
-                .plan(center, rollout.spec().provenance())
+                .plan(config, rollout.spec().provenance())
                 .requests();
     }
 
     /** Returns the requests that publish the values, which fail unless each key is still at its base version. */
-    private static List<Request> publication(ConfigTree center, RolloutSpec spec, List<GrayRelease.Item> items) {
+    private static List<Request> publication(ConfigTree config, RolloutSpec spec, List<GrayRelease.Item> items) {
         List<KeyWrite> edits = items.stream()
-                .filter(item -> item.value() != null || center.has(item.key()))
+                .filter(item -> item.value() != null || config.has(item.key()))
                 .map(item -> new KeyWrite(
                         item.key(),
                         item.value(),
-                        center.has(item.key()) ? WriteCondition.version(item.base()) : WriteCondition.ABSENT))
+                        config.has(item.key()) ? WriteCondition.version(item.base()) : WriteCondition.ABSENT))
                 .toList();
-        return ReleaseWrite.requests(center, edits, spec.provenance());
+        return ReleaseWrite.requests(config, edits, spec.provenance());
     }
 
     /**
@@ -82,32 +82,32 @@ public sealed interface RolloutWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return KeyWrite.names(edits);
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            center.requireNamespace(namespace);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            config.requireNamespace(namespace);
             List<GrayRelease.Item> items = edits.stream()
-                    .map(edit -> new GrayRelease.Item(edit.key(), edit.value(), center.liveVersion(edit.key())))
+                    .map(edit -> new GrayRelease.Item(edit.key(), edit.value(), config.liveVersion(edit.key())))
                     .toList();
-            RolloutStore store = new RolloutStore(center.tree(), namespace);
+            RolloutStore store = new RolloutStore(config.tree(), namespace);
             Rollout rollout = Rollout.create(namespace, store.newest() + 1, spec(items, by), nowMs);
-            RequiredPlan.check(center, rollout);
+            RequiredPlan.check(config, rollout);
             // Reject now what the final release would reject.
-            ReleaseWrite.requests(center, rollout.isScheduled() ? checkableNow(center, store, rollout) : edits, by);
+            ReleaseWrite.requests(config, rollout.isScheduled() ? checkableNow(config, store, rollout) : edits, by);
             GrayWrite.checkSize(items);
 
             List<Rollout> earlier = store.all();
-            List<Request> ops = new ArrayList<>(center.createInternalFolders(RolloutStore.ROOT, store.path()));
+            List<Request> ops = new ArrayList<>(config.createInternalFolders(RolloutStore.ROOT, store.path()));
             earlier.stream()
                     .filter(each -> !each.state().isActive())
                     .skip(RETAINED - 1)
                     .forEach(old -> ops.addAll(store.removal(old.number())));
             if (rollout.state() == RolloutState.RUNNING) {
-                ops.addAll(grayStart(center, rollout, items));
-                ops.add(record(store, rollout.withGray(GrayWrite.next(center.tree(), namespace))));
+                ops.addAll(grayStart(config, rollout, items));
+                ops.add(record(store, rollout.withGray(GrayWrite.next(config.tree(), namespace))));
             } else {
                 new KeySchedules(store, rollout).requireCompatible(schedulesUnsupported);
                 requireRoom(earlier);
@@ -117,7 +117,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
                     ops.add(new Request.Create(
                             store.valuePath(rollout.number(), i),
                             item.value(),
-                            center.readers(item.key()),
+                            config.readers(item.key()),
                             CreateMode.PERSISTENT));
                 }
             }
@@ -134,11 +134,11 @@ public sealed interface RolloutWrite extends ConfigWrite {
         }
 
         /** Omits the deletions of keys that an earlier schedule will create. */
-        private List<KeyWrite> checkableNow(ConfigTree center, RolloutStore store, Rollout rollout) {
+        private List<KeyWrite> checkableNow(ConfigTree config, RolloutStore store, Rollout rollout) {
             KeySchedules schedules = new KeySchedules(store, rollout);
             return edits.stream()
                     .filter(edit -> edit.value() != null
-                            || center.has(edit.key())
+                            || config.has(edit.key())
                             || !schedules.isSetEarlier(edit.key().key()))
                     .toList();
         }
@@ -172,16 +172,16 @@ public sealed interface RolloutWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return decision.next().spec().keyNames();
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
+        public WritePlan plan(ConfigTree config, Provenance by) {
             Rollout next = decision.next();
-            RolloutStore store = new RolloutStore(center.tree(), next.namespace());
+            RolloutStore store = new RolloutStore(config.tree(), next.namespace());
             String path = store.path(next.number());
-            center.requireVersion(path, seen, next.toString());
+            config.requireVersion(path, seen, next.toString());
             Rollout before = store.require(next.number());
             boolean completes = next.state() == RolloutState.COMPLETED;
             boolean starts = before.isScheduled() && (completes || next.state() == RolloutState.RUNNING);
@@ -194,22 +194,22 @@ public sealed interface RolloutWrite extends ConfigWrite {
             ReleaseMetadata mark = ReleaseMetadata.NONE;
             if (completes) {
                 List<GrayRelease.Item> items = store.items(before);
-                ops.addAll(before.isScheduled() ? release(center, before, items) : promotion(center, store, before));
+                ops.addAll(before.isScheduled() ? release(config, before, items) : promotion(config, store, before));
                 if (before.spec().plan().at() != null) {
                     ops.addAll(new KeySchedules(store, before).rebaseOthers(items));
                 }
                 // Fixing the newest release makes the number in the record correct.
-                int newest = ReleaseStore.of(center.tree(), next.namespace()).newest();
+                int newest = ReleaseStore.of(config.tree(), next.namespace()).newest();
                 mark = ReleaseMetadata.after(newest);
-                next = next.withRelease(items.stream().allMatch(item -> item.isLive(center)) ? 0 : newest + 1);
+                next = next.withRelease(items.stream().allMatch(item -> item.isLive(config)) ? 0 : newest + 1);
             } else if (starts) {
-                RequiredPlan.check(center, next);
+                RequiredPlan.check(config, next);
 
-                ops.addAll(grayStart(center, next, store.items(before)));
-                next = next.withGray(GrayWrite.next(center.tree(), next.namespace()));
+                ops.addAll(grayStart(config, next, store.items(before)));
+                next = next.withGray(GrayWrite.next(config.tree(), next.namespace()));
             } else if (!next.state().isActive() && store.gray(before) != null) {
                 ops.addAll(new GrayWrite.Abort(next.namespace(), next.gray())
-                        .plan(center, by)
+                        .plan(config, by)
                         .requests());
                 if (RetainedValues.hasFailed(next)) {
                     ops.addAll(new RetainedValues(store).discard());
@@ -219,7 +219,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             GrayTargeting audience = decision.audience();
             if (audience != null) {
                 ops.addAll(new GrayWrite.ChangeAudience(next.namespace(), next.gray(), audience, -1)
-                        .plan(center, by)
+                        .plan(config, by)
                         .requests());
             }
             if (before.isScheduled() && !next.isScheduled()) {
@@ -231,31 +231,31 @@ public sealed interface RolloutWrite extends ConfigWrite {
             return new WritePlan(ops, mark);
         }
 
-        private static List<Request> release(ConfigTree center, Rollout rollout, List<GrayRelease.Item> items) {
-            center.requireNamespace(rollout.namespace());
+        private static List<Request> release(ConfigTree config, Rollout rollout, List<GrayRelease.Item> items) {
+            config.requireNamespace(rollout.namespace());
 
             requireUnchanged(items.stream()
-                    .filter(item -> item.base() != center.liveVersion(item.key()))
+                    .filter(item -> item.base() != config.liveVersion(item.key()))
                     .map(item -> item.key().key())
                     .findFirst()
                     .orElse(null));
-            return publication(center, rollout.spec(), items);
+            return publication(config, rollout.spec(), items);
         }
 
-        private static List<Request> promotion(ConfigTree center, RolloutStore store, Rollout rollout) {
+        private static List<Request> promotion(ConfigTree config, RolloutStore store, Rollout rollout) {
             GrayRelease gray = store.gray(rollout);
-            requireUnchanged(gray == null ? null : GrayReleaseStore.rewrittenKey(center, gray));
+            requireUnchanged(gray == null ? null : GrayReleaseStore.rewrittenKey(config, gray));
             List<Request> ops = new ArrayList<>();
             // Publishing the old value again creates no version, so only the znode reveals it.
             for (ConfigKey key : rollout.keys()) {
-                ZNode node = center.tree().node(key.path());
+                ZNode node = config.tree().node(key.path());
                 if (node != null) {
                     ops.add(new Request.Check(key.path(), node.version()));
                 }
             }
             GrayWrite.ExpectedVersions unchanged = new GrayWrite.ExpectedVersions(Map.of(), false);
             ops.addAll(new GrayWrite.Promote(rollout.namespace(), rollout.gray(), unchanged)
-                    .plan(center, rollout.spec().provenance())
+                    .plan(config, rollout.spec().provenance())
                     .requests());
             return ops;
         }
@@ -276,16 +276,16 @@ public sealed interface RolloutWrite extends ConfigWrite {
      */
     record Control(String namespace, int number, UserAction action, int seen, long nowMs) implements RolloutWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            return new RolloutStore(center.tree(), namespace)
+        public Collection<String> keys(ConfigTree config) {
+            return new RolloutStore(config.tree(), namespace)
                     .require(number)
                     .spec()
                     .keyNames();
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            RolloutStore store = new RolloutStore(center.tree(), namespace);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            RolloutStore store = new RolloutStore(config.tree(), namespace);
             Rollout rollout = store.require(number);
 
             if (seen >= 0 && seen != rollout.eventCount()) {
@@ -296,29 +296,29 @@ public sealed interface RolloutWrite extends ConfigWrite {
             }
             // Otherwise any writer could skip every hold by running one instance that never responds.
             boolean mayAccept =
-                    !NamespaceSettings.of(center.tree(), namespace).rollouts().required()
+                    !NamespaceSettings.of(config.tree(), namespace).rollouts().required()
                             || rollout.spec().provenance().approval().rolloutWaived();
             Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept);
             if (next != null && action == UserAction.PROMOTE && !by.approval().isOverridden()) {
-                requireNoPolicy(center);
+                requireNoPolicy(config);
             } else if (next != null && action == UserAction.RESUME && rollout.isScheduled()) {
                 new KeySchedules(store, rollout).requireEarlierResumed();
             }
             String path = store.path(number);
             // Even a repeated action is checked by the leader, because this server's tree may be stale.
             return next == null
-                    ? new WritePlan(List.of(new Request.Check(path, center.writeCount(path) - 1)))
-                    : new Commit(new Decision(next), center.writeCount(path)).plan(center, by);
+                    ? new WritePlan(List.of(new Request.Check(path, config.writeCount(path) - 1)))
+                    : new Commit(new Decision(next), config.writeCount(path)).plan(config, by);
         }
 
         /** An approval covers the steps and the time, and an earlier override covers only the request that had it. */
-        private void requireNoPolicy(ConfigTree center) {
+        private void requireNoPolicy(ConfigTree config) {
             String advice = "; nothing was changed. Users with administer permission can override this with a reason";
-            if (NamespaceSettings.reviewingNamespace(center.tree(), namespace) != null) {
+            if (NamespaceSettings.reviewingNamespace(config.tree(), namespace) != null) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.REVIEW_NEEDED,
                         "this namespace requires review, and promoting departs from the approved plan" + advice);
-            } else if (NamespaceSettings.of(center.tree(), namespace).rollouts().required()) {
+            } else if (NamespaceSettings.of(config.tree(), namespace).rollouts().required()) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.ROLLOUT_NEEDED,
                         "this namespace requires a rollout, and promoting skips the remaining steps" + advice);

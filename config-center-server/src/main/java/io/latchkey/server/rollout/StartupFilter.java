@@ -32,12 +32,12 @@ final class StartupFilter {
         }
     }
 
-    private final Patience patience;
+    private final RolloutTimeouts timeouts;
     private final Map<Long, Load> loads = new HashMap<>();
     private Set<Long> processes = Set.of();
 
-    StartupFilter(Patience patience) {
-        this.patience = patience;
+    StartupFilter(RolloutTimeouts timeouts) {
+        this.timeouts = timeouts;
     }
 
     /** Stops waiting for earlier loads, which a user has accepted. */
@@ -85,7 +85,7 @@ final class StartupFilter {
         }
         load.report = report;
         loads.put(report.id(), load);
-        return !report.isConnected() || nowMs - load.sinceMs < patience.graceMs();
+        return !report.isConnected() || nowMs - load.sinceMs < timeouts.graceMs();
     }
 
     /** Returns the instances that are starting with the values, the earliest first. */

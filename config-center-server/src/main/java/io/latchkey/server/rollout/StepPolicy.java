@@ -66,7 +66,7 @@ final class StepPolicy {
             return evidence.instances() == 0 ? awaitInstances() : paused ? resume() : advance();
         }
         List<String> silent = canaries(each -> each.isCanaryWith(Status.PENDING)
-                && each.statusMs() >= seen.patience().timeoutMs());
+                && each.statusMs() >= seen.timeouts().timeoutMs());
         if (!silent.isEmpty()) {
             return stop(lackOfEvidence(InstanceNames.describe(silent) + " did not respond"), silent);
         }
@@ -82,7 +82,7 @@ final class StepPolicy {
         if (!evidence.starting().isEmpty()) {
             StartupFilter.Starting first = evidence.starting().get(0);
             String name = first.report().name();
-            return first.forMs() < seen.patience().timeoutMs()
+            return first.forMs() < seen.timeouts().timeoutMs()
                     ? null
                     : await(name + " has loaded the values, but has not started", List.of(name));
         }
@@ -167,8 +167,8 @@ final class StepPolicy {
         return evidence.hold() == Evidence.Hold.QUESTIONED && answered ? advance() : null;
     }
 
-    private Decision restartHold(String why) {
-        return new Decision(rollout.after(event(Transition.HOLD_RESTARTED, why)));
+    private Decision restartHold(String reason) {
+        return new Decision(rollout.after(event(Transition.HOLD_RESTARTED, reason)));
     }
 
     private @Nullable Decision beforeHold() {
@@ -194,7 +194,7 @@ final class StepPolicy {
     /** Returns the needs of the applications, the most urgent first. */
     private List<Need> needs() {
         List<Need> needs = judged.stream()
-                .map(each -> Need.of(each, selection, seen.patience()))
+                .map(each -> Need.of(each, selection, seen.timeouts()))
                 .sorted(Comparator.comparing(Need::kind))
                 .toList();
         List<Need> ofLarger = needs.stream()
@@ -204,7 +204,7 @@ final class StepPolicy {
         if (ofLarger.size() == needs.size() || ofLarger.get(0).kind() != Need.Kind.NOTHING) {
             return ofLarger;
         }
-        long leadMs = Math.min(plan.holdMs(), seen.patience().graceMs());
+        long leadMs = Math.min(plan.holdMs(), seen.timeouts().graceMs());
         for (Need need : ofLarger) {
             if (!need.application().any(each -> each.isWitness() && each.statusMs() >= leadMs)) {
                 return List.of(Need.time(need.application()));
@@ -290,7 +290,7 @@ final class StepPolicy {
 
     private @Nullable Decision awaitInstances() {
         if (rollout.state() != RolloutState.PAUSED
-                && evidence.sinceTransitionMs() < seen.patience().graceMs()) {
+                && evidence.sinceTransitionMs() < seen.timeouts().graceMs()) {
             return null; // They may be starting.
         }
         boolean unobservable = evidence.applications().stream()

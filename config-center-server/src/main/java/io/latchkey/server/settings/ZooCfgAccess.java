@@ -70,9 +70,9 @@ record ZooCfgAccess(Properties properties, ZooCfg cfg) {
         readAuthRequirement();
         readCertificates();
         boolean http = !properties.containsKey("admin.enableServer") || isTrue("admin.enableServer");
-        UNSUPPORTED_RESTRICTIONS.forEach((key, who) -> {
+        UNSUPPORTED_RESTRICTIONS.forEach((key, restricted) -> {
             if (isTrue(key) && (http || !key.startsWith("admin."))) {
-                cfg.notices.add(cfg.location(key) + " is not supported: " + who);
+                cfg.notices.add(cfg.location(key) + " is not supported: " + restricted);
             }
         });
         new TreeSet<>(REVOCATION).stream().filter(this::isTrue).forEach(this::readRevocation);

@@ -126,7 +126,7 @@ final class AuthRequestHandler {
     private Caller authenticatedCaller(Caller named, Authentication by) {
         authentication = by;
         loop.recordUse(by);
-        return ClientPortAuthorizer.withIdentity(named, by.who());
+        return ClientPortAuthorizer.withIdentity(named, by.identity());
     }
 
     // Auth requests.
@@ -178,9 +178,10 @@ final class AuthRequestHandler {
                     auth,
                     proved == null ? null : ClientPortAuthorizer.withIdentity(proved, Identity.user(superUser)));
         } else if (counts) {
-            Future<@Nullable Authentication> checked =
-                    signingIn.authenticate(auth).compose(who -> bind(who).map(bound -> who));
-            order.check(WHAT, checked, who -> respond(xid, auth, authenticatedCaller(auth, who)));
+            Future<@Nullable Authentication> checked = signingIn
+                    .authenticate(auth)
+                    .compose(authentication -> bind(authentication).map(bound -> authentication));
+            order.check(WHAT, checked, authentication -> respond(xid, auth, authenticatedCaller(auth, authentication)));
         } else {
             respond(xid, auth, proved(auth));
         }
@@ -199,13 +200,13 @@ final class AuthRequestHandler {
      * Returns the authenticated caller, or null if the client must be rejected. As in ZooKeeper, a wrong digest is not
      * reported; the client only notices denied requests.
      */
-    private @Nullable Caller authenticatedCaller(ClientRequest.Auth auth, @Nullable Authentication who) {
+    private @Nullable Caller authenticatedCaller(ClientRequest.Auth auth, @Nullable Authentication authentication) {
         boolean own = auth.scheme().equals(ClientAuthenticator.SCHEME);
-        if (who == null && (own ? !loop.policy().isOpen() : loop.server.signIn.required())) {
+        if (authentication == null && (own ? !loop.policy().isOpen() : loop.server.signIn.required())) {
             return null;
         }
         Caller named = own ? caller : proved(auth);
-        return named == null || who == null ? named : authenticatedCaller(named, who);
+        return named == null || authentication == null ? named : authenticatedCaller(named, authentication);
     }
 
     /** Charges the IDs that a client adds beyond the usual few. Returns false if they do not fit. */
@@ -256,23 +257,24 @@ final class AuthRequestHandler {
             challenge = null;
             Future<ClientAuthenticator.@Nullable SaslResult> checked = signingIn
                     .authenticate(before, token)
-                    .compose(who ->
-                            bind(who == null ? null : who.authentication()).map(bound -> who));
-            order.check(WHAT, checked, who -> respond(xid, who));
+                    .compose(result -> bind(result == null ? null : result.authentication())
+                            .map(bound -> result));
+            order.check(WHAT, checked, result -> respond(xid, result));
         }
     }
 
-    private void respond(int xid, ClientAuthenticator.@Nullable SaslResult who) {
-        if (who == null) {
+    private void respond(int xid, ClientAuthenticator.@Nullable SaslResult result) {
+        if (result == null) {
             reject(xid, "SASL authentication failed");
             return;
         }
-        Caller named = ClientAuthenticator.withSaslName(caller, who.signed().user());
-        caller = who.authentication() == null
+        Caller named = ClientAuthenticator.withSaslName(caller, result.signed().user());
+        caller = result.authentication() == null
                 ? named
-                : authenticatedCaller(named, who.authentication()); // A SASL account that is not a user has no roles.
+                : authenticatedCaller(
+                        named, result.authentication()); // A SASL account that is not a user has no roles.
         loop.onAuthenticated();
-        replies.respond(0, out -> out.sasl(xid, ErrorCode.OK, who.signed().proof()));
+        replies.respond(0, out -> out.sasl(xid, ErrorCode.OK, result.signed().proof()));
     }
 
     /**

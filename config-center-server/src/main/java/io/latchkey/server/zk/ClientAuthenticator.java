@@ -65,9 +65,9 @@ final class ClientAuthenticator {
 
     /** Returns the user or token, {@code sasl:NAME} for a SASL account that is not a user, or an empty string. */
     static String nameOf(Caller caller) {
-        Identity who = ClientPortAuthorizer.identity(caller);
+        Identity identity = ClientPortAuthorizer.identity(caller);
         Id bySasl = bySasl(caller);
-        return !who.equals(Identity.NOBODY) ? who.toString() : bySasl == null ? "" : SASL + ":" + bySasl.id();
+        return !identity.equals(Identity.NOBODY) ? identity.toString() : bySasl == null ? "" : SASL + ":" + bySasl.id();
     }
 
     /** Returns whether {@link #nameOf} is non-empty, cheaply enough for every request. */

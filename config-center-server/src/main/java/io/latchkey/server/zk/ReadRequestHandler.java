@@ -400,11 +400,11 @@ final class ReadRequestHandler {
         }
 
         private List<String> held(Request.TakePermits r, Committed committed) {
-            if (!(committed.result() instanceof Result.Multi made)) {
+            if (!(committed.result() instanceof Result.Multi multi)) {
                 return r.findHeld(committed.tree(), processor.sessionId());
             }
             List<String> held = new ArrayList<>();
-            for (Result op : made.ops()) {
+            for (Result op : multi.ops()) {
                 if (op instanceof Result.Created created && created.stat().ephemeralOwner() != 0) {
                     held.add(created.path());
                 }
@@ -415,8 +415,8 @@ final class ReadRequestHandler {
 
         /** @param fromEnd the index in the results from the end, because entries are created last */
         private String path(Request.NewEntry entry, int fromEnd, Committed committed) {
-            if (committed.result() instanceof Result.Multi made
-                    && made.ops().get(made.ops().size() + fromEnd) instanceof Result.Created created) {
+            if (committed.result() instanceof Result.Multi multi
+                    && multi.ops().get(multi.ops().size() + fromEnd) instanceof Result.Created created) {
                 return created.path();
             }
             String name = entry.findEntry(committed.tree(), processor.sessionId());

@@ -187,8 +187,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         if (request instanceof ClientRequest.Update r) {
             Request lasting =
                     loop.server.config.rules().ttlEnabled() ? r.request() : RequestCodec.withoutTtl(r.request());
-            Request made = ClientPortAuthorizer.withFolders(lasting, loop.policy(), caller());
-            return made == r.request() ? r : new ClientRequest.Update(r.op(), made, r.ops(), r.note());
+            Request converted = ClientPortAuthorizer.withFolders(lasting, loop.policy(), caller());
+            return converted == r.request() ? r : new ClientRequest.Update(r.op(), converted, r.ops(), r.note());
         }
         return request instanceof ClientRequest.Reconfig r
                 ? new ClientRequest.Update(
@@ -283,8 +283,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public boolean canSeeEvent(EventType type, String path) {
-        Visibility sight = reads.scope(loop.policy(), caller()).of(path);
-        return sight == Visibility.ALL || (sight == Visibility.WAY && type != EventType.DATA);
+        Visibility visibility = reads.scope(loop.policy(), caller()).of(path);
+        return visibility == Visibility.ALL || (visibility == Visibility.WAY && type != EventType.DATA);
     }
 
     @Override

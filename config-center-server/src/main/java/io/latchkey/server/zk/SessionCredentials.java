@@ -75,7 +75,7 @@ final class SessionCredentials {
             return submit(SessionBinding.create(processor.sessionId(), processor.attachment(), presented));
         } else if (binding.isRevoked(tree, loop.policy())) {
             return Future.failedFuture("the session has been revoked");
-        } else if (presented.stream().noneMatch(one -> binding.belongsTo(one.who()))) {
+        } else if (presented.stream().noneMatch(one -> binding.belongsTo(one.identity()))) {
             return Future.succeededFuture(); // A client with several credentials may send the owner's next.
         }
         int count = binding.credentialsWith(presented).size();

@@ -54,27 +54,27 @@ final class SubscriptionHandler {
     }
 
     void subscribe(int xid, ClientRequest.Subscribe r) {
-        ConfigSubscriber who = subscriber(r);
+        ConfigSubscriber subscriber = subscriber(r);
         boolean seen = processor.readFilter().scope().of(r.path()) != Visibility.NOTHING;
         loop.readAuditCache.audit(loop.view().tree(), r.path(), seen, processor.caller());
-        if (who == null || who.validationError() != null) {
+        if (subscriber == null || subscriber.validationError() != null) {
             respond(xid, ErrorCode.BAD_ARGUMENTS);
         } else if (!seen) {
             respond(xid, ErrorCode.NO_AUTH);
         } else if (subscribers.size() >= FEEDS_MAX && !subscribers.containsKey(r.id())) {
             respond(xid, ErrorCode.THROTTLED);
         } else {
-            SubscriptionCharge charge = new SubscriptionCharge(loop.memory.ledger.watches, who);
+            SubscriptionCharge charge = new SubscriptionCharge(loop.memory.ledger.watches, subscriber);
             if (!charge.tryCharge(List.of())) {
                 respond(xid, ErrorCode.THROTTLED);
                 return;
             }
-            KeySubscriber follower = new KeySubscriber(this, who, r.path(), r.held(), charge);
+            KeySubscriber follower = new KeySubscriber(this, subscriber, r.path(), r.held(), charge);
             KeySubscriber before = subscribers.put(r.id(), follower);
             if (before != null) {
                 before.leave(false);
             }
-            loop.server.deliveries.joined(who, processor.sessionId());
+            loop.server.deliveries.joined(subscriber, processor.sessionId());
             respond(xid, ErrorCode.OK);
             follower.begin();
         }
@@ -135,16 +135,17 @@ final class SubscriptionHandler {
         subscribers.clear();
     }
 
-    void acknowledge(ConfigSubscriber who, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
-        loop.server.deliveries.acknowledge(who, zxid, tookMicros, refused, late);
+    void acknowledge(
+            ConfigSubscriber subscriber, long zxid, long tookMicros, List<RejectedValue> refused, boolean late) {
+        loop.server.deliveries.acknowledge(subscriber, zxid, tookMicros, refused, late);
     }
 
-    void markPending(ConfigSubscriber who) {
-        loop.server.deliveries.markPending(who);
+    void markPending(ConfigSubscriber subscriber) {
+        loop.server.deliveries.markPending(subscriber);
     }
 
-    void left(ConfigSubscriber who, boolean byItself) {
-        loop.server.deliveries.unregister(who, byItself);
+    void left(ConfigSubscriber subscriber, boolean byItself) {
+        loop.server.deliveries.unregister(subscriber, byItself);
     }
 
     // Services for the subscribers.
@@ -204,7 +205,7 @@ final class SubscriptionHandler {
         private static final int PART_NODES = 2_000;
 
         private final SubscriptionHandler connection;
-        private final ConfigSubscriber who;
+        private final ConfigSubscriber subscriber;
         private final String subscribedPath;
         private final ChangeSubscription feed;
         private final SubscriptionCharge charge;
@@ -238,17 +239,17 @@ final class SubscriptionHandler {
 
         KeySubscriber(
                 SubscriptionHandler connection,
-                ConfigSubscriber who,
+                ConfigSubscriber subscriber,
                 String subscribedPath,
                 long held,
                 SubscriptionCharge charge) {
             this.charge = charge;
             this.connection = connection;
-            this.who = who;
+            this.subscriber = subscriber;
             this.subscribedPath = subscribedPath;
             scope = connection.scope();
-            overlay = new GrayOverlay(connection.grayReleases(), who);
-            feed = new ChangeSubscription(connection.hub(), who.namespace(), this, held);
+            overlay = new GrayOverlay(connection.grayReleases(), subscriber);
+            feed = new ChangeSubscription(connection.hub(), subscriber.namespace(), this, held);
         }
 
         /** Handles a delivery acknowledgment. */
@@ -264,12 +265,12 @@ final class SubscriptionHandler {
             ackPending &= !all;
             resyncing &= !all;
             long zxid = all ? Math.max(r.zxid(), skippedZxid) : resyncing ? 0 : r.zxid();
-            connection.acknowledge(who, zxid, tookMicros, r.refused(), late);
+            connection.acknowledge(subscriber, zxid, tookMicros, r.refused(), late);
         }
 
         private void beginResync() {
             resyncing = true;
-            connection.markPending(who);
+            connection.markPending(subscriber);
         }
 
         /** A subscription can be older than the audit setting of its namespace. */
@@ -287,7 +288,8 @@ final class SubscriptionHandler {
             boolean gray = changes.changes().isEmpty(); // Other clients' gray values may have changed.
             boolean followed = gray
                     || changes.changes().stream()
-                            .anyMatch(change -> who.subscribesTo(change.key().key()));
+                            .anyMatch(change ->
+                                    subscriber.subscribesTo(change.key().key()));
             if (followed) {
                 skipped(changes.zxid());
             }
@@ -308,7 +310,7 @@ final class SubscriptionHandler {
         private void skipped(long zxid) {
             skippedZxid = Math.max(skippedZxid, zxid);
             if (taken != null && taken.zxid() >= pushedZxid) {
-                connection.acknowledge(who, skippedZxid, 0, taken.refused(), false);
+                connection.acknowledge(subscriber, skippedZxid, 0, taken.refused(), false);
             }
         }
 
@@ -324,7 +326,7 @@ final class SubscriptionHandler {
         void leave(boolean byItself) {
             restart = null;
             connection.hub().remove(feed);
-            connection.left(who, byItself);
+            connection.left(subscriber, byItself);
             connection.loop.onSubscriberLeft(charge);
         }
 
@@ -346,7 +348,7 @@ final class SubscriptionHandler {
         public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
             List<KeyChange> own = overlay.applyTo(changes, tree);
             List<KeyChange> seen = own.stream()
-                    .filter(change -> who.subscribesTo(change.key().key()) && mayRead(change.key(), tree))
+                    .filter(change -> subscriber.subscribesTo(change.key().key()) && mayRead(change.key(), tree))
                     .toList();
             return seen.size() == own.size() ? own : seen;
         }
@@ -386,7 +388,7 @@ final class SubscriptionHandler {
                 ackPending = true;
                 pendingSinceNanos = pushedNanos;
             }
-            connection.push(who.feed(), first, last, zxid, keys);
+            connection.push(subscriber.feed(), first, last, zxid, keys);
         }
 
         @Override
@@ -449,18 +451,18 @@ final class SubscriptionHandler {
         /** A traversal of all keys in one tree. It includes gray deletions, so that the client can reject them. */
         private final class SnapshotTransfer {
             private final DataTree tree;
-            private final ConfigTree center;
+            private final ConfigTree config;
             private final Deque<TraversalEntry> todo = new ArrayDeque<>();
             private final Map<String, KeyChange> gray;
             private boolean first = true;
 
             SnapshotTransfer(DataTree tree) {
                 this.tree = tree;
-                this.center = new ConfigTree(tree);
+                this.config = new ConfigTree(tree);
                 this.gray = overlay.values(tree);
                 overlay.reset(gray);
-                String namespace = ConfigKey.namespacePath(who.namespace());
-                String root = who.prefix().isEmpty() ? namespace : namespace + "/" + who.prefix();
+                String namespace = ConfigKey.namespacePath(subscriber.namespace());
+                String root = subscriber.prefix().isEmpty() ? namespace : namespace + "/" + subscriber.prefix();
                 ZNode node = tree.node(root);
                 if (node != null) {
                     todo.add(new TraversalEntry(root, node));
@@ -494,7 +496,7 @@ final class SubscriptionHandler {
                 byte[] value = place.node().data();
                 boolean isGray = key != null && gray.containsKey(key.key());
                 if (key != null && value != null && !isGray && mayRead(place.path(), place.node())) {
-                    int version = center.version(key);
+                    int version = config.version(key);
                     part.add(
                             key.key(),
                             version == 0 ? place.node().stat().version() : version,

@@ -358,39 +358,40 @@ final class WatchTable {
         /** Lists the watches, up to the maximum length. */
         WatchList list() {
             List<WatchList.WatchEntry> watching = new ArrayList<>();
-            int room = WatchList.LISTED_MAX;
+            int capacity = WatchList.LISTED_MAX;
             for (Map.Entry<WatchingConnection, Set<String>> entry : byWatcher.entrySet()) {
-                if (room > 0) {
-                    List<String> paths = entry.getValue().stream().limit(room).toList();
+                if (capacity > 0) {
+                    List<String> paths =
+                            entry.getValue().stream().limit(capacity).toList();
                     watching.add(new WatchList.WatchEntry(entry.getKey().sessionId(), paths));
-                    room -= paths.size();
+                    capacity -= paths.size();
                 }
             }
-            return new WatchList(watching, size - (WatchList.LISTED_MAX - room));
+            return new WatchList(watching, size - (WatchList.LISTED_MAX - capacity));
         }
 
         /**
          * Adds to {@code found} the watchers of this path and the recursive watchers of its ancestors, consuming
          * one-shot watches.
          *
-         * @param who tests whether a watcher may see the event
+         * @param filter tests whether a watcher may see the event
          */
-        void trigger(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> who) {
-            triggerAt(path, found, who);
+        void trigger(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> filter) {
+            triggerAt(path, found, filter);
             if (recursive == 0) {
                 return;
             }
             int slash = path.lastIndexOf('/');
             while (slash > 0) {
-                recursiveAt(path.substring(0, slash), found, who);
+                recursiveAt(path.substring(0, slash), found, filter);
                 slash = path.lastIndexOf('/', slash - 1);
             }
             if (path.length() > 1) {
-                recursiveAt("/", found, who);
+                recursiveAt("/", found, filter);
             }
         }
 
-        private void triggerAt(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> who) {
+        private void triggerAt(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> filter) {
             Map<WatchingConnection, Integer> watchers = byPath.get(path);
             if (watchers == null) {
                 return;
@@ -399,7 +400,7 @@ final class WatchTable {
                     watchers.entrySet().iterator();
             while (entries.hasNext()) {
                 Map.Entry<WatchingConnection, Integer> entry = entries.next();
-                if (!who.test(entry.getKey())) {
+                if (!filter.test(entry.getKey())) {
                     continue;
                 }
                 found.add(entry.getKey());
@@ -416,13 +417,13 @@ final class WatchTable {
             }
         }
 
-        private void recursiveAt(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> who) {
+        private void recursiveAt(String path, Set<WatchingConnection> found, Predicate<WatchingConnection> filter) {
             Map<WatchingConnection, Integer> watchers = byPath.get(path);
             if (watchers == null) {
                 return;
             }
             for (Map.Entry<WatchingConnection, Integer> entry : watchers.entrySet()) {
-                if ((entry.getValue() & WatchMode.RECURSIVE.bit) != 0 && who.test(entry.getKey())) {
+                if ((entry.getValue() & WatchMode.RECURSIVE.bit) != 0 && filter.test(entry.getKey())) {
                     found.add(entry.getKey());
                 }
             }

@@ -290,27 +290,27 @@ public final class AdminCommands {
     }
 
     private static JsonObject server(ServerReport report, DirectorySizes sizes) {
-        PortStats figures = report.stats();
-        MinAvgMax latency = figures.packets().latencyMs();
+        PortStats portStats = report.stats();
+        MinAvgMax latency = portStats.packets().latencyMs();
         JsonObject stats = new JsonObject()
-                .put("packets_sent", figures.packets().sent())
-                .put("packets_received", figures.packets().received().count())
-                .put("client_response_stats", responses(figures.packets().responses()))
+                .put("packets_sent", portStats.packets().sent())
+                .put("packets_received", portStats.packets().received().count())
+                .put("client_response_stats", responses(portStats.packets().responses()))
                 .put("server_state", new ServerMode(report).mode())
                 .put("min_latency", latency.min())
                 .put("avg_latency", latency.average())
                 .put("max_latency", latency.max())
-                .put("outstanding_requests", figures.outstanding())
+                .put("outstanding_requests", portStats.outstanding())
                 .put("last_processed_zxid", report.tree().zxid())
                 .put("data_dir_size", sizes.data())
                 .put("log_dir_size", sizes.log())
-                .put("num_alive_client_connections", figures.connections())
-                .put("uptime", figures.uptimeMs());
+                .put("num_alive_client_connections", portStats.connections())
+                .put("uptime", portStats.uptimeMs());
         return new JsonObject()
                 .put("version", FourLetterWords.VERSION)
                 .put("read_only", isReadOnly(report))
                 .put("server_stats", stats)
-                .put("client_response", responses(figures.packets().responses()))
+                .put("client_response", responses(portStats.packets().responses()))
                 .put("node_count", report.tree().nodeCount() - HiddenDefaultNodes.count(report.tree()));
     }
 

@@ -59,7 +59,7 @@ class AuditEventRecorderTest {
         });
         assertThat(written).hasSizeBetween(5, 20);
         assertThat(written).allSatisfy(record -> {
-            assertThat(record.sources().who()).startsWith("ann, invented").endsWith(" and others");
+            assertThat(record.sources().principal()).startsWith("ann, invented").endsWith(" and others");
             assertThat(record.sources().entryPoint()).isEqualTo("http, client port");
             assertThat(record.names().size()).isLessThanOrEqualTo(AuditEventRecorder.FailedSignIns.Tally.KEPT_MAX);
             assertThat(record.addresses().size()).isLessThanOrEqualTo(AuditEventRecorder.FailedSignIns.Tally.KEPT_MAX);

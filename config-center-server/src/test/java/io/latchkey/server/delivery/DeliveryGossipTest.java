@@ -87,7 +87,7 @@ class DeliveryGossipTest {
         gossip();
 
         assertThat(second.of(DataTree.empty(), "shop"))
-                .extracting(entry -> entry.who().identity())
+                .extracting(entry -> entry.subscriber().identity())
                 .containsExactlyInAnyOrderElementsOf(identities);
     }
 }

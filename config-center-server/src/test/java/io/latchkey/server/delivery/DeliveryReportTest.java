@@ -42,7 +42,7 @@ class DeliveryReportTest {
         /** The gray releases have changed after the zxid that client 8 acknowledged. */
         @Override
         public long grayZxid(SubscriberEntry entry) {
-            return entry.who().client() == 8 ? CHANGED + 10 : 0;
+            return entry.subscriber().client() == 8 ? CHANGED + 10 : 0;
         }
     };
 
@@ -193,7 +193,7 @@ class DeliveryReportTest {
                         client(1, "db", SubscriberPresence.CONNECTED, CHANGED)),
                 EXPECTED);
         assertThat(report.clients())
-                .extracting(each -> each.known().who().instance())
+                .extracting(each -> each.known().subscriber().instance())
                 .containsExactly("i1", "i2");
         assertThat(report.count(DeliveryState.PENDING)).isEqualTo(1);
     }
@@ -236,12 +236,12 @@ class DeliveryReportTest {
                 .hasSize(2);
         table.joined(successor, 4);
         assertThat(table.of(DataTree.empty(), "shop"))
-                .extracting(each -> each.who().client())
+                .extracting(each -> each.subscriber().client())
                 .containsExactlyInAnyOrder(2L, 3L);
         table.unregister(successor, true);
         assertThat(table.of(DataTree.empty(), "shop"))
                 .as("a replaced instance does not reappear after its successor leaves")
-                .extracting(each -> each.who().client())
+                .extracting(each -> each.subscriber().client())
                 .containsExactly(2L);
     }
 

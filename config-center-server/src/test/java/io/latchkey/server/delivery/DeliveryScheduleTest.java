@@ -153,7 +153,7 @@ class DeliveryScheduleTest {
         private void check(int server, DeliveryTable table) {
             Map<Long, SubscriberEntry> known = new HashMap<>();
             table.of(DataTree.empty(), "shop")
-                    .forEach(each -> known.put(each.who().client(), each));
+                    .forEach(each -> known.put(each.subscriber().client(), each));
             clients.forEach((client, actual) -> {
                 SubscriberEntry entry = known.remove((long) client);
                 if (actual.presence() == SubscriberPresence.CONNECTED) {

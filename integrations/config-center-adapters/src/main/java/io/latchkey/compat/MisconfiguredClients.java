@@ -36,16 +36,16 @@ final class MisconfiguredClients implements CompatAdapter {
     public @Nullable ProblemException explainNotFound(HttpServerRequest request) {
         String path = String.valueOf(request.path());
         String accept = String.valueOf(request.getHeader("Accept"));
-        CompatProtocol center = OF_APOLLO.matcher(path).matches()
+        CompatProtocol protocol = OF_APOLLO.matcher(path).matches()
                 ? CompatProtocol.APOLLO
                 : OF_NACOS.matcher(path).matches()
                         ? CompatProtocol.NACOS
                         : accept.contains(OF_SPRING) ? CompatProtocol.SPRING_CLOUD_CONFIG : null;
-        if (center == null) {
+        if (protocol == null) {
             return null;
         }
         String here = (request.isSSL() ? "https://" : "http://") + request.authority();
-        String right = switch (center) {
+        String right = switch (protocol) {
             case APOLLO -> "apollo.meta=" + here + "/apollo";
             case NACOS -> "serverAddr=" + request.authority() + " and contextPath=nacos";
             case SPRING_CLOUD_CONFIG -> "spring.cloud.config.uri=" + here + "/spring";
@@ -53,13 +53,13 @@ final class MisconfiguredClients implements CompatAdapter {
         String detail = path.contains("/ns/")
                 ? "only the Nacos configuration API is supported; point spring.cloud.nacos.discovery.server-addr to a"
                         + " Nacos server"
-                : served.contains(center)
+                : served.contains(protocol)
                         ? "unknown URL; configure the client with " + right
-                        : "this server does not serve clients of " + center.externalName() + ": set http.adapters: ["
-                                + center.externalName() + "] on all servers, and " + right;
+                        : "this server does not serve clients of " + protocol.externalName() + ": set http.adapters: ["
+                                + protocol.externalName() + "] on all servers, and " + right;
         found.warn(
-                center.externalName(),
-                "unsupported request from the " + center.externalName() + " client at "
+                protocol.externalName(),
+                "unsupported request from the " + protocol.externalName() + " client at "
                         + request.remoteAddress().hostAddress() + " for " + path + ": " + detail);
         return ProblemException.notFound(detail);
     }

@@ -28,11 +28,11 @@ public final class BinaryWriter {
         size = 0;
     }
 
-    /** Discards the content and reserves {@code room} bytes at the start for a header. */
-    void resetWithHeader(int room) {
+    /** Discards the content and reserves {@code capacity} bytes at the start for a header. */
+    void resetWithHeader(int capacity) {
         clear();
-        ensureCapacity(room);
-        size = room;
+        ensureCapacity(capacity);
+        size = capacity;
     }
 
     public void u8(int value) {

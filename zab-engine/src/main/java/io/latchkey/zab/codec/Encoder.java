@@ -13,16 +13,16 @@ public final class Encoder {
 
     private BinaryWriter out = new BinaryWriter();
 
-    /** @param room the number of bytes to reserve at the start */
-    public byte[] encode(int room, TxnRecord txn) {
-        out.resetWithHeader(room);
+    /** @param capacity the number of bytes to reserve at the start */
+    public byte[] encode(int capacity, TxnRecord txn) {
+        out.resetWithHeader(capacity);
         TxnFormat.write(out, txn);
         return end();
     }
 
-    /** @param room the number of bytes to reserve at the start */
-    public byte[] encode(int room, Submission submission) {
-        out.resetWithHeader(room);
+    /** @param capacity the number of bytes to reserve at the start */
+    public byte[] encode(int capacity, Submission submission) {
+        out.resetWithHeader(capacity);
         SubmissionFormat.write(out, submission);
         return end();
     }

@@ -171,8 +171,8 @@ final class Follower extends RoleState {
 
     @Override
     public void onAbdicate(int from, Abdicate m) {
-        boolean itLeadsNobody = m.successor() == Abdicate.NO_SUCCESSOR;
-        if (isCurrentSession(from, m.followerSession(), m) && !(itLeadsNobody && leaderMayNotKnowYet())) {
+        boolean hasNoSuccessor = m.successor() == Abdicate.NO_SUCCESSOR;
+        if (isCurrentSession(from, m.followerSession(), m) && !(hasNoSuccessor && leaderMayNotKnowYet())) {
             zab.followSuccessor(m.successor());
         }
     }

@@ -216,8 +216,8 @@ public final class History {
             private int[] ends = new int[16];
             private int count;
 
-            Part(int room, boolean external) {
-                this.txns = new byte[room];
+            Part(int capacity, boolean external) {
+                this.txns = new byte[capacity];
                 this.external = external ? new ArrayList<>() : null;
             }
 
@@ -282,12 +282,12 @@ public final class History {
                 int usual = part == null || part.external != null
                         ? ARRAY_BYTES_MIN
                         : Math.min(2 * part.txns.length, ARRAY_BYTES_MAX);
-                int room = p.isExternal() ? 0 : Math.max(usual, p.txnBytes());
+                int capacity = p.isExternal() ? 0 : Math.max(usual, p.txnBytes());
                 long bytesBefore = part == null ? 0 : part.bytesBefore + part.ends();
-                Part fresh = room == ARRAY_BYTES_MAX ? spare.poll() : null;
-                part = (fresh == null ? new Part(room, p.isExternal()) : fresh).begin(end(), bytesBefore);
+                Part fresh = capacity == ARRAY_BYTES_MAX ? spare.poll() : null;
+                part = (fresh == null ? new Part(capacity, p.isExternal()) : fresh).begin(end(), bytesBefore);
                 parts.add(part);
-                memoryBytes += room;
+                memoryBytes += capacity;
             }
             part.add(p);
             if (p.config() != null) {

@@ -187,8 +187,8 @@ final class Looking extends NonFollowerState {
      */
     private void onVoteOfNonVoter(int from, Notification n) {
         int better = n.vote().compareTo(ownVote);
-        boolean news = better > 0 || (better == 0 && n.round() > zab.round());
-        if (!acceptsNonVoters || !news || n.vote().server() != from || !canFollow(n.vote())) {
+        boolean isNew = better > 0 || (better == 0 && n.round() > zab.round());
+        if (!acceptsNonVoters || !isNew || n.vote().server() != from || !canFollow(n.vote())) {
             return;
         }
         if (n.round() < zab.round()) {
@@ -223,10 +223,10 @@ final class Looking extends NonFollowerState {
     }
 
     private boolean agrees(Member voter) {
-        Notification said = votes.get(voter.id());
-        return said != null
-                && said.disk() == voter.disk()
-                && said.vote().equals(ownVote)
+        Notification notification = votes.get(voter.id());
+        return notification != null
+                && notification.disk() == voter.disk()
+                && notification.vote().equals(ownVote)
                 && !ownVote.equals(Vote.NO_CANDIDATE);
     }
 
@@ -252,8 +252,8 @@ final class Looking extends NonFollowerState {
      * or if it has been looking for so long that its configuration may be stale.
      */
     private void joinIfSettled(int leader) {
-        Notification said = settled.get(leader);
-        if (said == null || said.role() != Role.LEADING || !canFollow(said.vote())) {
+        Notification notification = settled.get(leader);
+        if (notification == null || notification.role() != Role.LEADING || !canFollow(notification.vote())) {
             return;
         }
         boolean anyway = !zab.mayLead() || ownVote.server() == leader || ticks > zab.config.discoveryLimitTicks();
@@ -263,8 +263,8 @@ final class Looking extends NonFollowerState {
     }
 
     private boolean follows(int voter, int leader) {
-        Notification said = settled.get(voter);
-        return said != null && said.vote().server() == leader;
+        Notification notification = settled.get(voter);
+        return notification != null && notification.vote().server() == leader;
     }
 
     @Override

@@ -38,10 +38,10 @@ final class SegmentRepair {
      * @param gaps the segment's gaps in ascending order, as found by a recovery since which nothing has changed
      */
     void repair(int number, Path old, List<CorruptRange> gaps, LostRecordSource lost) throws IOException {
-        Path anew = files.repaired(number);
+        Path replacement = files.repaired(number);
         try (SegmentScan scan = new SegmentScan(old, number);
                 FileChannel file = FileChannel.open(
-                        anew,
+                        replacement,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.TRUNCATE_EXISTING,
                         StandardOpenOption.WRITE);
@@ -50,7 +50,7 @@ final class SegmentRepair {
             out.flush();
             file.force(true);
         }
-        mover.move(anew, old);
+        mover.move(replacement, old);
     }
 
     private static void copy(SegmentScan scan, List<CorruptRange> gaps, LostRecordSource lost, OutputStream out)

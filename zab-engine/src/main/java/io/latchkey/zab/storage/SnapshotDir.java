@@ -96,10 +96,10 @@ final class SnapshotDir implements SnapshotStore {
 
     /** Quarantines a corrupt snapshot for inspection, hiding it from {@link #list} and {@link #purge}. */
     Path quarantine(long zxid) throws IOException {
-        Path aside = file(zxid, DAMAGED);
-        RetryingFileOps.move(file(zxid, ""), aside);
+        Path quarantine = file(zxid, DAMAGED);
+        RetryingFileOps.move(file(zxid, ""), quarantine);
         Directories.force(directory);
-        return aside;
+        return quarantine;
     }
 
     @Override

@@ -171,8 +171,8 @@ final class OpPreparer {
         if (node == null || !ZPath.isZnodePath(r.path())) {
             return failed(ErrorCode.NO_NODE);
         }
-        boolean mortal = TimeToLive.of(node.acl()) > 0;
-        if (!mortal && (node.kind() != NodeKind.CONTAINER || node.createCount() == 0)) {
+        boolean hasTtl = TimeToLive.of(node.acl()) > 0;
+        if (!hasTtl && (node.kind() != NodeKind.CONTAINER || node.createCount() == 0)) {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         return node.childCount() == 0 ? new Txn.Delete(r.path()) : failed(ErrorCode.NOT_EMPTY);

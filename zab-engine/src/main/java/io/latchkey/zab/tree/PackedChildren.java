@@ -58,9 +58,9 @@ final class PackedChildren {
 
     @Nullable
     ZNode get(String name) {
-        Materialized made = materialized();
-        int at = Arrays.binarySearch(made.names, name);
-        return at < 0 ? null : made.nodes[at];
+        Materialized created = materialized();
+        int at = Arrays.binarySearch(created.names, name);
+        return at < 0 ? null : created.nodes[at];
     }
 
     List<String> names() {
@@ -69,8 +69,8 @@ final class PackedChildren {
 
     /** Visits the nodes that have children. Serialized nodes are leaves, so they are not materialized. */
     void forEachParent(Consumer<ZNode> action) {
-        if (form instanceof Materialized made) {
-            for (ZNode node : made.nodes) {
+        if (form instanceof Materialized created) {
+            for (ZNode node : created.nodes) {
                 if (node.childCount() > 0) {
                     action.accept(node);
                 }
@@ -79,27 +79,27 @@ final class PackedChildren {
     }
 
     TrieChildren addedTo(TrieChildren children) {
-        Materialized made = materialized();
-        return children.with(made.names, made.nodes);
+        Materialized created = materialized();
+        return children.with(created.names, created.nodes);
     }
 
     private Materialized materialized() {
         Form now = form;
-        if (now instanceof Materialized made) {
-            return made;
+        if (now instanceof Materialized created) {
+            return created;
         }
-        Materialized made = materialize((Serialized) now);
-        form = made;
-        return made;
+        Materialized created = materialize((Serialized) now);
+        form = created;
+        return created;
     }
 
     private Materialized materialize(Serialized stored) {
-        Materialized made = new Materialized(new String[size], new ZNode[size]);
+        Materialized created = new Materialized(new String[size], new ZNode[size]);
         int[] next = {0};
         stored.source.read(stored.chunks, stored.offset, size, node -> {
-            made.names[next[0]] = node.name();
-            made.nodes[next[0]++] = ZNode.restored(node);
+            created.names[next[0]] = node.name();
+            created.nodes[next[0]++] = ZNode.restored(node);
         });
-        return made;
+        return created;
     }
 }

@@ -249,8 +249,8 @@ public final class Preparer {
 
         /** Checks the final result against the rules. Call only after the request's last operation. */
         private @Nullable ErrorCode checkResult(Request op) {
-            return op instanceof Request.Create made
-                    ? first((rule, tree) -> rule.authorizeResult(tree, made, context))
+            return op instanceof Request.Create create
+                    ? first((rule, tree) -> rule.authorizeResult(tree, create, context))
                     : null;
         }
 

@@ -323,9 +323,9 @@ public final class TreeLoader {
 
         private void add(String name, ZNode node) {
             if (materialized == names.length) {
-                int room = Math.max(4, 2 * materialized);
-                names = Arrays.copyOf(names, room);
-                nodes = Arrays.copyOf(nodes, room);
+                int capacity = Math.max(4, 2 * materialized);
+                names = Arrays.copyOf(names, capacity);
+                nodes = Arrays.copyOf(nodes, capacity);
             }
             names[materialized] = name;
             nodes[materialized++] = node;

@@ -37,7 +37,7 @@ public interface WriteRule {
      * @param after the tree after the whole request
      * @return null if the result is allowed
      */
-    default @Nullable ErrorCode authorizeResult(DataTree after, Request.Create made, Context context) {
+    default @Nullable ErrorCode authorizeResult(DataTree after, Request.Create create, Context context) {
         return null;
     }
 

@@ -28,8 +28,8 @@ public sealed interface DraftWrite extends ConfigWrite {
 
     long BYTES_MAX = 16_000_000;
 
-    private static Draft required(ConfigTree center, ConfigKey key) {
-        Draft draft = new DraftStore(center.tree(), key.namespace()).get(key);
+    private static Draft required(ConfigTree config, ConfigKey key) {
+        Draft draft = new DraftStore(config.tree(), key.namespace()).get(key);
         if (draft == null) {
             throw new ConfigWriteException(ConfigFailureReason.NO_KEY, "no draft found for key '" + key.key() + "'");
         }
@@ -46,20 +46,20 @@ public sealed interface DraftWrite extends ConfigWrite {
     }
 
     /** Returns requests that delete the drafts and fail if any has changed since this tree. */
-    static List<Request> removal(ConfigTree center, List<Draft> drafts) {
+    static List<Request> removal(ConfigTree config, List<Draft> drafts) {
         List<Request> ops = new ArrayList<>();
         for (Draft draft : drafts) {
-            if (center.tree().node(DraftStore.approvalPath(draft.key())) != null) {
+            if (config.tree().node(DraftStore.approvalPath(draft.key())) != null) {
                 ops.add(new Request.Delete(DraftStore.approvalPath(draft.key()), Request.ANY_VERSION));
             }
-            ops.add(new Request.Delete(DraftStore.path(draft.key()), znodeVersion(center, draft)));
+            ops.add(new Request.Delete(DraftStore.path(draft.key()), znodeVersion(config, draft)));
         }
-        ops.add(DraftVersions.retire(center.tree(), drafts));
+        ops.add(DraftVersions.retire(config.tree(), drafts));
         return ops;
     }
 
-    private static int znodeVersion(ConfigTree center, Draft draft) {
-        return center.writeCount(DraftStore.path(draft.key())) - 1;
+    private static int znodeVersion(ConfigTree config, Draft draft) {
+        return config.writeCount(DraftStore.path(draft.key())) - 1;
     }
 
     /**
@@ -81,27 +81,27 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return List.of(draft.key().key());
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            return new SaveAll(namespace(), List.of(this)).plan(center, by);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            return new SaveAll(namespace(), List.of(this)).plan(config, by);
         }
 
-        private byte[] encode(ConfigTree center, @Nullable Draft present) {
+        private byte[] encode(ConfigTree config, @Nullable Draft present) {
             ConfigKey key = draft.key();
             return DraftStore.encode(new Draft(
                     key,
                     draft.value(),
-                    draft.base() < 0 ? center.liveVersion(key) : draft.base(),
+                    draft.base() < 0 ? config.liveVersion(key) : draft.base(),
                     draft.author(),
                     draft.person(),
                     draft.comment(),
                     draft.initialAudience(),
                     0,
-                    uniqueVersion ? DraftVersions.next(center.tree(), key, present) : 0,
+                    uniqueVersion ? DraftVersions.next(config.tree(), key, present) : 0,
                     0,
                     List.of()));
         }
@@ -115,7 +115,7 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return suppliedKeys();
         }
 
@@ -125,24 +125,24 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            DraftStore drafts = new DraftStore(center.tree(), namespace);
-            List<Request> ops = new ArrayList<>(List.of(DraftVersions.guard(center.tree())));
-            ops.addAll(center.createInternalFolders(drafts.path()));
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            DraftStore drafts = new DraftStore(config.tree(), namespace);
+            List<Request> ops = new ArrayList<>(List.of(DraftVersions.guard(config.tree())));
+            ops.addAll(config.createInternalFolders(drafts.path()));
             int count = drafts.count();
             long bytes = 0;
             for (Save save : saves) {
                 ConfigKey key = save.draft().key();
                 Draft present = drafts.get(key);
                 requireVersion(key, present, save.expected());
-                byte[] data = save.encode(center, present);
+                byte[] data = save.encode(config, present);
                 count += present == null ? 1 : 0;
                 bytes += data.length;
                 ops.add(
                         present == null
                                 ? new Request.Create(
-                                        DraftStore.path(key), data, center.readers(key), CreateMode.PERSISTENT)
-                                : new Request.SetData(DraftStore.path(key), data, znodeVersion(center, present)));
+                                        DraftStore.path(key), data, config.readers(key), CreateMode.PERSISTENT)
+                                : new Request.SetData(DraftStore.path(key), data, znodeVersion(config, present)));
             }
             long others = drafts.bytesExcluding(
                     saves.stream().map(save -> save.draft().key()).toList());
@@ -169,15 +169,15 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return List.of(key.key());
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            Draft draft = required(center, key);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            Draft draft = required(config, key);
             requireVersion(key, draft, expected);
-            return new WritePlan(removal(center, List.of(draft)));
+            return new WritePlan(removal(config, List.of(draft)));
         }
     }
 
@@ -193,7 +193,7 @@ public sealed interface DraftWrite extends ConfigWrite {
             String person,
             @Nullable String objection) implements DraftWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return seen.stream().map(one -> one.key().key()).toList();
         }
 
@@ -204,13 +204,13 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            AccessPolicy policy = new AccessStore().of(center.tree());
-            LinkedIdentities persons = LinkedIdentities.of(center.tree(), policy);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            AccessPolicy policy = new AccessStore().of(config.tree());
+            LinkedIdentities persons = LinkedIdentities.of(config.tree(), policy);
             List<Request> ops = new ArrayList<>();
             String verb = objection == null ? "approve" : "decline";
             for (DraftVersion one : seen) {
-                Draft draft = required(center, one.key());
+                Draft draft = required(config, one.key());
                 // An approval never applies to "any" version.
                 requireVersion(one.key(), draft, Math.max(0, one.version()));
                 if (persons.areSame(draft.person(), person)) {
@@ -229,10 +229,10 @@ public sealed interface DraftWrite extends ConfigWrite {
                 byte[] data = objection == null
                         ? DraftStore.approval(approved, approved.missingApprovals(policy) == 0)
                         : DraftStore.decline(draft, new DraftStore.Declined(person, objection));
-                ops.add(new Request.Check(DraftStore.path(one.key()), znodeVersion(center, draft)));
+                ops.add(new Request.Check(DraftStore.path(one.key()), znodeVersion(config, draft)));
                 ops.add(
-                        center.tree().node(path) == null
-                                ? new Request.Create(path, data, center.readers(one.key()), CreateMode.PERSISTENT)
+                        config.tree().node(path) == null
+                                ? new Request.Create(path, data, config.readers(one.key()), CreateMode.PERSISTENT)
                                 : new Request.SetData(path, data, Request.ANY_VERSION));
             }
             return new WritePlan(ops);
@@ -246,9 +246,9 @@ public sealed interface DraftWrite extends ConfigWrite {
      */
     record Publish(String namespace, List<DraftVersion> seen) implements DraftWrite {
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return seen.isEmpty()
-                    ? new DraftStore(center.tree(), namespace)
+                    ? new DraftStore(config.tree(), namespace)
                             .all().stream().map(draft -> draft.key().key()).toList()
                     : seen.stream().map(one -> one.key().key()).toList();
         }
@@ -259,17 +259,17 @@ public sealed interface DraftWrite extends ConfigWrite {
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            List<Draft> drafts = publishableDrafts(center);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            List<Draft> drafts = publishableDrafts(config);
             List<KeyWrite> edits = new ArrayList<>();
             for (Draft draft : drafts) {
-                boolean live = center.has(draft.key());
+                boolean live = config.has(draft.key());
                 if (live || draft.value() != null) {
                     WriteCondition condition = live ? WriteCondition.version(draft.base()) : WriteCondition.ABSENT;
                     edits.add(new KeyWrite(draft.key(), draft.value(), condition));
                 }
             }
-            return new WritePlan(ReleaseWrite.requests(center, edits, by)).withRequests(removal(center, drafts));
+            return new WritePlan(ReleaseWrite.requests(config, edits, by)).withRequests(removal(config, drafts));
         }
 
         /**
@@ -277,10 +277,10 @@ public sealed interface DraftWrite extends ConfigWrite {
          *
          * @throws ConfigWriteException if any of them is not
          */
-        public List<Draft> publishableDrafts(ConfigTree center) {
+        public List<Draft> publishableDrafts(ConfigTree config) {
             List<Draft> drafts = seen.isEmpty()
-                    ? new DraftStore(center.tree(), namespace).all()
-                    : seen.stream().map(one -> required(center, one.key())).toList();
+                    ? new DraftStore(config.tree(), namespace).all()
+                    : seen.stream().map(one -> required(config, one.key())).toList();
             if (drafts.isEmpty()) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NO_KEY, "namespace '" + namespace + "' has no drafts");
@@ -292,7 +292,7 @@ public sealed interface DraftWrite extends ConfigWrite {
 
             List<KeyConflict> conflicts = new ArrayList<>(0);
             for (Draft draft : drafts) {
-                int now = center.liveVersion(draft.key());
+                int now = config.liveVersion(draft.key());
                 if (now != draft.base()) {
                     conflicts.add(new KeyConflict(draft.key().key(), now));
                 }

@@ -25,12 +25,12 @@ public interface PendingStore {
     boolean isActive(DataTree tree, String namespace);
 
     /** Returns the requests that end the records which must not outlive a reset of their namespace. */
-    default List<Request> end(ConfigTree center, String namespace, NamespaceReset reset, Provenance by, long nowMs) {
+    default List<Request> end(ConfigTree config, String namespace, NamespaceReset reset, Provenance by, long nowMs) {
         return List.of();
     }
 
     /** Returns the requests that discard the values which ended records retain. */
-    default List<Request> discardRetained(ConfigTree center, String namespace) {
+    default List<Request> discardRetained(ConfigTree config, String namespace) {
         return List.of();
     }
 

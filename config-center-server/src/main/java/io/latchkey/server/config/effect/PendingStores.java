@@ -53,9 +53,9 @@ public final class PendingStores {
     }
 
     /** See {@link PendingStore#end}. */
-    public List<Request> end(ConfigTree center, String namespace, NamespaceReset reset, Provenance by, long nowMs) {
+    public List<Request> end(ConfigTree config, String namespace, NamespaceReset reset, Provenance by, long nowMs) {
         return stores.stream()
-                .flatMap(store -> store.end(center, namespace, reset, by, nowMs).stream())
+                .flatMap(store -> store.end(config, namespace, reset, by, nowMs).stream())
                 .toList();
     }
 

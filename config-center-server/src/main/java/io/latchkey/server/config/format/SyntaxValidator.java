@@ -340,10 +340,10 @@ public final class SyntaxValidator {
         /** Converts a Jackson error, including those of its parsers for other formats. */
         static SyntaxFault fault(JsonProcessingException e) {
             JsonLocation place = e.getLocation();
-            String said = e.getOriginalMessage();
-            String reason = said.contains("non-standard) comment")
+            String parserMessage = e.getOriginalMessage();
+            String reason = parserMessage.contains("non-standard) comment")
                     ? "comments are not allowed in JSON"
-                    : PARSER_DETAILS.matcher(said).replaceAll("");
+                    : PARSER_DETAILS.matcher(parserMessage).replaceAll("");
             return place == null ? SyntaxFault.at(1, 1, reason) : at(place, reason);
         }
 

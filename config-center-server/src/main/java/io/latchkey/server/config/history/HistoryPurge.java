@@ -29,7 +29,7 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
     private static final int REQUEST_BYTES = 64;
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
+    public Collection<String> keys(ConfigTree config) {
         return List.of();
     }
 
@@ -39,8 +39,8 @@ public record HistoryPurge(String namespace, boolean oldVersions) implements Con
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        DataTree tree = center.tree();
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        DataTree tree = config.tree();
         Batch batch = new Batch();
         purgeDeletedKeys(tree, batch);
         purgeTree(tree, NamespaceMetadataWrite.ROOT + "/" + namespace, batch);

@@ -50,7 +50,7 @@ public record NamespacePurge(String namespace, PendingStores stores) implements 
     }
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
+    public Collection<String> keys(ConfigTree config) {
         return List.of();
     }
 
@@ -60,12 +60,12 @@ public record NamespacePurge(String namespace, PendingStores stores) implements 
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        DataTree tree = center.tree();
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        DataTree tree = config.tree();
         if (!applies(tree)) {
             return new WritePlan(List.of());
         }
-        WritePlan history = new HistoryPurge(namespace, true).plan(center, by);
+        WritePlan history = new HistoryPurge(namespace, true).plan(config, by);
         if (!history.requests().isEmpty()) {
             return history;
         }

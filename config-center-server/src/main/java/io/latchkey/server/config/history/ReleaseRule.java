@@ -128,7 +128,8 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
                 && (stored.rolloutWaived()
                         || NamespaceSettings.of(before, namespace).rollouts().required());
         return stored.and(
-                Approval.override(RequestAttribution.of(context.caller()).who()).limitedTo(!rolloutOnly, rolloutOnly));
+                Approval.override(RequestAttribution.of(context.caller()).principal())
+                        .limitedTo(!rolloutOnly, rolloutOnly));
     }
 
     private static Release release(

@@ -40,7 +40,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
     List<String> KINDS = List.of(NamespaceSettings.ROOT, DraftStore.ROOT, GRAY);
 
     @Override
-    default Collection<String> keys(ConfigTree center) {
+    default Collection<String> keys(ConfigTree config) {
         return List.of();
     }
 
@@ -121,10 +121,10 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
      */
     record RemoveNamespace(String namespace, Predicate<ZNode> belongsToRollout) implements NamespaceMetadataWrite {
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
+        public WritePlan plan(ConfigTree config, Provenance by) {
             DeleteNamespace deletion = new DeleteNamespace(namespace);
-            WritePlan plan = deletion.plan(center, by);
-            return deletion.isFinal(plan) ? plan.withRequests(archive(center)) : plan;
+            WritePlan plan = deletion.plan(config, by);
+            return deletion.isFinal(plan) ? plan.withRequests(archive(config)) : plan;
         }
 
         @Override
@@ -133,7 +133,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
         }
 
         @Override
-        public NamespaceReset reset(ConfigTree center) {
+        public NamespaceReset reset(ConfigTree config) {
             return NamespaceReset.DELETED;
         }
 
@@ -147,9 +147,9 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
         }
 
         /** @throws ConfigWriteException if the namespace does not exist or has too much metadata */
-        public List<Request> archive(ConfigTree center) {
-            DataTree tree = center.tree();
-            ZNode top = center.namespaceNode(namespace);
+        public List<Request> archive(ConfigTree config) {
+            DataTree tree = config.tree();
+            ZNode top = config.namespaceNode(namespace);
             if (top == null) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NO_NAMESPACE, "namespace '" + namespace + "' not found");
@@ -226,17 +226,17 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
         }
 
         @Override
-        public @Nullable NamespaceReset reset(ConfigTree center) {
-            return center.hasNamespace(namespace) && center.tree().node(archivePath(namespace)) == null
+        public @Nullable NamespaceReset reset(ConfigTree config) {
+            return config.hasNamespace(namespace) && config.tree().node(archivePath(namespace)) == null
                     ? null
                     : NamespaceReset.UNDELETED;
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            DataTree tree = center.tree();
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            DataTree tree = config.tree();
             List<Request> steps = new ArrayList<>(
-                    new CreateNamespace(namespace, mustBeNew).plan(center, by).requests());
+                    new CreateNamespace(namespace, mustBeNew).plan(config, by).requests());
             ZNode kept = tree.node(archivePath(namespace));
             if (kept == null) {
                 return new WritePlan(steps);

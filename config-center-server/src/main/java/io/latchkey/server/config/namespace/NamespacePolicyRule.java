@@ -194,12 +194,12 @@ public final class NamespacePolicyRule implements WriteRule {
         if (op instanceof Txn.Delete || op instanceof Txn.SetAcl) {
             return false;
         }
-        boolean makes = op instanceof Txn.Create;
+        boolean creates = op instanceof Txn.Create;
         byte[] data = op instanceof Txn.Create create ? create.data() : ((Txn.SetData) op).data();
-        ZNode was = makes ? null : before.node(((Txn.SetData) op).path());
+        ZNode was = creates ? null : before.node(((Txn.SetData) op).path());
         long more = (data == null ? 0L : data.length) - (was == null ? 0 : was.dataLength());
         // The count includes the namespace's own znode.
-        return (makes && settings.nodes() > 0 && use.nodes() > settings.nodes())
+        return (creates && settings.nodes() > 0 && use.nodes() > settings.nodes())
                 || (more > 0 && settings.bytes() > 0 && use.bytes() + more > settings.bytes());
     }
 }

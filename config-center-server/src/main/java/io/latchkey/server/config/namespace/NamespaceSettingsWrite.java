@@ -39,7 +39,7 @@ public record NamespaceSettingsWrite(
         String person)
         implements ConfigWrite {
     @Override
-    public Collection<String> keys(ConfigTree center) {
+    public Collection<String> keys(ConfigTree config) {
         return List.of();
     }
 
@@ -50,23 +50,23 @@ public record NamespaceSettingsWrite(
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        center.requireNamespace(namespace);
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        config.requireNamespace(namespace);
         String path = NamespaceSettings.path(namespace);
-        center.requireVersion(path, seen, "the settings of namespace '" + namespace + "'");
-        NamespaceSettings now = NamespaceSettings.of(center.tree(), namespace);
+        config.requireVersion(path, seen, "the settings of namespace '" + namespace + "'");
+        NamespaceSettings now = NamespaceSettings.of(config.tree(), namespace);
         byte[] data = settings.with(
-                        agreed(center, now.review(), by.approval().isOverridden()), rollouts.apply(now.rollouts()))
+                        agreed(config, now.review(), by.approval().isOverridden()), rollouts.apply(now.rollouts()))
                 .encode();
-        if (center.tree().node(path) != null) {
-            return new WritePlan(List.of(new Request.SetData(path, data, center.writeCount(path) - 1)));
+        if (config.tree().node(path) != null) {
+            return new WritePlan(List.of(new Request.SetData(path, data, config.writeCount(path) - 1)));
         }
-        List<Request> ops = new ArrayList<>(center.createInternalFolders(NamespaceSettings.ROOT));
+        List<Request> ops = new ArrayList<>(config.createInternalFolders(NamespaceSettings.ROOT));
         ops.add(ConfigTree.createInternalNode(path, data));
         return new WritePlan(ops);
     }
 
-    private ReviewSettings agreed(ConfigTree center, ReviewSettings now, boolean overridden) {
+    private ReviewSettings agreed(ConfigTree config, ReviewSettings now, boolean overridden) {
         boolean needed = review == null ? now.needed() : review;
         boolean more = overlays != null ? overlays : !now.needed() || now.overlays();
         boolean isLess = now.needed() && (!needed || (now.overlays() && !more));
@@ -83,7 +83,7 @@ public record NamespaceSettingsWrite(
                 && !before.equals(key)
                 && !person.equals(key)
                 && (needed || now.endAsked()) // Requesting one change does not imply agreeing to the other.
-                && !LinkedIdentities.from(center.tree()).areSame(before, person);
+                && !LinkedIdentities.from(config.tree()).areSame(before, person);
         return isAgreed
                 ? new ReviewSettings(needed, more, "", false)
                 : new ReviewSettings(true, now.overlays(), person, !needed);

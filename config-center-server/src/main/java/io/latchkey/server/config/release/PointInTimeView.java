@@ -23,39 +23,39 @@ import org.jspecify.annotations.Nullable;
  * guesses: a state that the history no longer covers is rejected. Thread-safe.
  */
 public final class PointInTimeView {
-    private final ConfigTree center;
+    private final ConfigTree config;
     private final String namespace;
     private final long zxid;
     private final long timeMs;
     /** Whether keys may have existed at that time whose history has been evicted. */
     private final boolean historyIncomplete;
 
-    private PointInTimeView(ConfigTree center, String namespace, long zxid, long timeMs, long surelyPast) {
-        this.center = center;
+    private PointInTimeView(ConfigTree config, String namespace, long zxid, long timeMs, long surelyPast) {
+        this.config = config;
         this.namespace = namespace;
         this.zxid = zxid;
         this.timeMs = timeMs;
-        this.historyIncomplete = surelyPast < center.prunedUpTo(namespace);
+        this.historyIncomplete = surelyPast < config.prunedUpTo(namespace);
     }
 
     /** @throws ConfigWriteException if the moment is in the future or can no longer be resolved */
-    public static PointInTimeView of(ConfigTree center, String namespace, PointInTime moment) {
-        ReleaseStore releases = ReleaseStore.of(center.tree(), namespace);
+    public static PointInTimeView of(ConfigTree config, String namespace, PointInTime moment) {
+        ReleaseStore releases = ReleaseStore.of(config.tree(), namespace);
         if (moment instanceof PointInTime.AtZxid at) {
-            if (at.zxid() > center.tree().zxid()) {
+            if (at.zxid() > config.tree().zxid()) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NO_SUCH_VERSION, "transaction " + at.zxid() + " does not exist yet");
             }
-            return new PointInTimeView(center, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
+            return new PointInTimeView(config, namespace, at.zxid(), Long.MAX_VALUE, at.zxid());
         } else if (moment instanceof PointInTime.AtTime at) {
             Release last = releases.get(releases.at(at.timeMs()));
-            ZNode history = center.tree().node(ConfigKey.historyPath(namespace));
+            ZNode history = config.tree().node(ConfigKey.historyPath(namespace));
             long begun = history != null && history.ctime() <= at.timeMs() ? history.czxid() : 0;
             return new PointInTimeView(
-                    center, namespace, Long.MAX_VALUE, at.timeMs(), last == null ? begun : last.zxid());
+                    config, namespace, Long.MAX_VALUE, at.timeMs(), last == null ? begun : last.zxid());
         }
         Release release = find(releases, namespace, ((PointInTime.AtRelease) moment).number());
-        return new PointInTimeView(center, namespace, release.zxid(), Long.MAX_VALUE, release.zxid());
+        return new PointInTimeView(config, namespace, release.zxid(), Long.MAX_VALUE, release.zxid());
     }
 
     /** @throws ConfigWriteException if the release never existed or is no longer retained */
@@ -84,9 +84,9 @@ public final class PointInTimeView {
     public @Nullable ConfigKeyEntry get(ConfigKey key) {
         int version = versionOf(key);
         if (version == NOW) {
-            return center.get(key);
+            return config.get(key);
         }
-        KeyChange stored = version == ABSENT ? null : center.revision(key, version);
+        KeyChange stored = version == ABSENT ? null : config.revision(key, version);
         byte[] value = stored == null ? null : stored.value();
         return stored == null || value == null ? null : new ConfigKeyEntry(key, value, stored.revision());
     }
@@ -122,7 +122,7 @@ public final class PointInTimeView {
                 lost.accept(key, e);
                 continue;
             }
-            Revision revision = version == ABSENT || version == NOW ? null : center.revisionMetadata(at, version);
+            Revision revision = version == ABSENT || version == NOW ? null : config.revisionMetadata(at, version);
             if (version == NOW || (revision != null && revision.hasValue())) {
                 keys.add(key);
             }
@@ -136,8 +136,8 @@ public final class PointInTimeView {
      * HistoryKeyEncoder#keyOf}.
      */
     private Set<String> allKnownKeys() {
-        Set<String> known = new HashSet<>(KeyIndex.all(center, namespace));
-        ZNode histories = center.tree().node(ConfigKey.historyPath(namespace));
+        Set<String> known = new HashSet<>(KeyIndex.all(config, namespace));
+        ZNode histories = config.tree().node(ConfigKey.historyPath(namespace));
         for (String name : histories == null ? List.<String>of() : histories.childNames()) {
             String key = HistoryKeyEncoder.keyOf(name);
             if (key != null) {
@@ -158,13 +158,13 @@ public final class PointInTimeView {
 
     /** Returns the key's latest version at that time. */
     private int versionOf(ConfigKey key) {
-        ZNode history = center.tree().node(key.historyPath());
+        ZNode history = config.tree().node(key.historyPath());
         if (history == null) {
             return unrecorded(key);
         }
-        int oldest = center.oldestVersion(key);
+        int oldest = config.oldestVersion(key);
         int from = oldest;
-        int to = center.version(key) + 1;
+        int to = config.version(key) + 1;
         while (from < to) {
             int middle = (from + to) >>> 1;
             if (isPast(key, history, middle)) {
@@ -186,7 +186,7 @@ public final class PointInTimeView {
 
     private boolean isPast(ConfigKey key, ZNode history, int version) {
         if (version == 0) { // Its znode was created after the value.
-            Revision revision = center.revisionMetadata(key, 0);
+            Revision revision = config.revisionMetadata(key, 0);
             return revision != null && revision.zxid() <= zxid && revision.timeMs() <= timeMs;
         }
         ZNode revision = history.child(Integer.toString(version));
@@ -194,7 +194,7 @@ public final class PointInTimeView {
     }
 
     private int unrecorded(ConfigKey key) {
-        ZNode node = center.tree().node(key.path());
+        ZNode node = config.tree().node(key.path());
         if (node == null || node.data() == null) {
             if (historyIncomplete) {
                 throw historyEvicted(KeyedMessage.of("the retained deletions"));

@@ -73,8 +73,8 @@ public record Release(
      * Returns a version of one of this release's keys, or null if it is not retained. A key whose history was purged
      * restarts at version 1, so a later revision can have the same number.
      */
-    public @Nullable KeyChange revision(ConfigTree center, ConfigKey key, int version) {
-        KeyChange stored = center.revision(key, version);
+    public @Nullable KeyChange revision(ConfigTree config, ConfigKey key, int version) {
+        KeyChange stored = config.revision(key, version);
         return stored == null || stored.revision().zxid() > zxid ? null : stored;
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param allowed tests whether a key may be read
  * @param deadlineReached tests whether to stop
  */
-public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> allowed, BooleanSupplier deadlineReached) {
+public record KeyScan(ConfigTree config, KeyIndex keys, Predicate<ConfigKey> allowed, BooleanSupplier deadlineReached) {
     private static final int PAGE_KEYS = 1_000;
 
     /** @param next the namespace and key after which to resume, or null if the scan is complete */
@@ -30,9 +30,9 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
         int slash = after.indexOf('/');
         String first = slash < 0 ? after : after.substring(0, slash);
         boolean begun = false;
-        for (String namespace : center.namespaces()) {
+        for (String namespace : config.namespaces()) {
             int order = namespace.compareTo(first);
-            ZNode node = order < 0 ? null : center.namespaceNode(namespace);
+            ZNode node = order < 0 ? null : config.namespaceNode(namespace);
             String last = order == 0 && slash >= 0 ? after.substring(slash + 1) : "";
             boolean more = true;
             while (more && node != null) {
@@ -45,7 +45,7 @@ public record KeyScan(ConfigTree center, KeyIndex keys, Predicate<ConfigKey> all
                     begun = true;
                     last = name;
                     ConfigKey key = new ConfigKey(namespace, name);
-                    ConfigKeyEntry entry = allowed.test(key) ? center.get(key) : null;
+                    ConfigKeyEntry entry = allowed.test(key) ? config.get(key) : null;
                     KeySearch.Match match = entry == null ? null : search.match(entry);
                     if (match != null) {
                         found.add(match);

@@ -25,20 +25,20 @@ public record FormatDeclaringWrite(ConfigWrite write, ConfigKey key, ValueFormat
     }
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
-        return write.keys(center);
+    public Collection<String> keys(ConfigTree config) {
+        return write.keys(config);
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        WritePlan plan = write.plan(center, by);
-        FormatSettings settings = FormatSettings.of(center.tree(), key.namespace());
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        WritePlan plan = write.plan(config, by);
+        FormatSettings settings = FormatSettings.of(config.tree(), key.namespace());
         return format == ValueFormat.ANY
                         || settings.hasKnownFormat(key.key())
                         || settings.count() >= FormatSettingsWrite.KEYS_MAX
                 ? plan
                 : plan.withRequests(new FormatSettingsWrite(key.namespace(), settings.with(key.key(), format), -1)
-                        .requests(center));
+                        .requests(config));
     }
 
     @Override

@@ -24,18 +24,18 @@ public record FormatSettingsWrite(String namespace, FormatSettings settings, int
     static final int KEYS_MAX = 200;
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
+    public Collection<String> keys(ConfigTree config) {
         return List.of();
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        center.requireNamespace(namespace);
-        return new WritePlan(requests(center));
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        config.requireNamespace(namespace);
+        return new WritePlan(requests(config));
     }
 
     /** Returns the requests for a namespace that the same transaction may still have to create. */
-    List<Request> requests(ConfigTree center) {
+    List<Request> requests(ConfigTree config) {
         byte[] data = settings.encode();
         if (data.length > BYTES_MAX || settings.count() > KEYS_MAX) {
             throw new ConfigWriteException(
@@ -44,12 +44,12 @@ public record FormatSettingsWrite(String namespace, FormatSettings settings, int
                             + " bytes of schemas; use wildcards such as teams/*");
         }
         String path = FormatSettings.path(namespace);
-        center.requireVersion(path, seen, "the formats of namespace '" + namespace + "'");
-        if (center.tree().node(path) != null) {
-            return List.of(new Request.SetData(path, data, center.writeCount(path) - 1));
+        config.requireVersion(path, seen, "the formats of namespace '" + namespace + "'");
+        if (config.tree().node(path) != null) {
+            return List.of(new Request.SetData(path, data, config.writeCount(path) - 1));
         }
         List<Request> ops = new ArrayList<>(
-                center.createInternalFolders(NamespaceSettings.ROOT, NamespaceSettings.path(namespace)));
+                config.createInternalFolders(NamespaceSettings.ROOT, NamespaceSettings.path(namespace)));
         ops.add(ConfigTree.createInternalNode(path, data));
         return ops;
     }

@@ -29,7 +29,7 @@ public interface ConfigWrite {
      * Returns the keys that the caller must be allowed to write. They are checked before planning, whose errors could
      * reveal their state.
      */
-    Collection<String> keys(ConfigTree center);
+    Collection<String> keys(ConfigTree config);
 
     /** Returns the keys whose names and values are in the request. Errors may repeat these without read permission. */
     default Collection<String> suppliedKeys() {
@@ -40,10 +40,10 @@ public interface ConfigWrite {
      * @param by includes an override only if the namespace requires review
      * @throws ConfigWriteException if the change is not possible in the current state
      */
-    WritePlan plan(ConfigTree center, Provenance by);
+    WritePlan plan(ConfigTree config, Provenance by);
 
     /** Returns how this write replaces the namespace as a whole, or null if it does not. */
-    default @Nullable NamespaceReset reset(ConfigTree center) {
+    default @Nullable NamespaceReset reset(ConfigTree config) {
         return null;
     }
 
@@ -60,15 +60,15 @@ public interface ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return List.of(key.key());
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            KeyChange stored = center.revision(key, version);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            KeyChange stored = config.revision(key, version);
             if (stored == null) {
-                center.requireNamespace(key.namespace());
+                config.requireNamespace(key.namespace());
                 throw new ConfigWriteException(
                         ConfigFailureReason.NO_SUCH_VERSION,
                         "version " + version + " of key '" + key.key()
@@ -82,7 +82,7 @@ public interface ConfigWrite {
                                 + "' is a deletion and has no value; choose another version, or delete the key");
             }
             return new WritePlan(
-                    new KeyWrite(key, value, condition).plan(center, by).requests(),
+                    new KeyWrite(key, value, condition).plan(config, by).requests(),
                     ReleaseMetadata.rollback(0, ReleaseMetadata.ANY));
         }
     }
@@ -95,13 +95,13 @@ public interface ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return List.of();
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            if (center.hasNamespace(name)) {
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            if (config.hasNamespace(name)) {
                 if (mustBeNew) {
                     throw new ConfigWriteException(
                             ConfigFailureReason.NAMESPACE_EXISTS, "namespace '" + name + "' already exists");
@@ -109,7 +109,7 @@ public interface ConfigWrite {
                 return new WritePlan(List.of());
             }
             List<Request> ops = new ArrayList<>();
-            if (center.tree().node(ConfigKey.ROOT) == null) {
+            if (config.tree().node(ConfigKey.ROOT) == null) {
                 ops.add(new Request.Create(ConfigKey.ROOT, null, Acl.OPEN, CreateMode.PERSISTENT));
             }
             ops.add(new Request.Create(ConfigKey.namespacePath(name), null, Acl.OPEN, CreateMode.PERSISTENT));
@@ -130,7 +130,7 @@ public interface ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return List.of();
         }
 
@@ -140,15 +140,15 @@ public interface ConfigWrite {
         }
 
         @Override
-        public NamespaceReset reset(ConfigTree center) {
+        public NamespaceReset reset(ConfigTree config) {
             return NamespaceReset.DELETED;
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            center.requireNamespace(name);
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            config.requireNamespace(name);
             Deque<String> paths = new ArrayDeque<>();
-            collect(center.tree().node(ConfigKey.namespacePath(name)), ConfigKey.namespacePath(name), paths);
+            collect(config.tree().node(ConfigKey.namespacePath(name)), ConfigKey.namespacePath(name), paths);
             List<Request> ops = new ArrayList<>();
             for (int bytes = 0; bytes < BATCH_PATH_BYTES && !paths.isEmpty(); ) {
                 String path = paths.removeFirst();

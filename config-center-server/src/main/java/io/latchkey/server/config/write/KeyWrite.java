@@ -36,13 +36,13 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
     }
 
     @Override
-    public Collection<String> keys(ConfigTree center) {
+    public Collection<String> keys(ConfigTree config) {
         return List.of(key.key());
     }
 
     @Override
-    public WritePlan plan(ConfigTree center, Provenance by) {
-        return new WritePlan(requests(center, List.of(this)));
+    public WritePlan plan(ConfigTree config, Provenance by) {
+        return new WritePlan(requests(config, List.of(this)));
     }
 
     /** Returns the names of the keys that the edits change. */
@@ -55,8 +55,8 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
      *
      * @throws ConfigWriteException if any of them is not possible
      */
-    public static List<Request> requests(ConfigTree center, List<KeyWrite> edits) {
-        RequestBuilder requests = new RequestBuilder(center);
+    public static List<Request> requests(ConfigTree config, List<KeyWrite> edits) {
+        RequestBuilder requests = new RequestBuilder(config);
         for (KeyWrite edit : edits) {
             byte[] value = edit.value();
             if (value == null) {
@@ -70,7 +70,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
 
     /** Builds the requests, including the precondition checks described in {@link WritePlan}. */
     private static final class RequestBuilder {
-        private final ConfigTree center;
+        private final ConfigTree config;
         private final List<Request> requests = new ArrayList<>();
         /** Deletions come last, because folders are created by the keys written under them. */
         private final List<ConfigKey> deleted = new ArrayList<>();
@@ -79,16 +79,16 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
         /** The znodes under which the requests create children. */
         private final Set<String> parentsOfCreated = new HashSet<>();
 
-        RequestBuilder(ConfigTree center) {
-            this.center = center;
+        RequestBuilder(ConfigTree config) {
+            this.config = config;
         }
 
         private void put(ConfigKey key, byte[] value, WriteCondition condition) {
-            ConfigKeyEntry present = center.get(key);
+            ConfigKeyEntry present = config.get(key);
             require(condition, key, present);
-            ZNode node = center.tree().node(key.path());
+            ZNode node = config.tree().node(key.path());
             if (present != null && condition.kind() != WriteCondition.ConditionType.NONE) {
-                requests.add(checkUnchanged(center, key));
+                requests.add(checkUnchanged(config, key));
             } else if (node != null && present == null && condition.kind() == WriteCondition.ConditionType.ABSENT) {
                 checkStillAbsent(key);
             }
@@ -106,7 +106,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
             String path = key.path();
             for (int slash = ConfigKey.ROOT.length(); slash > 0; slash = path.indexOf('/', slash + 1)) {
                 String folder = path.substring(0, slash);
-                ZNode node = center.tree().node(folder);
+                ZNode node = config.tree().node(folder);
                 parentsOfCreated.add(folder);
                 if (node == null) {
                     if (created.add(folder)) {
@@ -126,8 +126,8 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
         }
 
         private void delete(ConfigKey key, WriteCondition condition) {
-            center.requireNamespace(key.namespace());
-            ConfigKeyEntry present = center.get(key);
+            config.requireNamespace(key.namespace());
+            ConfigKeyEntry present = config.get(key);
             if (present == null) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NO_KEY,
@@ -136,7 +136,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
                                 .text(" not found in namespace '" + key.namespace() + "'; nothing was deleted"));
             }
             require(condition, key, present);
-            requests.add(checkUnchanged(center, key));
+            requests.add(checkUnchanged(config, key));
             deleted.add(key);
         }
 
@@ -144,7 +144,7 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
         List<Request> all() {
             List<Request> all = new ArrayList<>(requests);
             for (ConfigKey key : deleted) {
-                ZNode node = center.tree().node(key.path());
+                ZNode node = config.tree().node(key.path());
                 boolean folder = parentsOfCreated.contains(key.path()) || (node != null && node.childCount() > 0);
                 all.add(
                         folder
@@ -159,12 +159,12 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
          * check, so that znode is created and deleted again; the creation fails if it exists.
          */
         private void checkStillAbsent(ConfigKey key) {
-            if (center.tree().node(key.historyPath()) != null) {
-                requests.add(checkUnchanged(center, key));
+            if (config.tree().node(key.historyPath()) != null) {
+                requests.add(checkUnchanged(config, key));
                 return;
             }
             String above = ConfigKey.historyPath(key.namespace());
-            if (center.tree().node(above) == null && created.add(above)) {
+            if (config.tree().node(above) == null && created.add(above)) {
                 requests.add(ConfigTree.createInternalNode(above, null));
             }
             requests.add(ConfigTree.createInternalNode(key.historyPath(), null));
@@ -188,12 +188,12 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
          * Returns a check that the key is unchanged since this tree. Every change to a key also changes its history
          * znode.
          */
-        private static Request checkUnchanged(ConfigTree center, ConfigKey key) {
-            ZNode history = center.tree().node(key.historyPath());
+        private static Request checkUnchanged(ConfigTree config, ConfigKey key) {
+            ZNode history = config.tree().node(key.historyPath());
             if (history != null) {
                 return new Request.Check(key.historyPath(), history.stat().version());
             }
-            ZNode node = center.tree().node(key.path());
+            ZNode node = config.tree().node(key.path());
             return new Request.Check(key.path(), node == null ? 0 : node.stat().version());
         }
     }

@@ -57,7 +57,7 @@ public record Provenance(
             record.put(
                     "actor",
                     new JsonObject()
-                            .put("who", actor.who())
+                            .put("who", actor.principal())
                             .put("port", actor.entryPoint())
                             .put("address", actor.address())
                             .put("channel", actor.origin().channel())

@@ -46,12 +46,12 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     }
 
     /** Plans the edits as one release. */
-    static List<Request> requests(ConfigTree center, List<KeyWrite> edits, Provenance by) {
+    static List<Request> requests(ConfigTree config, List<KeyWrite> edits, Provenance by) {
         int noteBytes = by.noteBytes();
         List<KeyConflict> conflicts = new ArrayList<>(0);
         long bytes = 0;
         for (KeyWrite edit : edits) {
-            ConfigKeyEntry present = center.get(edit.key());
+            ConfigKeyEntry present = config.get(edit.key());
             if (!edit.condition().holds(present)) {
                 int version = present == null ? 0 : present.newest().version();
                 conflicts.add(new KeyConflict(edit.key().key(), version));
@@ -67,12 +67,12 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                             + " bytes including history, which exceeds the limit of " + BYTES_MAX
                             + " bytes; split it into several releases");
         }
-        return KeyWrite.requests(center, edits);
+        return KeyWrite.requests(config, edits);
     }
 
     /** Returns an unconditional edit that sets the value, or null if the key already has it. */
-    private static @Nullable KeyWrite edit(ConfigTree center, ConfigKey key, byte @Nullable [] value) {
-        ConfigKeyEntry present = center.get(key);
+    private static @Nullable KeyWrite edit(ConfigTree config, ConfigKey key, byte @Nullable [] value) {
+        ConfigKeyEntry present = config.get(key);
         if (present == null) {
             return value == null ? null : new KeyWrite(key, value, WriteCondition.ABSENT);
         }
@@ -97,7 +97,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
+        public Collection<String> keys(ConfigTree config) {
             return KeyWrite.names(edits);
         }
 
@@ -112,8 +112,8 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
-            return new WritePlan(requests(center, edits, by));
+        public WritePlan plan(ConfigTree config, Provenance by) {
+            return new WritePlan(requests(config, edits, by));
         }
     }
 
@@ -130,17 +130,17 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            Release undone = ReleaseStore.of(center.tree(), namespace).get(release);
+        public Collection<String> keys(ConfigTree config) {
+            Release undone = ReleaseStore.of(config.tree(), namespace).get(release);
             return undone == null
                     ? List.of()
                     : undone.items().stream().map(Release.Item::key).toList();
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
+        public WritePlan plan(ConfigTree config, Provenance by) {
             splitter.reset();
-            Release undone = PointInTimeView.find(ReleaseStore.of(center.tree(), namespace), namespace, release);
+            Release undone = PointInTimeView.find(ReleaseStore.of(config.tree(), namespace), namespace, release);
             if (undone.unnamed() > 0) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.HISTORY_GONE,
@@ -152,13 +152,13 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             List<KeyWrite> edits = new ArrayList<>();
             for (Release.Item item : undone.items()) {
                 ConfigKey key = new ConfigKey(namespace, item.key());
-                int version = center.version(key);
-                KeyWrite edit = edit(center, key, before(center, undone, key, item));
-                boolean changedSince = version != item.version() || undone.revision(center, key, version) == null;
+                int version = config.version(key);
+                KeyWrite edit = edit(config, key, before(config, undone, key, item));
+                boolean changedSince = version != item.version() || undone.revision(config, key, version) == null;
                 boolean alreadyUndone = edit == null && splitter.isEnabled();
-                boolean accepted = force || seen.getOrDefault(item.key(), -1) == center.liveVersion(key);
+                boolean accepted = force || seen.getOrDefault(item.key(), -1) == config.liveVersion(key);
                 if (changedSince && !accepted && !alreadyUndone) {
-                    conflicts.add(new KeyConflict(item.key(), center.has(key) ? version : 0));
+                    conflicts.add(new KeyConflict(item.key(), config.has(key) ? version : 0));
                 }
                 if (edit != null) {
                     splitter.offer(edits, edit, by.noteBytes());
@@ -169,11 +169,11 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                         conflicts, "To discard those updates too, force the rollback of release " + release);
             }
             ReleaseMetadata mark = ReleaseMetadata.rollback(release, ReleaseMetadata.ANY);
-            return new WritePlan(requests(center, edits, by), mark);
+            return new WritePlan(requests(config, edits, by), mark);
         }
 
-        private static byte @Nullable [] before(ConfigTree center, Release undone, ConfigKey key, Release.Item item) {
-            KeyChange stored = undone.revision(center, key, item.before());
+        private static byte @Nullable [] before(ConfigTree config, Release undone, ConfigKey key, Release.Item item) {
+            KeyChange stored = undone.revision(config, key, item.before());
             if (stored == null && item.before() > 0) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.HISTORY_GONE,
@@ -206,19 +206,19 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public Collection<String> keys(ConfigTree center) {
-            return KeyWrite.names(differences(center, seen.keySet()));
+        public Collection<String> keys(ConfigTree config) {
+            return KeyWrite.names(differences(config, seen.keySet()));
         }
 
         /** A list of keys restores the whole namespace if it omits none that differs, which is what the admin UI sends. */
         @Override
-        public @Nullable NamespaceReset reset(ConfigTree center) {
-            return seen.isEmpty() || (writesAll && listsAllDifferences(center)) ? NamespaceReset.RESTORED : null;
+        public @Nullable NamespaceReset reset(ConfigTree config) {
+            return seen.isEmpty() || (writesAll && listsAllDifferences(config)) ? NamespaceReset.RESTORED : null;
         }
 
-        private boolean listsAllDifferences(ConfigTree center) {
+        private boolean listsAllDifferences(ConfigTree config) {
             try {
-                return seen.keySet().containsAll(KeyWrite.names(differences(center, Set.of())));
+                return seen.keySet().containsAll(KeyWrite.names(differences(config, Set.of())));
             } catch (ConfigWriteException e) {
                 if (e.reason() != ConfigFailureReason.HISTORY_GONE) {
                     throw e;
@@ -228,18 +228,18 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         /** @param among the keys to compare, or empty for all */
-        private List<KeyWrite> differences(ConfigTree center, Set<String> among) {
-            PointInTimeView past = PointInTimeView.of(center, namespace, moment);
+        private List<KeyWrite> differences(ConfigTree config, Set<String> among) {
+            PointInTimeView past = PointInTimeView.of(config, namespace, moment);
             Set<String> keys = new TreeSet<>(among);
             if (among.isEmpty()) {
                 keys.addAll(past.keys());
-                keys.addAll(KeyIndex.all(center, namespace));
+                keys.addAll(KeyIndex.all(config, namespace));
             }
             List<KeyWrite> differences = new ArrayList<>();
             for (String name : keys) {
                 ConfigKey key = new ConfigKey(namespace, name);
                 ConfigKeyEntry then = past.get(key);
-                KeyWrite edit = edit(center, key, then == null ? null : then.value());
+                KeyWrite edit = edit(config, key, then == null ? null : then.value());
                 if (edit != null) {
                     differences.add(edit);
                 }
@@ -248,14 +248,14 @@ public sealed interface ReleaseWrite extends ConfigWrite {
         }
 
         @Override
-        public WritePlan plan(ConfigTree center, Provenance by) {
+        public WritePlan plan(ConfigTree config, Provenance by) {
             splitter.reset();
             List<KeyWrite> edits = new ArrayList<>();
             int noteBytes = by.noteBytes();
-            differences(center, seen.keySet()).forEach(edit -> splitter.offer(edits, edit, noteBytes));
+            differences(config, seen.keySet()).forEach(edit -> splitter.offer(edits, edit, noteBytes));
             List<KeyConflict> conflicts = new ArrayList<>(0);
             new TreeMap<>(seen).forEach((name, version) -> {
-                int live = center.liveVersion(new ConfigKey(namespace, name));
+                int live = config.liveVersion(new ConfigKey(namespace, name));
                 if (version != live) {
                     conflicts.add(new KeyConflict(name, live));
                 }
@@ -265,12 +265,12 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             }
             // When restoring all keys, none may have changed since this tree, including those that the plan does not
             // touch.
-            int latest = seen.isEmpty() ? ReleaseStore.newest(center.tree(), namespace) : ReleaseMetadata.ANY;
+            int latest = seen.isEmpty() ? ReleaseStore.newest(config.tree(), namespace) : ReleaseMetadata.ANY;
             int restores = moment instanceof PointInTime.AtRelease at && seen.isEmpty() && splitter.isComplete()
                     ? at.number()
                     : 0;
             ReleaseMetadata mark = ReleaseMetadata.rollback(restores, latest);
-            return new WritePlan(requests(center, edits, by), mark);
+            return new WritePlan(requests(config, edits, by), mark);
         }
     }
 }

@@ -157,21 +157,21 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         AuthenticatedCaller caller = request.caller();
         Future<@Nullable String> hash = password == null
                 ? Future.succeededFuture()
-                : loop.passwords().hashPassword(password).map(made -> made);
+                : loop.passwords().hashPassword(password).map(hashed -> hashed);
         boolean withTokens = request.isTrue(WITH_TOKENS);
         int seen = BodyFields.expectedVersion(body);
         AccessPolicy earlier = loop.policy(loop.latest());
-        request.respond(hash.compose(made -> loop.changeAccess(request, change -> {
+        request.respond(hash.compose(hashed -> loop.changeAccess(request, change -> {
                     change.requireUserVersion(name, seen);
                     User before = change.policy().user(name);
                     User there = before == null ? new User(name, null, null, List.of(), false) : before;
                     User now = there.with(
                             roles != null ? roles : there.roles(), disabled != null ? disabled : there.disabled());
                     PrivilegeEscalationGuard.requireGrantable(caller, change.policy(), now.roles());
-                    requireNotOidcUser(there, made != null || !now.roles().equals(there.roles()));
-                    change.put(made == null ? now : now.withPassword(made, secret));
+                    requireNotOidcUser(there, hashed != null || !now.roles().equals(there.roles()));
+                    change.put(hashed == null ? now : now.withPassword(hashed, secret));
                     if (samePerson != null) {
-                        change.linkUsers(name, samePerson, caller.who());
+                        change.linkUsers(name, samePerson, caller.identity());
                     }
                     if (withTokens) {
                         change.removeTokensOf(name);
@@ -247,7 +247,7 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         loop.read(request, tree -> {
             AccessPolicy policy = loop.policy(tree);
             JsonArray roles = ApiJson.array(
-                    policy.roles().stream().filter(role -> policy.canViewRole(caller.who(), role)),
+                    policy.roles().stream().filter(role -> policy.canViewRole(caller.identity(), role)),
                     role -> json(role, tree));
             return ApiResponse.ok(new JsonObject().put("roles", roles));
         });
@@ -300,19 +300,19 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         Action verb = BodyFields.parseOrReject(
                 () -> Permission.parse(required(request, "verb")).verb());
         Resource target = BodyFields.parseOrReject(() -> Resource.parse(verb, required(request, "target")));
-        String who = request.query("who");
+        String principal = request.query("who");
         AuthenticatedCaller caller = request.caller();
         loop.read(request, tree -> {
             AccessPolicy policy = loop.policy(tree);
-            Identity requested = caller.who();
-            if (who != null && !who.equals(requested.toString())) {
+            Identity requested = caller.identity();
+            if (principal != null && !principal.equals(requested.toString())) {
                 request.require(Action.ADMINISTER, Resource.ENSEMBLE);
-                requested = policy.user(who) != null ? Identity.user(who) : Identity.token(who);
+                requested = policy.user(principal) != null ? Identity.user(principal) : Identity.token(principal);
                 if (!policy.isValid(requested, loop.wallClockMs())) {
                     throw ProblemException.notFound(
-                            policy.user(who) != null
-                                    ? "user '" + who + "' is disabled"
-                                    : "'" + who + "' is neither a user nor the ID of a valid access token");
+                            policy.user(principal) != null
+                                    ? "user '" + principal + "' is disabled"
+                                    : "'" + principal + "' is neither a user nor the ID of a valid access token");
                 }
             }
             AccessDecision decision = policy.decide(requested, verb, target);

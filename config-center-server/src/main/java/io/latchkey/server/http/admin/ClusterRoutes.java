@@ -110,22 +110,24 @@ public record ClusterRoutes(HttpLoopContext loop) {
 
     /** Returns the remaining capacity of this server's heap. */
     private JsonObject capacity(DataTree tree) {
-        ClusterCapacity room = loop.cluster().status().capacity();
+        ClusterCapacity capacity = loop.cluster().status().capacity();
         HttpUsage http = loop.dependencies().usage();
-        Map<String, Object> shares = new LinkedHashMap<>(room.budget().shares());
-        room.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
+        Map<String, Object> shares = new LinkedHashMap<>(capacity.budget().shares());
+        capacity.ledger().accounts().forEach(account -> shares.put(account.name(), account.limit()));
         return new JsonObject()
-                .put("heapBytes", room.budget().heapBytes())
+                .put("heapBytes", capacity.budget().heapBytes())
                 .put("dataBytes", tree.memoryBytes())
-                .put("dataBytesMax", room.bytesMax(loop.cluster().membership().of(tree)))
+                .put(
+                        "dataBytesMax",
+                        capacity.bytesMax(loop.cluster().membership().of(tree)))
                 .put("clients", loop.dependencies().clients().get().size())
-                .put("clientsMax", room.budget().clients())
+                .put("clientsMax", capacity.budget().clients())
                 .put("httpConnections", http.connections())
                 .put("httpConnectionsMax", loop.config().limits().connectionsMax())
                 .put("httpWaiting", http.waiting())
                 .put("httpWaitingMax", loop.config().limits().streamsMax())
-                .put("watchBytes", room.ledger().watches.used())
-                .put("watchBytesMax", room.ledger().watches.limit())
+                .put("watchBytes", capacity.ledger().watches.used())
+                .put("watchBytesMax", capacity.ledger().watches.limit())
                 .put("shares", new JsonObject(shares));
     }
 
@@ -201,7 +203,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
     }
 
     private static JsonObject json(LocatedPresence place) {
-        String user = place.present().who();
+        String user = place.present().editor();
         return new JsonObject()
                 .put("server", place.server())
                 .put("address", place.present().where())

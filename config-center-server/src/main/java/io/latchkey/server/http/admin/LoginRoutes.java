@@ -60,14 +60,14 @@ public final class LoginRoutes {
 
     private void me(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
-        JsonArray roles = ApiJson.array(caller.policy().rolesOf(caller.who()), Role::name);
+        JsonArray roles = ApiJson.array(caller.policy().rolesOf(caller.identity()), Role::name);
         boolean known = caller.isAuthenticated();
         request.respond(ApiResponse.ok(new JsonObject()
                 .put("signInRequired", !caller.policy().isOpen())
                 .put("provider", loop.dependencies().provider() != null)
                 .put("signedIn", known)
-                .put("name", known ? caller.who().toString() : null)
-                .put("kind", caller.who().kind().name())
+                .put("name", known ? caller.identity().toString() : null)
+                .put("kind", caller.identity().kind().name())
                 .put("roles", roles)));
     }
 
@@ -144,7 +144,7 @@ public final class LoginRoutes {
     /** Changes the password and ends everything established with the old one, except application tokens. */
     private void changePassword(ApiRequest request) {
         AuthenticatedCaller caller = request.caller();
-        if (caller.who().kind() != Identity.IdentityType.USER) {
+        if (caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("only a signed-in user can change a password");
         }
         JsonObject body = request.json(PASSWORD_FIELDS);
@@ -154,7 +154,7 @@ public final class LoginRoutes {
             throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
         loop.requireServing();
-        String name = caller.who().name();
+        String name = caller.identity().name();
         request.respond(credentials
                 .password(name, old, caller.address())
                 .recover(LoginRoutes::wrongOldPassword)

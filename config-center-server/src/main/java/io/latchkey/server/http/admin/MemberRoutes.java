@@ -119,7 +119,7 @@ public record MemberRoutes(HttpLoopContext loop) {
     }
 
     /** Responds once the change is complete, so that removed servers can then be shut down. */
-    private void change(ApiRequest request, UnaryOperator<QuorumConfig> wish) {
+    private void change(ApiRequest request, UnaryOperator<QuorumConfig> update) {
         loop.requireServing();
         DataTree tree = loop.view().tree();
         QuorumConfig now = loop.cluster().membership().of(tree);
@@ -127,7 +127,7 @@ public record MemberRoutes(HttpLoopContext loop) {
             throw inProgress();
         }
         expectVersion(request, tree);
-        QuorumConfig next = BodyFields.parseOrReject(() -> wish.apply(now));
+        QuorumConfig next = BodyFields.parseOrReject(() -> update.apply(now));
         Request reconfigure = new Request.Reconfigure(
                 QuorumFormat.encode(next), loop.cluster().membership().zxid(tree));
         Caller by = request.caller().caller();

@@ -84,7 +84,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
     }
 
     private JsonArray namespaces(
-            DataTree tree, AuthenticatedCaller caller, NamespaceQuota room, boolean purgesNamespaces) {
+            DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota, boolean purgesNamespaces) {
         JsonArray listed = new JsonArray();
         tree.namespaceUses().keySet().stream()
                 .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
@@ -97,7 +97,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     listed.add(new JsonObject()
                             .put("namespace", name)
                             .put("bytes", memory.total())
-                            .put("percentOfLimit", (long) (100 * room.usedFraction(tree, name)))
+                            .put("percentOfLimit", (long) (100 * quota.usedFraction(tree, name)))
                             .put("currentBytes", memory.current())
                             .put("oldVersionBytes", memory.oldVersions())
                             .put("deletedBytes", memory.deleted())

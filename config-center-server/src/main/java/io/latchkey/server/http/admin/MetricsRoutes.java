@@ -161,8 +161,8 @@ public final class MetricsRoutes {
             certificates.forEach((port, its) ->
                     certificatesSeries.add(Map.of("port", port), its.expires().getEpochSecond()));
         }
-        NamespaceQuota room = NamespaceQuota.of(cluster.dataBytesMax(tree));
-        writeNamespaces(text, tree, request.caller(), room);
+        NamespaceQuota quota = NamespaceQuota.of(cluster.dataBytesMax(tree));
+        writeNamespaces(text, tree, request.caller(), quota);
         new WebhookHealth(tree).write(text);
         writeAccounts(text, loop.dependencies().ledger().accounts());
         loop.locks()
@@ -194,7 +194,7 @@ public final class MetricsRoutes {
 
     /** Writes per-namespace metrics, limited to the largest namespaces if there are very many. */
     private static void writeNamespaces(
-            MetricsReport text, DataTree tree, AuthenticatedCaller caller, NamespaceQuota room) {
+            MetricsReport text, DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota) {
         SortedMap<String, NamespaceUse> uses = new TreeMap<>();
         tree.namespaceUses().entrySet().stream()
                 .filter(entry ->
@@ -213,7 +213,7 @@ public final class MetricsRoutes {
                 "Fraction of the default memory limit used by a namespace that has no explicit limit.");
         for (String name : uses.keySet()) {
             if (!NamespaceQuota.hasExplicitLimit(tree, name)) {
-                memorySeries.add(namespaceLabels(name), room.usedFraction(tree, name));
+                memorySeries.add(namespaceLabels(name), quota.usedFraction(tree, name));
             }
         }
     }
@@ -227,12 +227,12 @@ public final class MetricsRoutes {
     private EngineMeterBinder meters() {
         lock.lock();
         try {
-            EngineMeterBinder made = meters;
-            if (made == null) {
-                made = new EngineMeterBinder(loop.engine());
-                meters = made;
+            EngineMeterBinder created = meters;
+            if (created == null) {
+                created = new EngineMeterBinder(loop.engine());
+                meters = created;
             }
-            return made;
+            return created;
         } finally {
             lock.unlock();
         }

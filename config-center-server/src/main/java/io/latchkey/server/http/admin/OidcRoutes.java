@@ -139,7 +139,7 @@ public final class OidcRoutes {
                     .vertx()
                     .executeBlocking(() -> authenticate(request, provider), false)
                     .recover(refused -> deprovision(request, refused))
-                    .compose(who -> signIn(request, who, secret))
+                    .compose(user -> signIn(request, user, secret))
                     .map(done -> {
                         request.context().response().addCookie(cookie(request, "", 0));
                         request.context()
@@ -186,20 +186,20 @@ public final class OidcRoutes {
                 });
     }
 
-    private Future<?> signIn(ApiRequest request, OidcProvider.AuthenticatedUser who, String secret) {
-        String wanted = toUserName(who.name());
+    private Future<?> signIn(ApiRequest request, OidcProvider.AuthenticatedUser authenticated, String secret) {
+        String wanted = toUserName(authenticated.name());
         RequestAttribution by = request.caller().attribution();
-        ProviderAccount account = new ProviderAccount(who.issuer(), who.subject());
+        ProviderAccount account = new ProviderAccount(authenticated.issuer(), authenticated.subject());
         long today = TimeUnit.MILLISECONDS.toDays(loop.wallClockMs());
-        OidcUser person = new OidcUser(account, who.names(), today);
+        OidcUser person = new OidcUser(account, authenticated.names(), today);
         // Attribute the change to the provider, because the local user name may differ from the reported one.
         return loop.accessWriter()
-                .perform(by.withIdentity(who.issuer()), change -> {
+                .perform(by.withIdentity(authenticated.issuer()), change -> {
                     if (change.policy().isOpen()) {
                         throw AccessChangeException.conflict(
                                 "no user exists yet; an administrator must create the first user before SSO can be used");
                     }
-                    change.provisionOidcUser(person, wanted, who.roles());
+                    change.provisionOidcUser(person, wanted, authenticated.roles());
                 })
                 .map(tree ->
                         Objects.requireNonNull(loop.policy(tree).user(account)).name())

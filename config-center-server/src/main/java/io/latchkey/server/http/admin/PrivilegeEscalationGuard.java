@@ -19,12 +19,12 @@ public final class PrivilegeEscalationGuard {
     static void requireGrantable(AuthenticatedCaller caller, AccessPolicy policy, List<String> roles) {
         for (String name : roles) {
             Role role = policy.role(name);
-            if (role == null || !policy.canViewRole(caller.who(), role)) {
+            if (role == null || !policy.canViewRole(caller.identity(), role)) {
                 // Use one message for both cases, so that role names cannot be probed.
                 throw AccessChangeException.conflict(
                         "role '" + name + "' does not exist or you cannot grant it; available roles: "
                                 + policy.roles().stream()
-                                        .filter(other -> policy.canViewRole(caller.who(), other))
+                                        .filter(other -> policy.canViewRole(caller.identity(), other))
                                         .map(Role::name)
                                         .collect(Collectors.joining(", ")));
             }
@@ -36,7 +36,7 @@ public final class PrivilegeEscalationGuard {
         for (Permission rule : role.rules()) {
             if (!has(caller, policy, rule)) {
                 throw ProblemException.notAllowed("permission denied: role " + role.name() + " includes '" + rule
-                        + "', and " + caller.who() + " cannot grant a permission without holding it");
+                        + "', and " + caller.identity() + " cannot grant a permission without holding it");
             }
         }
     }
@@ -51,17 +51,18 @@ public final class PrivilegeEscalationGuard {
             if (!has(caller, policy, rule)) {
                 throw ProblemException.notAllowed("permission denied: " + reason
                         + ", so this operation requires all permissions of role " + Role.ADMIN + "; "
-                        + policy.decide(caller.who(), rule.verb(), rule.scope()).reason());
+                        + policy.decide(caller.identity(), rule.verb(), rule.scope())
+                                .reason());
             }
         }
     }
 
     private static boolean has(AuthenticatedCaller caller, AccessPolicy policy, Permission rule) {
-        if (caller.who().kind() == Identity.IdentityType.ANYBODY) {
+        if (caller.identity().kind() == Identity.IdentityType.ANYBODY) {
             return true; // The admin key creates the first user.
         }
         return rule.parts().stream()
-                .allMatch(part ->
-                        policy.decide(caller.who(), part.verb(), part.scope()).allowed());
+                .allMatch(part -> policy.decide(caller.identity(), part.verb(), part.scope())
+                        .allowed());
     }
 }

@@ -39,11 +39,11 @@ final class ServerList {
         ServerList list = new ServerList(config);
         ServerState state = status.state();
         config.ids().forEach(id -> list.put(id, "UNKNOWN", DOWN, null));
-        statuses.forEach((id, said) -> list.put(
+        statuses.forEach((id, serverStatus) -> list.put(
                 id,
-                said.role().name(),
-                said.serving() ? UP : SYNCHRONIZING,
-                said.diskHangs() ? null : said.committedZxid()));
+                serverStatus.role().name(),
+                serverStatus.serving() ? UP : SYNCHRONIZING,
+                serverStatus.diskHangs() ? null : serverStatus.committedZxid()));
         for (LearnerStatus learner : status.learners()) {
             if (!learner.linked() && config.member(learner.serverId()) == null) {
                 continue; // This server has left the cluster.
@@ -56,7 +56,8 @@ final class ServerList {
                 state.role().name(),
                 state.serving() ? UP : SYNCHRONIZING,
                 status.disk().hangs() ? null : status.lastZxid());
-        statuses.forEach((id, said) -> list.addDiskStatus(id, said.readOnly(), said.diskHangs()));
+        statuses.forEach(
+                (id, serverStatus) -> list.addDiskStatus(id, serverStatus.readOnly(), serverStatus.diskHangs()));
         list.addDiskStatus(state.serverId(), status.disk().low(), status.disk().hangs());
         Map<Integer, ReplicationLag> lags = cluster.lags(status);
         if (lags != null) {

@@ -193,7 +193,7 @@ public final class TimelineRoutes {
         int limit = request.query("limit", AUDIT, 1, AUDIT_MAX);
         long sinceMs = request.query("since", 0L, A_TIME);
         long untilMs = request.query("until", Long.MAX_VALUE, A_TIME);
-        String who = request.query("who");
+        String principal = request.query("who");
         String action = request.query("action");
         String target = request.query("target");
         String key = request.query(ApiRequest.KEY);
@@ -203,9 +203,9 @@ public final class TimelineRoutes {
                             tree,
                             record -> record.timeMs() >= sinceMs
                                     && record.timeMs() <= untilMs
-                                    && (who == null
-                                            || Identity.canonicalId(record.who())
-                                                    .equals(Identity.canonicalId(who)))
+                                    && (principal == null
+                                            || Identity.canonicalId(record.principal())
+                                                    .equals(Identity.canonicalId(principal)))
                                     && (action == null || record.action().equals(action))
                                     && (target == null || record.isAbout(target))
                                     && (key == null || record.concernsKey(key))

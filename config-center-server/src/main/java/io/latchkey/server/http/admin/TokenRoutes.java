@@ -77,7 +77,7 @@ public record TokenRoutes(HttpLoopContext loop) {
             JsonArray tokens = new JsonArray();
             policy.tokens().stream()
                     .filter(token -> isAdministrator(caller)
-                            || token.madeBy().equals(caller.who().toString()))
+                            || token.madeBy().equals(caller.identity().toString()))
                     .map(token -> new ListedToken(
                             token, loop.config().tokenLives().effectiveExpiryMs(token, policy), census.of(token)))
                     .filter(found -> all
@@ -120,7 +120,7 @@ public record TokenRoutes(HttpLoopContext loop) {
         }
         AuthenticatedCaller caller = request.caller();
         boolean personal = BodyFields.isTrue(body, "personal");
-        if (personal && caller.who().kind() != Identity.IdentityType.USER) {
+        if (personal && caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.conflict("a personal access token can be created only by a signed-in user");
         }
         DerivedToken derived = kinds.stream()
@@ -133,7 +133,7 @@ public record TokenRoutes(HttpLoopContext loop) {
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
         TokenLifetimePolicy lives = loop.config().tokenLives();
         RequestedLifetime life = RequestedLifetime.fromRequest(body, lives, personal);
-        if (caller.who().kind() == Identity.IdentityType.ANYBODY) {
+        if (caller.identity().kind() == Identity.IdentityType.ANYBODY) {
             throw ProblemException.conflict(
                     "access tokens require at least one user; run 'latchkey users add NAME --role admin' first");
         }
@@ -146,10 +146,10 @@ public record TokenRoutes(HttpLoopContext loop) {
                     change.put(new Token(
                             text.id(),
                             name,
-                            personal ? caller.who().name() : "",
+                            personal ? caller.identity().name() : "",
                             derived == null ? TokenFormat.hash(text.text()) : derived.kind(),
                             roles,
-                            caller.who().toString(),
+                            caller.identity().toString(),
                             source,
                             nowMs,
                             life.untilMs(change.policy(), lives, source, nowMs),
@@ -157,12 +157,12 @@ public record TokenRoutes(HttpLoopContext loop) {
                 })
                 .map(tree -> {
                     AccessPolicy policy = loop.policy(tree);
-                    Token made = Objects.requireNonNull(policy.token(text.id()));
+                    Token created = Objects.requireNonNull(policy.token(text.id()));
                     return new ApiResponse(
                             201,
                             Map.of(),
-                            json(made, lives.effectiveExpiryMs(made, policy))
-                                    .put("limited", RequestedLifetime.isLimited(policy, made))
+                            json(created, lives.effectiveExpiryMs(created, policy))
+                                    .put("limited", RequestedLifetime.isLimited(policy, created))
                                     .put("token", derived == null ? text.text() : derived.secret(text.id())));
                 }));
     }
@@ -172,7 +172,7 @@ public record TokenRoutes(HttpLoopContext loop) {
      * were created with a personal token.
      */
     private static String source(AuthenticatedCaller caller, boolean personal) {
-        boolean ends = personal || caller.who().kind() == Identity.IdentityType.TOKEN;
+        boolean ends = personal || caller.identity().kind() == Identity.IdentityType.TOKEN;
         return ends && caller.authentication().credentialType() == Authentication.CredentialType.TOKEN
                 ? caller.authentication().detail()
                 : "";
@@ -182,11 +182,11 @@ public record TokenRoutes(HttpLoopContext loop) {
         String id = request.pathParam("token");
         AuthenticatedCaller caller = request.caller();
         request.respond(loop.changeAccess(request, change -> {
-                    boolean own = caller.who().equals(Identity.token(id))
+                    boolean own = caller.identity().equals(Identity.token(id))
                             || change.policy().tokens().stream()
                                     .anyMatch(token -> token.id().equals(id)
                                             && token.madeBy()
-                                                    .equals(caller.who().toString()));
+                                                    .equals(caller.identity().toString()));
                     if (!own && !isAdministrator(caller)) {
                         throw AccessChangeException.conflict(
                                 "an access token can be revoked only by its holder, its creator or an administrator");
@@ -253,9 +253,9 @@ public record TokenRoutes(HttpLoopContext loop) {
         }
 
         /** Returns whether the token's lifetime was capped by its parent's expiry. */
-        static boolean isLimited(AccessPolicy policy, Token made) {
-            Token own = expiringParent(policy, made.source());
-            return own != null && own.expiresMs() == made.expiresMs();
+        static boolean isLimited(AccessPolicy policy, Token created) {
+            Token own = expiringParent(policy, created.source());
+            return own != null && own.expiresMs() == created.expiresMs();
         }
 
         /** Returns the parent token, or null if it does not expire. */

@@ -113,7 +113,7 @@ public record TreeRoutes(HttpLoopContext loop) {
     private void get(ApiRequest request) {
         String path = path(request);
         AuthenticatedCaller caller = request.caller();
-        ReadScope scope = caller.policy().httpReadScope(caller.who());
+        ReadScope scope = caller.policy().httpReadScope(caller.identity());
         if (scope.of(path) == Visibility.NOTHING) {
             loop.reader(loop.latest(), caller).recordDenial(Resource.path(path));
             request.require(Action.READ, Resource.path(path)); // Throws an error that names the missing permission.
@@ -253,9 +253,12 @@ public record TreeRoutes(HttpLoopContext loop) {
 
     /** An untrusted caller with the visitor's identity, so that ACLs apply and system znodes stay protected. */
     static Caller asClientCaller(AuthenticatedCaller caller) {
-        Caller nobody = new Caller(List.of(new Id("ip", caller.address())), false);
+        Caller anonymous = new Caller(List.of(new Id("ip", caller.address())), false);
         return caller.attribution()
-                .addOrigin(caller.isAuthenticated() ? ClientPortAuthorizer.withIdentity(nobody, caller.who()) : nobody);
+                .addOrigin(
+                        caller.isAuthenticated()
+                                ? ClientPortAuthorizer.withIdentity(anonymous, caller.identity())
+                                : anonymous);
     }
 
     private void submit(ApiRequest request, String path, Request change, ApiResponse done) {
@@ -316,7 +319,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         }
         loop.requireServing();
         ReadScope scope =
-                request.caller().policy().httpReadScope(request.caller().who());
+                request.caller().policy().httpReadScope(request.caller().identity());
         ZNode node = loop.view().tree().node(from);
         ConfigReader reader = loop.reader(loop.view().tree(), request.caller());
         if (scope.of(from) != Visibility.ALL) {

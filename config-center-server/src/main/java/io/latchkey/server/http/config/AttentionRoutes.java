@@ -53,7 +53,7 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                     loop
                             .dependencies()
                             .deliveries()
-                            .namespaces((who, ack) -> !ack.refused().isEmpty())
+                            .namespaces((subscriber, ack) -> !ack.refused().isEmpty())
                             .stream()
                             .filter(wanted)
                             .flatMap(name -> rejected(config, caller, name));
@@ -82,7 +82,7 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                         && caller.canReadKey(namespace, each.key())) {
                     instances
                             .computeIfAbsent(each.key(), key -> new HashSet<>())
-                            .add(client.known().who().instance());
+                            .add(client.known().subscriber().instance());
                 }
             }
         }

@@ -216,14 +216,14 @@ public record ConfigRoutes(HttpLoopContext loop) {
         int limit = request.query("limit", PAGE_KEYS, 1, PAGE_KEYS_MAX);
         String after = Objects.requireNonNullElse(request.query("after"), "");
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
-            ZNode node = center.namespaceNode(namespace);
+            ConfigTree config = new ConfigTree(tree);
+            ZNode node = config.namespaceNode(namespace);
             if (node == null) {
                 throw namespaceNotFound(namespace);
             }
             KeyIndex.Page page = page(request.caller(), namespace, node, after, limit);
             JsonArray keys = new JsonArray();
-            page.keys().forEach(key -> keys.add(summary(center, new ConfigKey(namespace, key))));
+            page.keys().forEach(key -> keys.add(summary(config, new ConfigKey(namespace, key))));
             JsonObject json = new JsonObject().put("keys", keys);
             return ApiResponse.ok(
                     page.more() ? json.put("next", page.keys().get(page.keys().size() - 1)) : json);
@@ -235,9 +235,9 @@ public record ConfigRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         int limit = request.query("limit", PAGE_KEYS, 1, DELETED_KEYS_MAX);
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
-            List<KeyChange> deleted = center.deleted(namespace);
-            if (deleted.isEmpty() && !center.hasNamespace(namespace)) {
+            ConfigTree config = new ConfigTree(tree);
+            List<KeyChange> deleted = config.deleted(namespace);
+            if (deleted.isEmpty() && !config.hasNamespace(namespace)) {
                 throw namespaceNotFound(namespace);
             }
             JsonArray keys = ApiJson.array(
@@ -272,13 +272,13 @@ public record ConfigRoutes(HttpLoopContext loop) {
         return new KeyIndex.Page(keys, false);
     }
 
-    private static JsonObject summary(ConfigTree center, ConfigKey key) {
-        JsonObject json = new JsonObject().put("key", key.key()).put("version", center.version(key));
-        Revision newest = center.newest(key);
+    private static JsonObject summary(ConfigTree config, ConfigKey key) {
+        JsonObject json = new JsonObject().put("key", key.key()).put("version", config.version(key));
+        Revision newest = config.newest(key);
         if (newest != null) {
             json.put("author", newest.author()).put("comment", newest.comment());
         }
-        ZNode node = center.tree().node(key.path());
+        ZNode node = config.tree().node(key.path());
         return node == null
                 ? json
                 : json.put("bytes", node.stat().dataLength())
@@ -291,12 +291,12 @@ public record ConfigRoutes(HttpLoopContext loop) {
         boolean raw = request.wantsRawValue(RAW);
         PointInTime moment = PointInTimeRoutes.pointInTime(loop, request);
         Function<DataTree, ApiResponse> read = tree -> {
-            ConfigTree center = new ConfigTree(tree);
+            ConfigTree config = new ConfigTree(tree);
             ConfigReader reader = loop.reader(tree, request.caller());
-            ConfigKeyEntry entry = moment == null ? center.get(key) : historical(reader, center, key, moment);
+            ConfigKeyEntry entry = moment == null ? config.get(key) : historical(reader, config, key, moment);
             if (entry == null) {
                 throw (moment == null
-                        ? keyNotFound(center, key)
+                        ? keyNotFound(config, key)
                         : ProblemException.notFound("key '" + key.key() + "' did not exist in namespace '"
                                 + key.namespace() + "' at that time"));
             }
@@ -307,7 +307,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
                     ? ApiResponse.notModified(tag)
                     : raw
                             ? ApiResponse.value(tag, value)
-                            : ApiResponse.entry(tag, json(request, center, ApiJson.entry(entry, value), moment));
+                            : ApiResponse.entry(tag, json(request, config, ApiJson.entry(entry, value), moment));
         };
         if (moment == null) {
             loop.read(request, read);
@@ -317,18 +317,18 @@ public record ConfigRoutes(HttpLoopContext loop) {
     }
 
     private static JsonObject json(
-            ApiRequest request, ConfigTree center, JsonObject json, @Nullable PointInTime moment) {
+            ApiRequest request, ConfigTree config, JsonObject json, @Nullable PointInTime moment) {
         if (moment != null) {
-            new GrayHistoryJson(center.tree(), request.namespace(), request.caller())
-                    .addActiveAt(PointInTimeView.of(center, request.namespace(), moment), json);
+            new GrayHistoryJson(config.tree(), request.namespace(), request.caller())
+                    .addActiveAt(PointInTimeView.of(config, request.namespace(), moment), json);
         }
         return json;
     }
 
     private static @Nullable ConfigKeyEntry historical(
-            ConfigReader reader, ConfigTree center, ConfigKey key, PointInTime moment) {
+            ConfigReader reader, ConfigTree config, ConfigKey key, PointInTime moment) {
         try {
-            return PointInTimeView.of(center, key.namespace(), moment).get(key);
+            return PointInTimeView.of(config, key.namespace(), moment).get(key);
         } catch (ConfigWriteException e) {
             throw reader.diagnostics(key.namespace(), List.of()).render(e);
         }
@@ -359,8 +359,8 @@ public record ConfigRoutes(HttpLoopContext loop) {
                         request, write, done -> ApiResponse.ok(ApiJson.change(key, newest(done.after(), key))));
     }
 
-    private static Revision newest(ConfigTree center, ConfigKey key) {
-        Revision newest = center.newest(key);
+    private static Revision newest(ConfigTree config, ConfigKey key) {
+        Revision newest = config.newest(key);
         if (newest == null) {
             throw new IllegalStateException(
                     "a write to " + key + " created no version: the history rule is not installed in the engine");
@@ -372,18 +372,18 @@ public record ConfigRoutes(HttpLoopContext loop) {
         ConfigKey key = request.key();
         int version = request.query(VERSION, 0, 1, Integer.MAX_VALUE);
         loop.read(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
+            ConfigTree config = new ConfigTree(tree);
             return ApiResponse.ok(
                     version == 0
-                            ? revisions(center, key)
-                            : revision(loop.reader(tree, request.caller()), center, key, version));
+                            ? revisions(config, key)
+                            : revision(loop.reader(tree, request.caller()), config, key, version));
         });
     }
 
-    private static JsonObject revisions(ConfigTree center, ConfigKey key) {
-        List<Revision> revisions = center.history(key);
-        if (revisions.isEmpty() && center.get(key) == null) {
-            throw keyNotFound(center, key);
+    private static JsonObject revisions(ConfigTree config, ConfigKey key) {
+        List<Revision> revisions = config.history(key);
+        if (revisions.isEmpty() && config.get(key) == null) {
+            throw keyNotFound(config, key);
         }
         return new JsonObject()
                 .put("namespace", key.namespace())
@@ -391,8 +391,8 @@ public record ConfigRoutes(HttpLoopContext loop) {
                 .put("revisions", ApiJson.array(revisions, revision -> ApiJson.revision(revision)));
     }
 
-    private static JsonObject revision(ConfigReader reader, ConfigTree center, ConfigKey key, int version) {
-        KeyChange stored = center.revision(key, version);
+    private static JsonObject revision(ConfigReader reader, ConfigTree config, ConfigKey key, int version) {
+        KeyChange stored = config.revision(key, version);
         if (stored == null) {
             throw ProblemException.notFound("version " + version + " of key '" + key.key()
                     + "' does not exist or is no longer retained; see the key's history for the available versions");
@@ -416,23 +416,23 @@ public record ConfigRoutes(HttpLoopContext loop) {
 
     /** @throws ProblemException if there is no such namespace */
     static ConfigTree requireNamespace(DataTree tree, String namespace) {
-        ConfigTree center = new ConfigTree(tree);
-        if (!center.hasNamespace(namespace)) {
+        ConfigTree config = new ConfigTree(tree);
+        if (!config.hasNamespace(namespace)) {
             throw namespaceNotFound(namespace);
         }
-        return center;
+        return config;
     }
 
     static ProblemException namespaceNotFound(String namespace) {
         return ProblemException.notFound("namespace '" + namespace + "' not found; publishing a key creates it");
     }
 
-    private static ProblemException keyNotFound(ConfigTree center, ConfigKey key) {
-        if (!center.hasNamespace(key.namespace())) {
+    private static ProblemException keyNotFound(ConfigTree config, ConfigKey key) {
+        if (!config.hasNamespace(key.namespace())) {
             return namespaceNotFound(key.namespace());
         }
-        Revision newest = center.newest(key);
-        String before = newest == null || newest.hasValue() || center.revision(key, newest.version() - 1) == null
+        Revision newest = config.newest(key);
+        String before = newest == null || newest.hasValue() || config.revision(key, newest.version() - 1) == null
                 ? ""
                 : "; it was deleted in version " + newest.version() + ", and a rollback to version "
                         + (newest.version() - 1) + " restores it";

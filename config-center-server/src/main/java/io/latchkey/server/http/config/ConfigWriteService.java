@@ -114,7 +114,7 @@ public record ConfigWriteService(HttpLoopContext loop) {
             request.require(Action.ADMINISTER, Resource.namespace(request.namespace())); // A reason would not help.
             throw ProblemException.badRequest("an override requires a reason in \"comment\" (CLI: -m)");
         }
-        return by.with(Approval.override(by.actor().who()));
+        return by.with(Approval.override(by.actor().principal()));
     }
 
     static Provenance provenance(ApiRequest request, Note note) {

@@ -50,8 +50,8 @@ record DeliveryQuery(
     }
 
     @Override
-    public @Nullable LastChange lastFor(ConfigSubscriber who) {
-        return last.apply(who);
+    public @Nullable LastChange lastFor(ConfigSubscriber subscriber) {
+        return last.apply(subscriber);
     }
 
     @Override
@@ -61,18 +61,18 @@ record DeliveryQuery(
     }
 
     @Override
-    public Map<String, Integer> gray(ConfigSubscriber who) {
-        return grayValues.of(who);
+    public Map<String, Integer> gray(ConfigSubscriber subscriber) {
+        return grayValues.of(subscriber);
     }
 
     /** Earlier releases report only their clients' acknowledgments of published changes. */
     @Override
     public long grayZxid(SubscriberEntry known) {
-        if (superseded.stream().anyMatch(release -> release.appliesTo(known.who()))) {
+        if (superseded.stream().anyMatch(release -> release.appliesTo(known.subscriber()))) {
             return Long.MAX_VALUE; // The leader is about to end the rollout, so the published value is pending.
         }
         ServerStatus server = servers.get(known.server());
-        boolean tells = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
-        return tells && known.who().isPush() ? grayZxid : 0;
+        boolean reportsStatus = known.server() == 0 || (server != null && server.dataBytesMax() > 0);
+        return reportsStatus && known.subscriber().isPush() ? grayZxid : 0;
     }
 }

@@ -104,12 +104,12 @@ public final class DeliveryRoutes {
         long wanted = request.query(ZXID, 0L, "a zxid from a write response");
         boolean olderCli = isOlderCli(request);
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
-            if (!center.hasNamespace(namespace)
+            ConfigTree config = new ConfigTree(tree);
+            if (!config.hasNamespace(namespace)
                     && deliveries.of(tree, namespace).isEmpty()) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
-            List<KeyChange> changed = changes.changedBy(center, namespace, wanted);
+            List<KeyChange> changed = changes.changedBy(config, namespace, wanted);
             if (changed.isEmpty() && wanted != 0) {
                 throw ProblemException.notFound("zxid " + wanted + " is not a change to namespace '" + namespace
                         + "', or all of its keys have been overwritten since");
@@ -118,7 +118,7 @@ public final class DeliveryRoutes {
                     .filter(change ->
                             request.caller().canReadKey(namespace, change.key().key()))
                     .toList();
-            JsonObject report = report(request.caller(), center, namespace, readable);
+            JsonObject report = report(request.caller(), config, namespace, readable);
             if (olderCli) {
                 String applied = name(DeliveryState.APPLIED);
                 report.put(applied, report.getInteger(applied) + report.getInteger(name(DeliveryState.UNCONFIRMED)));
@@ -154,23 +154,23 @@ public final class DeliveryRoutes {
                 loop,
                 config.tree(),
                 namespace,
-                who -> lastChange(releases, who),
+                subscriber -> lastChange(releases, subscriber),
                 key -> GrayOverlay.published(config, new ConfigKey(namespace, key)));
         return DeliveryReport.of(loop.dependencies().deliveries().of(config.tree(), namespace), requested);
     }
 
-    private static LastChange lastChange(ReleaseStore releases, ConfigSubscriber who) {
+    private static LastChange lastChange(ReleaseStore releases, ConfigSubscriber subscriber) {
         List<Release> last = releases.before(
                 releases.newest() + 1,
                 1,
-                release -> release.items().stream().anyMatch(item -> who.subscribesTo(item.key())));
+                release -> release.items().stream().anyMatch(item -> subscriber.subscribesTo(item.key())));
         return last.isEmpty()
                 ? LastChange.NONE
                 : new LastChange(last.get(0).zxid(), last.get(0).timeMs());
     }
 
     private JsonObject report(
-            AuthenticatedCaller caller, ConfigTree center, String namespace, List<KeyChange> changed) {
+            AuthenticatedCaller caller, ConfigTree config, String namespace, List<KeyChange> changed) {
         String known = revision(); // Read the revision before the table, so that no update is missed.
         Map<String, KeyChange> byKey = new HashMap<>();
         changed.forEach(change -> byKey.put(change.key().key(), change));
@@ -182,11 +182,11 @@ public final class DeliveryRoutes {
         long zxid = last.zxid();
         DeliveryQuery requested = DeliveryQuery.of(
                 loop,
-                center.tree(),
+                config.tree(),
                 namespace,
-                who -> byKey.keySet().stream().anyMatch(who::subscribesTo) ? last : null,
+                subscriber -> byKey.keySet().stream().anyMatch(subscriber::subscribesTo) ? last : null,
                 byKey::get);
-        DeliveryReport report = DeliveryReport.of(deliveries.of(center.tree(), namespace), requested);
+        DeliveryReport report = DeliveryReport.of(deliveries.of(config.tree(), namespace), requested);
         JsonArray keys = ApiJson.array(
                 changed,
                 change -> new JsonObject()
@@ -230,21 +230,22 @@ public final class DeliveryRoutes {
                 .toList();
         JsonArray clients = new JsonArray();
         report.clients().stream()
-                .filter(client -> caller.canReadAnyUnder(followed(client.known().who())))
+                .filter(client -> caller.canReadAnyUnder(followed(client.known().subscriber())))
                 .forEach(client -> clients.add(json(loop, caller, namespace, client, gray)
-                        .put("gray", grayReleaseNumbers(gray, client.known().who()))));
+                        .put("gray", grayReleaseNumbers(gray, client.known().subscriber()))));
         return clients;
     }
 
-    static Resource followed(ConfigSubscriber who) {
-        return who.prefix().isEmpty()
-                ? Resource.namespace(who.namespace())
-                : Resource.key(who.namespace(), who.prefix());
+    static Resource followed(ConfigSubscriber subscriber) {
+        return subscriber.prefix().isEmpty()
+                ? Resource.namespace(subscriber.namespace())
+                : Resource.key(subscriber.namespace(), subscriber.prefix());
     }
 
     /** Returns the gray releases that apply to at least one of the client's keys. */
-    private static JsonArray grayReleaseNumbers(List<GrayRelease> gray, ConfigSubscriber who) {
-        return ApiJson.array(gray.stream().filter(release -> release.appliesTo(who)), release -> release.number());
+    private static JsonArray grayReleaseNumbers(List<GrayRelease> gray, ConfigSubscriber subscriber) {
+        return ApiJson.array(
+                gray.stream().filter(release -> release.appliesTo(subscriber)), release -> release.number());
     }
 
     static String name(DeliveryState state) {
@@ -267,7 +268,7 @@ public final class DeliveryRoutes {
             String namespace,
             DeliveryReport.ClientStatus client,
             List<GrayRelease> gray) {
-        ConfigSubscriber who = client.known().who();
+        ConfigSubscriber subscriber = client.known().subscriber();
         DeliveryAck receipt = client.known().receipt();
         ConfigReader reader = loop.reader(loop.view().tree(), caller);
         JsonArray grayValues = new JsonArray();
@@ -281,16 +282,16 @@ public final class DeliveryRoutes {
             }
         });
         JsonObject labels = new JsonObject();
-        who.labels().forEach(labels::put);
+        subscriber.labels().forEach(labels::put);
         int server = client.known().server();
         return new JsonObject()
-                .put("application", who.application())
-                .put("instance", who.instance())
-                .put("identity", who.identity().name())
-                .put("address", who.address())
+                .put("application", subscriber.application())
+                .put("instance", subscriber.instance())
+                .put("identity", subscriber.identity().name())
+                .put("address", subscriber.address())
                 .put("server", server == 0 ? loop.view().state().serverId() : server)
                 .put("labels", labels)
-                .put("prefix", who.prefix())
+                .put("prefix", subscriber.prefix())
                 .put("state", name(client.state()))
                 .put("sinceMs", client.sinceMs())
                 .put(ZXID, ApiJson.zxid(receipt.zxid()))

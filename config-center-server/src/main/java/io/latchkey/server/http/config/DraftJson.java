@@ -90,7 +90,7 @@ final class DraftJson {
         boolean waiting = reviewed && draft.missingApprovals(caller.policy()) > 0;
         boolean current = config.liveVersion(draft.key()) == draft.base();
         if (reviewed
-                && caller.who().kind() == Identity.IdentityType.USER
+                && caller.identity().kind() == Identity.IdentityType.USER
                 && !DraftRoutes.isProgram(caller)
                 && !isCaller(draft.person())) {
             if (waiting && current && draft.approvers().stream().noneMatch(this::isCaller)) {

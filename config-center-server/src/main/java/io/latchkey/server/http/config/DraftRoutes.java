@@ -86,12 +86,12 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         String namespace = request.namespace();
         String wanted = request.query(REQUEST);
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
-            if (!center.hasNamespace(namespace)
+            ConfigTree config = new ConfigTree(tree);
+            if (!config.hasNamespace(namespace)
                     && new DraftStore(tree, namespace).all().isEmpty()) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
-            DraftJson json = new DraftJson(center, request.caller());
+            DraftJson json = new DraftJson(config, request.caller());
             ConfigReader reader = loop.reader(tree, request.caller());
             JsonArray drafts = ApiJson.array(
                     json.readable(namespace)
@@ -105,13 +105,13 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private void get(ApiRequest request) {
         ConfigKey key = request.key();
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
+            ConfigTree config = new ConfigTree(tree);
             Draft draft = new DraftStore(tree, key.namespace()).get(key);
             if (draft == null) {
                 throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
             JsonObject json =
-                    new DraftJson(center, request.caller()).detail(draft, loop.reader(tree, request.caller()));
+                    new DraftJson(config, request.caller()).detail(draft, loop.reader(tree, request.caller()));
             return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), json);
         });
     }
@@ -248,14 +248,15 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     }
 
     static String person(AuthenticatedCaller caller) {
-        return caller.policy().accountablePerson(caller.who());
+        return caller.policy().accountablePerson(caller.identity());
     }
 
     /** Returns whether the caller's credential may be shared rather than belong to one person. */
     static boolean isProgram(AuthenticatedCaller caller) {
-        Identity who = caller.who();
-        return who.kind() == Identity.IdentityType.TOKEN
-                || (who.kind() == Identity.IdentityType.USER && !caller.policy().isHuman(who.name()));
+        Identity identity = caller.identity();
+        return identity.kind() == Identity.IdentityType.TOKEN
+                || (identity.kind() == Identity.IdentityType.USER
+                        && !caller.policy().isHuman(identity.name()));
     }
 
     /** Returns the expected draft version from the headers. */
@@ -288,14 +289,14 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         String verb = declines ? "decline" : "approve";
         if (isProgram(caller)) {
             throw ProblemException.conflict(
-                    caller.who().kind() == Identity.IdentityType.TOKEN
+                    caller.identity().kind() == Identity.IdentityType.TOKEN
                             ? "an application token cannot " + verb
                                     + " drafts; sign in as a user, or use a personal access token"
-                            : "user '" + caller.who()
+                            : "user '" + caller.identity()
                                     + "' has no password, so it is a service account and cannot " + verb
                                     + " drafts; if it belongs to a person,"
                                     + " ask an administrator to set a password");
-        } else if (caller.who().kind() != Identity.IdentityType.USER) {
+        } else if (caller.identity().kind() != Identity.IdentityType.USER) {
             throw ProblemException.notAllowed("reviewing a draft requires a signed-in user");
         }
         loop.require(declines ? Feature.DRAFT_DECLINES : Feature.REVIEWS);

@@ -313,10 +313,10 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         /** Ends the stream with an error event if the caller has lost read permission. */
         @Override
         public void checkPermissions(DataTree tree, AccessPolicy policy) {
-            Identity who = caller.who();
+            Identity identity = caller.identity();
             caller = caller.with(policy);
-            if (!policy.allowsAnyUnder(who, Action.READ, Resource.namespace(namespace))) {
-                reject(ProblemException.notAllowed(policy.decide(who, Action.READ, Resource.namespace(namespace))
+            if (!policy.allowsAnyUnder(identity, Action.READ, Resource.namespace(namespace))) {
+                reject(ProblemException.notAllowed(policy.decide(identity, Action.READ, Resource.namespace(namespace))
                         .reason()));
             }
         }

@@ -94,7 +94,7 @@ public record GrayHistoryJson(DataTree tree, String namespace, AuthenticatedCall
     /** The comment with which the server ends the gray release of a rollout may name any of its keys. */
     private String comment(GrayEvent event) {
         GraySummary gray = event.gray();
-        boolean generated = gray.rollout() != 0 && event.author().equals(RequestAttribution.SERVER.who());
+        boolean generated = gray.rollout() != 0 && event.author().equals(RequestAttribution.SERVER.principal());
         return generated
                         && !caller.isAllowed(Action.READ, Resource.namespace(namespace))
                         && readableKeys(gray).size() < gray.keyCount()

@@ -97,7 +97,7 @@ public record GrayRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
+            ConfigTree config = new ConfigTree(tree);
             GrayRelease release = GrayReleaseStore.read(tree, namespace).stream()
                     .filter(one -> one.number() == number && mayReadSome(request.caller(), one))
                     .findFirst()
@@ -108,8 +108,8 @@ public record GrayRoutes(HttpLoopContext loop) {
                     release.items().stream().filter(item -> request.caller().canReadKey(item.key())),
                     item -> new JsonObject()
                             .put("key", item.key().key())
-                            .put("outdated", GrayReleaseStore.isOutdated(center, release, item))
-                            .put("before", published(reader, center.get(item.key())))
+                            .put("outdated", GrayReleaseStore.isOutdated(config, release, item))
+                            .put("before", published(reader, config.get(item.key())))
                             .put("after", ApiJson.value(reader.value(item))));
             return ApiResponse.ok(
                     versioned(tree, request.caller(), namespace, release).put("changes", values));
@@ -170,11 +170,11 @@ public record GrayRoutes(HttpLoopContext loop) {
                 loop,
                 loop.view().tree(),
                 namespace,
-                who -> items.keySet().stream().anyMatch(who::subscribesTo) ? last : null,
+                subscriber -> items.keySet().stream().anyMatch(subscriber::subscribesTo) ? last : null,
                 items::get);
         return DeliveryReport.of(
                 loop.dependencies().deliveries().of(loop.view().tree(), namespace).stream()
-                        .filter(known -> release.audience().matches(known.who(), release.number()))
+                        .filter(known -> release.audience().matches(known.subscriber(), release.number()))
                         .toList(),
                 requested);
     }
@@ -203,8 +203,8 @@ public record GrayRoutes(HttpLoopContext loop) {
             return;
         }
         new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> {
-            GrayRelease made = startedRelease(done, namespace);
-            return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.caller(), namespace, made));
+            GrayRelease created = startedRelease(done, namespace);
+            return new ApiResponse(201, Map.of(), versioned(done.after().tree(), request.caller(), namespace, created));
         });
     }
 
@@ -225,10 +225,10 @@ public record GrayRoutes(HttpLoopContext loop) {
     }
 
     /** Returns a draft's initial audience, in stored form. */
-    String initialAudience(JsonObject wish) {
-        BodyFields.checkFields(wish, OF_FIRST);
-        int priority = BodyFields.number(wish, PRIORITY, 0, PRIORITY_MAX, 0);
-        return audienceOf(wish).storedJson().put(PRIORITY, priority).encode();
+    String initialAudience(JsonObject body) {
+        BodyFields.checkFields(body, OF_FIRST);
+        int priority = BodyFields.number(body, PRIORITY, 0, PRIORITY_MAX, 0);
+        return audienceOf(body).storedJson().put(PRIORITY, priority).encode();
     }
 
     private GrayTargeting audienceOf(JsonObject body) {

@@ -26,28 +26,29 @@ public record InstanceRoutes(HttpLoopContext loop) {
         return List.of(Endpoint.read("/api/v1/instances", RequiredPermission.SIGNED_IN, this::list));
     }
 
-    private static boolean usesHttp(ConfigSubscriber who) {
-        return who.feed() == HttpSubscribers.FEED || !who.isPush();
+    private static boolean usesHttp(ConfigSubscriber subscriber) {
+        return subscriber.feed() == HttpSubscribers.FEED || !subscriber.isPush();
     }
 
     private void list(ApiRequest request) {
         DeliveryTable deliveries = loop.dependencies().deliveries();
         loop.readInBackground(request, tree -> {
             List<ConfigSubscriber> connected = new ArrayList<>();
-            for (String namespace : deliveries.namespaces((who, ack) -> usesHttp(who))) {
+            for (String namespace : deliveries.namespaces((subscriber, ack) -> usesHttp(subscriber))) {
                 for (SubscriberEntry entry : deliveries.of(tree, namespace)) {
                     if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
-                        connected.add(entry.who());
+                        connected.add(entry.subscriber());
                     }
                 }
             }
             Collection<List<ConfigSubscriber>> instances = connected.stream()
-                    .filter(who -> usesHttp(who) && request.caller().canReadAnyUnder(DeliveryRoutes.followed(who)))
+                    .filter(subscriber -> usesHttp(subscriber)
+                            && request.caller().canReadAnyUnder(DeliveryRoutes.followed(subscriber)))
                     .collect(Collectors.groupingBy(
-                            who -> List.of(
-                                    who.application(),
-                                    who.instance(),
-                                    who.identity().name()),
+                            subscriber -> List.of(
+                                    subscriber.application(),
+                                    subscriber.instance(),
+                                    subscriber.identity().name()),
                             LinkedHashMap::new,
                             Collectors.toList()))
                     .values();
@@ -68,8 +69,8 @@ public record InstanceRoutes(HttpLoopContext loop) {
                         "reads",
                         ApiJson.array(
                                 subscriptions.stream()
-                                        .map(who ->
-                                                who.namespace() + (who.prefix().isEmpty() ? "" : "/" + who.prefix()))
+                                        .map(subscriber -> subscriber.namespace()
+                                                + (subscriber.prefix().isEmpty() ? "" : "/" + subscriber.prefix()))
                                         .distinct(),
                                 each -> each));
     }

@@ -153,12 +153,12 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             Iterable<String> keys, List<String> unknown, Function<ConfigKey, ConfigKeyEntry> entry) {}
 
     private ValueSource currentValues(DataTree tree, String namespace) {
-        ConfigTree center = new ConfigTree(tree);
-        var node = center.namespaceNode(namespace);
+        ConfigTree config = new ConfigTree(tree);
+        var node = config.namespaceNode(namespace);
         if (node == null) {
             throw ConfigRoutes.namespaceNotFound(namespace);
         }
-        return new ValueSource(loop.keys().page(node, "", Integer.MAX_VALUE).keys(), List.of(), center::get);
+        return new ValueSource(loop.keys().page(node, "", Integer.MAX_VALUE).keys(), List.of(), config::get);
     }
 
     private ValueSource historicalValues(

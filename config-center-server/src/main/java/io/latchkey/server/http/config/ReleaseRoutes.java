@@ -65,12 +65,12 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
         int limit = request.query("limit", PAGE, 1, PAGE_MAX);
         int before = request.query("before", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
         loop.readInBackground(request, tree -> {
-            ConfigTree center = new ConfigTree(tree);
+            ConfigTree config = new ConfigTree(tree);
             ReleaseStore releases = ReleaseStore.of(tree, namespace);
-            if (releases.newest() == 0 && !center.hasNamespace(namespace)) {
+            if (releases.newest() == 0 && !config.hasNamespace(namespace)) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
-            ReleaseJson json = new ReleaseJson(center, namespace, request.caller());
+            ReleaseJson json = new ReleaseJson(config, namespace, request.caller());
             List<Release> page = releases.before(before, limit + 1, json::isVisible);
             JsonArray listed = ApiJson.array(page.stream().limit(limit), release -> json.summary(release));
             // Consecutive pages meet at the zxid of a release, so each event is on exactly one page.
@@ -119,10 +119,15 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
                                     BodyFields.isTrue(body, ReleaseBody.DRY_RUN));
                         },
                         false)
-                .compose(wish -> wish.dryRun()
-                        ? new ConfigWriteService(loop).dryRun(request, wish.by(), wish.write(), unreleased(namespace))
+                .compose(parsed -> parsed.dryRun()
+                        ? new ConfigWriteService(loop)
+                                .dryRun(request, parsed.by(), parsed.write(), unreleased(namespace))
                         : new ConfigWriteService(loop)
-                                .apply(request, wish.by(), wish.write(), done -> published(request, namespace, done))));
+                                .apply(
+                                        request,
+                                        parsed.by(),
+                                        parsed.write(),
+                                        done -> published(request, namespace, done))));
     }
 
     /** Applies the gray release rules or the plan of drafts. */
@@ -219,7 +224,7 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
     }
 
     /** The JSON form of releases, limited to the keys that the caller may read. */
-    private record ReleaseJson(ConfigTree center, String namespace, AuthenticatedCaller caller) {
+    private record ReleaseJson(ConfigTree config, String namespace, AuthenticatedCaller caller) {
         private static final int KEYS_IN_LIST = 20;
 
         /** Returns whether the caller may read any part of the release. */
@@ -276,7 +281,7 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
 
         /** {@code kept} is false if the value has been evicted from the history. */
         private JsonObject value(ConfigReader reader, Release release, Release.Item item, int version, boolean absent) {
-            KeyChange stored = release.revision(center, new ConfigKey(namespace, item.key()), version);
+            KeyChange stored = release.revision(config, new ConfigKey(namespace, item.key()), version);
             JsonObject json = new JsonObject().put("version", version).put("kept", absent || stored != null);
             return ApiJson.putBytes(json, "value", stored == null ? null : reader.value(stored));
         }

@@ -72,12 +72,12 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
     }
 
     /** Includes the version for conditional updates, and the namespace that imposes review if it is a different one. */
-    private static JsonObject json(ApiRequest request, ConfigTree center) {
+    private static JsonObject json(ApiRequest request, ConfigTree config) {
         String namespace = request.namespace();
-        JsonObject json = NamespaceSettings.of(center.tree(), namespace)
+        JsonObject json = NamespaceSettings.of(config.tree(), namespace)
                 .json()
-                .put(VERSION, center.writeCount(NamespaceSettings.path(namespace)));
-        String because = NamespaceSettings.reviewingNamespace(center.tree(), namespace);
+                .put(VERSION, config.writeCount(NamespaceSettings.path(namespace)));
+        String because = NamespaceSettings.reviewingNamespace(config.tree(), namespace);
         if (because == null || because.equals(namespace)) {
             return json;
         }
@@ -95,7 +95,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             throw ProblemException.badRequest("\"color\" must be empty or one of "
                     + String.join(", ", NamespaceSettings.COLORS.subList(1, NamespaceSettings.COLORS.size())));
         }
-        Boolean review = wish(body, "review");
+        Boolean review = optionalBoolean(body, "review");
         if (Boolean.TRUE.equals(review) && !request.caller().isAuthenticated()) {
             throw ProblemException.conflict(
                     "reviews require authentication to distinguish author and approver; create users and sign in first");
@@ -106,7 +106,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
                         .needed()) {
             loop.require(Feature.REVIEWS);
         }
-        Boolean auditReads = wish(body, "auditReads");
+        Boolean auditReads = optionalBoolean(body, "auditReads");
         NamespaceSettings settings = new NamespaceSettings(
                 description,
                 BodyFields.text(body, "color", ""),
@@ -127,7 +127,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
                 request.namespace(),
                 settings,
                 review,
-                wish(body, "reviewOverlays"),
+                optionalBoolean(body, "reviewOverlays"),
                 rollouts(request.namespace(), body),
                 BodyFields.expectedVersion(body),
                 program ? "" : DraftRoutes.person(request.caller()));
@@ -143,7 +143,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         }
         JsonObject plan = given == null ? null : plans.validateDefault((JsonObject) given);
         boolean replacesPlan = body.containsKey(RolloutSettings.PLAN);
-        Boolean required = wish(body, RolloutSettings.REQUIRED);
+        Boolean required = optionalBoolean(body, RolloutSettings.REQUIRED);
         UnaryOperator<RolloutSettings> update = now ->
                 new RolloutSettings(replacesPlan ? plan : now.plan(), required == null ? now.required() : required);
 
@@ -155,7 +155,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         return update;
     }
 
-    private static @Nullable Boolean wish(JsonObject body, String field) {
+    private static @Nullable Boolean optionalBoolean(JsonObject body, String field) {
         return body.getValue(field) == null ? null : BodyFields.isTrue(body, field);
     }
 
@@ -166,8 +166,8 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         loop.read(request, tree -> ApiResponse.ok(formats(ConfigRoutes.requireNamespace(tree, namespace), namespace)));
     }
 
-    private static JsonObject formats(ConfigTree center, String namespace) {
-        FormatSettings settings = FormatSettings.of(center.tree(), namespace);
+    private static JsonObject formats(ConfigTree config, String namespace) {
+        FormatSettings settings = FormatSettings.of(config.tree(), namespace);
         JsonObject keys = new JsonObject();
         settings.formats()
                 .forEach((name, format) -> keys.put(name, new JsonObject().put(FORMAT, format.externalName())));
@@ -176,7 +176,7 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
             keys.put(name, one.put(SCHEMA, schema));
         });
         return new JsonObject()
-                .put(VERSION, center.writeCount(FormatSettings.path(namespace)))
+                .put(VERSION, config.writeCount(FormatSettings.path(namespace)))
                 .put(CHECK, settings.check().externalName())
                 .put(KEYS, keys);
     }

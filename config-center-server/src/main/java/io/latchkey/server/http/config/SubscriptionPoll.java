@@ -218,7 +218,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
 
     /** The next request is authorized again. */
     @Override
-    public void checkPermissions(DataTree tree, AccessPolicy rights) {
+    public void checkPermissions(DataTree tree, AccessPolicy policy) {
         if (!done) {
             respond(cursor.complete());
         }

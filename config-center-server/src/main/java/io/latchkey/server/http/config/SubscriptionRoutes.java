@@ -69,7 +69,7 @@ public final class SubscriptionRoutes {
 
     private void poll(ApiRequest request) {
         JsonObject body = request.json(FIELDS);
-        ConfigSubscriber who = subscriber(request, body);
+        ConfigSubscriber subscriber = subscriber(request, body);
         if (!(body.getValue("sequence") instanceof Number sequence) || sequence.longValue() < 1) {
             throw ProblemException.badRequest(
                     "\"sequence\" must be a positive number that increases with each request");
@@ -78,12 +78,12 @@ public final class SubscriptionRoutes {
         int waitMs = BodyFields.number(body, "waitMs", 0, WAIT_MS_MAX, 0);
         boolean pending = BodyFields.isTrue(body, "pending");
         boolean closed = BodyFields.isTrue(body, "closed");
-        List<RejectedValue> rejections = rejections(who, body);
+        List<RejectedValue> rejections = rejections(subscriber, body);
         loop.requireServing();
         if (!closed) {
             RequestLimiter.beginWaiting(request.context());
         }
-        HttpSubscribers.Request status = subscribers.begin(who, sequence.longValue(), rejections);
+        HttpSubscribers.Request status = subscribers.begin(subscriber, sequence.longValue(), rejections);
         if (status == null) {
             throw ProblemException.overloaded("the memory for watches and subscriptions is exhausted; retry later");
         } else if (closed) {
@@ -94,7 +94,7 @@ public final class SubscriptionRoutes {
         RequestLimiter.onComplete(
                 request.context(),
                 () -> status.finish(request.context().response().ended()));
-        SubscriptionView view = new SubscriptionView(who, request.caller(), grayReleases);
+        SubscriptionView view = new SubscriptionView(subscriber, request.caller(), grayReleases);
         new SubscriptionPoll(loop, dispatcher, request, view, status, cursor, pending).start(waitMs);
     }
 
@@ -116,7 +116,7 @@ public final class SubscriptionRoutes {
             }
         }
         String instance = BodyFields.text(body, "instance");
-        ConfigSubscriber who = new ConfigSubscriber(
+        ConfigSubscriber subscriber = new ConfigSubscriber(
                         SubscriptionView.hash(id + " " + namespace + "/" + prefix),
                         HttpSubscribers.FEED,
                         namespace,
@@ -125,12 +125,12 @@ public final class SubscriptionRoutes {
                         instance,
                         request.caller().address(),
                         labels(body))
-                .authenticatedAs(SubscriberIdentity.overHttp(request.caller().who()));
-        String problem = who.validationError();
+                .authenticatedAs(SubscriberIdentity.overHttp(request.caller().identity()));
+        String problem = subscriber.validationError();
         if (problem != null) {
             throw ProblemException.badRequest(problem);
         }
-        return who;
+        return subscriber;
     }
 
     private static Map<String, String> labels(JsonObject body) {
@@ -142,7 +142,7 @@ public final class SubscriptionRoutes {
         return labels;
     }
 
-    private static List<RejectedValue> rejections(ConfigSubscriber who, JsonObject body) {
+    private static List<RejectedValue> rejections(ConfigSubscriber subscriber, JsonObject body) {
         if (!(body.getValue("rejected", new JsonArray()) instanceof JsonArray given)
                 || given.size() > REJECTIONS_MAX
                 || !given.stream().allMatch(JsonObject.class::isInstance)) {
@@ -153,7 +153,7 @@ public final class SubscriptionRoutes {
         for (int i = given.size() - 1; i >= 0; i--) {
             JsonObject each = given.getJsonObject(i);
             BodyFields.checkFields(each, REJECTION_FIELDS);
-            String key = ReleaseBody.key(who.namespace(), BodyFields.text(each, "key"))
+            String key = ReleaseBody.key(subscriber.namespace(), BodyFields.text(each, "key"))
                     .key();
             String reason = BodyFields.text(each, "reason");
             rejections.add(new RejectedValue(

@@ -33,15 +33,15 @@ final class SubscriptionView {
 
     private static final int ENTRY_BYTES = 100;
 
-    private final ConfigSubscriber who;
+    private final ConfigSubscriber subscriber;
     private final AuthenticatedCaller caller;
     private final GrayOverlay overlay;
 
     /** Thread-safe, because {@link GrayOverlay#values} is. */
-    SubscriptionView(ConfigSubscriber who, AuthenticatedCaller caller, GrayReleaseStore grayReleases) {
-        this.who = who;
+    SubscriptionView(ConfigSubscriber subscriber, AuthenticatedCaller caller, GrayReleaseStore grayReleases) {
+        this.subscriber = subscriber;
         this.caller = caller;
-        this.overlay = new GrayOverlay(grayReleases, who);
+        this.overlay = new GrayOverlay(grayReleases, subscriber);
     }
 
     static long hash(String text) {
@@ -53,7 +53,7 @@ final class SubscriptionView {
      * one of its gray releases is rewritten, which is how a rollout requests a new acknowledgment.
      */
     long scope(DataTree tree) {
-        StringBuilder text = new StringBuilder(who.namespace() + "/" + who.prefix());
+        StringBuilder text = new StringBuilder(subscriber.namespace() + "/" + subscriber.prefix());
         new TreeMap<>(overlay.values(tree))
                 .forEach((key, change) -> text.append('\0')
                         .append(key)
@@ -61,8 +61,8 @@ final class SubscriptionView {
                         .append(change.revision().version())
                         .append('\0')
                         .append(change.revision().zxid()));
-        if (!caller.isAllowed(Action.READ, Resource.namespace(who.namespace()))) {
-            caller.policy().rolesOf(caller.who()).stream()
+        if (!caller.isAllowed(Action.READ, Resource.namespace(subscriber.namespace()))) {
+            caller.policy().rolesOf(caller.identity()).stream()
                     .flatMap(role -> role.rules().stream())
                     .map(Permission::toString)
                     .sorted()
@@ -72,7 +72,7 @@ final class SubscriptionView {
     }
 
     private boolean includes(String key) {
-        return who.subscribesTo(key) && caller.canReadKey(who.namespace(), key);
+        return subscriber.subscribesTo(key) && caller.canReadKey(subscriber.namespace(), key);
     }
 
     /** Returns the published changes that reach the subscriber. */
@@ -89,7 +89,7 @@ final class SubscriptionView {
     }
 
     JsonObject response(ConfigReader reader, SubscriptionCursor cursor, boolean reset, List<KeyChange> changes) {
-        ConfigReader.Bulk values = reader.bulk(who.namespace());
+        ConfigReader.Bulk values = reader.bulk(subscriber.namespace());
         JsonArray listed = ApiJson.array(
                 changes,
                 change -> ApiJson.putBytes(
@@ -115,13 +115,13 @@ final class SubscriptionView {
         long scope = scope(tree);
         boolean first = from.afterKey().isEmpty() || from.scope() != scope || from.zxid() > tree.zxid();
         String after = first ? "" : from.afterKey();
-        ConfigTree center = new ConfigTree(tree);
-        ZNode namespace = center.namespaceNode(who.namespace());
+        ConfigTree config = new ConfigTree(tree);
+        ZNode namespace = config.namespaceNode(subscriber.namespace());
         Map<String, KeyChange> gray = overlay.values(tree);
         NavigableSet<String> keys = new TreeSet<>(gray.keySet());
         if (namespace != null) {
             index.page(namespace, "", Integer.MAX_VALUE).keys().stream()
-                    .filter(key -> key.compareTo(after) > 0 && who.subscribesTo(key))
+                    .filter(key -> key.compareTo(after) > 0 && subscriber.subscribesTo(key))
                     .forEach(keys::add);
         }
         List<KeyChange> page = new ArrayList<>();
@@ -134,7 +134,7 @@ final class SubscriptionView {
             }
             KeyChange value = gray.containsKey(key)
                     ? gray.get(key)
-                    : GrayOverlay.published(center, new ConfigKey(who.namespace(), key));
+                    : GrayOverlay.published(config, new ConfigKey(subscriber.namespace(), key));
             if ((!value.isDeletion() || gray.containsKey(key)) && includes(key)) {
                 page.add(value);
                 bytes += bytes(value);

@@ -67,8 +67,8 @@ public record LeaseRoutes(HttpLoopContext loop) {
 
     private Future<ApiResponse> open(LeaseSessions sessions, int ttlMs, int tries) {
         LeaseCredentials lease = loop.dependencies().leases().newCredentials();
-        Request wish = new Request.OpenSession(lease.sessionId(), lease.password(), ttlMs);
-        return loop.submit(Submission.ofServer(wish)).compose(committed -> {
+        Request openSession = new Request.OpenSession(lease.sessionId(), lease.password(), ttlMs);
+        return loop.submit(Submission.ofServer(openSession)).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
                 if (failed.why() == ErrorCode.QUOTA_EXCEEDED) {
                     throw outOfMemory();

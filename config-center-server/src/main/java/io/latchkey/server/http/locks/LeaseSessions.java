@@ -56,7 +56,7 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
         SessionBinding binding = session == null ? null : binding(session, tree);
         if (session == null || (binding != null && binding.isRevoked(tree, loop.policy(tree)))) {
             throw ProblemException.leaseGone();
-        } else if (binding != null && !binding.belongsTo(caller.who())) {
+        } else if (binding != null && !binding.belongsTo(caller.identity())) {
             throw ProblemException.notAllowed(
                     "the lease belongs to another user or access token; use the credential that created it, or create a new lease");
         }

@@ -95,7 +95,7 @@ public final class LockEventRoutes {
     private void closeUnauthorized() {
         AccessPolicy policy = loop.policy(loop.view().tree());
         for (Map.Entry<ResponseQueue, StreamState> one : List.copyOf(streamStates.entrySet())) {
-            AccessDecision decision = policy.decide(one.getValue().caller().who(), Action.READ, Resource.lock(""));
+            AccessDecision decision = policy.decide(one.getValue().caller().identity(), Action.READ, Resource.lock(""));
             if (!decision.allowed()) {
                 one.getKey().endNow(EventFrames.accessDenied(ProblemException.notAllowed(decision.reason())));
                 streamStates.remove(one.getKey());

@@ -191,12 +191,12 @@ public final class PendingLockRequest {
         return sessions.submit(session, acquire).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
                 if (failed.why() == ErrorCode.NO_NODE && round < ROUNDS_MAX) {
-                    return createRoot(session).compose(made -> enqueue(session, round + 1));
+                    return createRoot(session).compose(applied -> enqueue(session, round + 1));
                 }
                 throw rejection(failed.why(), committed.tree());
             }
-            if (committed.result() instanceof Result.Multi made
-                    && made.ops().get(made.ops().size() - 1) instanceof Result.Created entry) {
+            if (committed.result() instanceof Result.Multi multi
+                    && multi.ops().get(multi.ops().size() - 1) instanceof Result.Created entry) {
                 return Future.succeededFuture(
                         new QueueEntry(entry.path(), entry.stat().version()));
             }
@@ -410,12 +410,12 @@ public final class PendingLockRequest {
         LockQueueEntry holder = queue == null || queue.holders().isEmpty()
                 ? null
                 : queue.holders().get(0);
-        String who = holder == null
+        String holderText = holder == null
                 ? "'" + wanted.name() + "' was held when the wait timed out"
                 : "'" + wanted.name() + "' is held by "
                         + (holder.owner().isEmpty() ? ApiJson.session(holder.session()) : holder.owner());
         return ProblemException.lockHeld(
-                who + "; this request has left the queue. Retry, or increase waitMs",
+                holderText + "; this request has left the queue. Retry, or increase waitMs",
                 holder == null ? null : LockViewRoutes.entry(holder),
                 queue == null ? 0 : queue.waiting());
     }

@@ -125,8 +125,9 @@ public final class ClusterProxyRoutes {
                             .compose(answer -> way.relayResponse(answer, requested))
                             .onComplete(done -> vertx.cancelTimer(late));
                 })
-                .onFailure(why -> Responses.fail(
-                        request.context(), why instanceof ProblemException problem ? problem : way.unreachable(why)));
+                .onFailure(cause -> Responses.fail(
+                        request.context(),
+                        cause instanceof ProblemException problem ? problem : way.unreachable(cause)));
     }
 
     private static Future<HttpClientResponse> send(HttpClientRequest sent, @Nullable Buffer body) {
@@ -153,17 +154,17 @@ public final class ClusterProxyRoutes {
 
     /** Returns this event loop's client. The first call reads a file. */
     private Future<HttpClient> client(Vertx vertx) {
-        Future<HttpClient> made = client;
-        if (made == null || made.failed()) {
-            made = vertx.executeBlocking(() -> ClientTls.clientOptions(
+        Future<HttpClient> created = client;
+        if (created == null || created.failed()) {
+            created = vertx.executeBlocking(() -> ClientTls.clientOptions(
                                     null, config.remoteClusters().authority())
                             .getTrustOptions())
                     .map(trust -> vertx.createHttpClient(new HttpClientOptions()
                             .setConnectTimeout(CONNECT_MS)
                             .setTrustOptions(trust)));
-            client = made;
+            client = created;
         }
-        return made;
+        return created;
     }
 
     /** A proxied call to one operation of one cluster. */
@@ -235,11 +236,11 @@ public final class ClusterProxyRoutes {
                     signsIn ? "invalid user name or password for " + address : "sign in to " + address + " first");
         }
 
-        ProblemException unreachable(Throwable why) {
-            String reason = why instanceof SSLException
-                    ? "TLS handshake failed: " + TlsHandshakeDiagnostics.describe(why)
+        ProblemException unreachable(Throwable cause) {
+            String reason = cause instanceof SSLException
+                    ? "TLS handshake failed: " + TlsHandshakeDiagnostics.describe(cause)
                             + "; set http.otherClustersCa to the CA certificate of that cluster"
-                    : why.getMessage() == null ? why.getClass().getSimpleName() : why.getMessage();
+                    : cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
             return ProblemException.fromRemoteCluster(
                     name,
                     502,

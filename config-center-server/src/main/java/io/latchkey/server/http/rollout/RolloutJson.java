@@ -141,9 +141,9 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
                 : rollout.canaries().without(caughtUp).exposed();
         List<String> unobservable = visible(subscriptions).stream()
                 .filter(entry -> entry.receipt().presence() == SubscriberPresence.CONNECTED)
-                .map(SubscriberEntry::who)
-                .filter(who ->
-                        !who.isPush() && rollout.spec().keys().stream().anyMatch(key -> who.subscribesTo(key.name())))
+                .map(SubscriberEntry::subscriber)
+                .filter(subscriber -> !subscriber.isPush()
+                        && rollout.spec().keys().stream().anyMatch(key -> subscriber.subscribesTo(key.name())))
                 .map(ConfigSubscriber::instance)
                 .distinct()
                 .sorted()
@@ -165,9 +165,10 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
     private List<SubscriberEntry> visible(List<SubscriberEntry> subscriptions) {
         return subscriptions.stream()
                 .filter(entry -> caller.canReadAnyUnder(
-                        entry.who().prefix().isEmpty()
+                        entry.subscriber().prefix().isEmpty()
                                 ? Resource.namespace(store.namespace())
-                                : Resource.key(store.namespace(), entry.who().prefix())))
+                                : Resource.key(
+                                        store.namespace(), entry.subscriber().prefix())))
                 .toList();
     }
 

@@ -24,13 +24,13 @@ public record UserRollouts(RolloutIndex index) {
         Map<String, JsonArray> byUser = new HashMap<>();
         for (RolloutIndex.Entry entry : index.entries(tree)) {
             if (entry.state().isActive()) {
-                String who = entry.requestedBy();
-                String user = who.startsWith(TOKEN)
-                        ? policy.accountablePerson(Identity.token(who.substring(TOKEN.length())))
-                        : who;
+                String principal = entry.requestedBy();
+                String user = principal.startsWith(TOKEN)
+                        ? policy.accountablePerson(Identity.token(principal.substring(TOKEN.length())))
+                        : principal;
                 JsonObject json = new JsonObject()
                         .put("state", EnumNames.of(entry.state()))
-                        .put("requestedBy", who);
+                        .put("requestedBy", principal);
                 if (caller.canReadAnyUnder(Resource.namespace(entry.namespace()))) {
                     json.put("namespace", entry.namespace()).put("number", entry.number());
                 }

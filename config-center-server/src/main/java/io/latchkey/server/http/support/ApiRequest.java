@@ -180,12 +180,12 @@ public final class ApiRequest {
 
     /** Returns a boolean query parameter, which defaults to false. */
     public boolean isTrue(String name) {
-        String said = Objects.requireNonNullElse(query(name), "false");
-        if (!said.equals("true") && !said.equals("false")) {
+        String value = Objects.requireNonNullElse(query(name), "false");
+        if (!value.equals("true") && !value.equals("false")) {
             throw ProblemException.badRequest(
-                    "query parameter " + name + " must be true or false, but is '" + said + "'");
+                    "query parameter " + name + " must be true or false, but is '" + value + "'");
         }
-        return said.equals("true");
+        return value.equals("true");
     }
 
     /** Returns a numeric query parameter. */
@@ -275,8 +275,8 @@ public final class ApiRequest {
         if (!caller.isAuthenticated()) {
             return note;
         }
-        String proved = caller.who().toString();
-        boolean named = caller.who().kind() == Identity.IdentityType.TOKEN
+        String proved = caller.identity().toString();
+        boolean named = caller.identity().kind() == Identity.IdentityType.TOKEN
                 && !note.author().isBlank();
         return new Note(named ? note.author() + " (" + proved + ")" : proved, note.comment(), note.restores());
     }

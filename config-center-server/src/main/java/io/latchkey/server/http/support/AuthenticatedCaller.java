@@ -35,16 +35,16 @@ public record AuthenticatedCaller(Authentication authentication, AccessPolicy po
         return origin.address();
     }
 
-    public Identity who() {
-        return authentication.who();
+    public Identity identity() {
+        return authentication.identity();
     }
 
     private Identity.IdentityType kind() {
-        return who().kind();
+        return identity().kind();
     }
 
     AccessDecision decide(Action verb, Resource target) {
-        return policy.decide(who(), verb, target);
+        return policy.decide(identity(), verb, target);
     }
 
     public boolean isAllowed(Action verb, Resource target) {
@@ -74,7 +74,7 @@ public record AuthenticatedCaller(Authentication authentication, AccessPolicy po
 
     /** Returns whether the caller may read anything at or under the target. */
     public boolean canReadAnyUnder(Resource target) {
-        return policy.allowsAnyUnder(who(), Action.READ, target);
+        return policy.allowsAnyUnder(identity(), Action.READ, target);
     }
 
     public boolean isAuthenticated() {
@@ -90,6 +90,6 @@ public record AuthenticatedCaller(Authentication authentication, AccessPolicy po
     }
 
     public RequestAttribution attribution() {
-        return new RequestAttribution(who().toString(), RequestAttribution.HTTP, origin);
+        return new RequestAttribution(identity().toString(), RequestAttribution.HTTP, origin);
     }
 }

@@ -68,38 +68,42 @@ public final class AuthorizationHandler {
             }
             return;
         }
-        Future<Authentication> who = credentials.authenticate(context.request());
+        Future<Authentication> authentication = credentials.authenticate(context.request());
         if (endpoint.permission().verb() == Action.ADMINISTER) {
             // This server may lag, and must not accept a user that was deleted on another server.
-            who = who.compose(identity -> loop.withTimeout(loop.view().sync()).map(identity));
+            authentication = authentication.compose(
+                    identity -> loop.withTimeout(loop.view().sync()).map(identity));
         }
-        if (who.isComplete()) {
-            decide(context, endpoint, who);
+        if (authentication.isComplete()) {
+            decide(context, endpoint, authentication);
             return;
         }
         context.request().pause();
-        Future<Authentication> found = who;
-        who.onComplete(done -> {
+        Future<Authentication> found = authentication;
+        authentication.onComplete(done -> {
             context.request().resume();
             decide(context, endpoint, found);
         });
     }
 
-    private void decide(RoutingContext context, Endpoint endpoint, Future<Authentication> who) {
+    private void decide(RoutingContext context, Endpoint endpoint, Future<Authentication> authentication) {
         try {
-            boolean anybody = endpoint.permission().kind() == RequiredPermission.Coverage.NOTHING
+            boolean isPublic = endpoint.permission().kind() == RequiredPermission.Coverage.NOTHING
                     || endpoint.permission().waived().test(new ApiRequest(context, endpoint));
-            if (who.succeeded() && !anybody) {
-                require(context, endpoint, who.result());
-            } else if (who.failed() && !anybody) {
-                reject(context, ProblemException.of(who.cause(), false));
+            if (authentication.succeeded() && !isPublic) {
+                require(context, endpoint, authentication.result());
+            } else if (authentication.failed() && !isPublic) {
+                reject(context, ProblemException.of(authentication.cause(), false));
                 return;
             }
         } catch (RuntimeException e) {
             reject(context, ProblemException.of(e, false));
             return;
         }
-        enter(context, endpoint, who.succeeded() ? who.result() : Authentication.of(Identity.NOBODY));
+        enter(
+                context,
+                endpoint,
+                authentication.succeeded() ? authentication.result() : Authentication.of(Identity.NOBODY));
     }
 
     private void enter(RoutingContext context, Endpoint endpoint, Authentication authentication) {
@@ -127,9 +131,9 @@ public final class AuthorizationHandler {
     }
 
     private void require(RoutingContext context, Endpoint endpoint, Authentication authentication) {
-        Identity who = authentication.who();
+        Identity identity = authentication.identity();
         AccessPolicy policy = credentials.policy();
-        if (who.kind() == Identity.IdentityType.NOBODY || !policy.isValid(who, loop.wallClockMs())) {
+        if (identity.kind() == Identity.IdentityType.NOBODY || !policy.isValid(identity, loop.wallClockMs())) {
             throw ProblemException.unauthenticated(
                     "authentication required: use an access token, 'latchkey login' or the sign-in page");
         }
@@ -141,7 +145,7 @@ public final class AuthorizationHandler {
         Resource target = need.target().apply(new ApiRequest(context, endpoint));
         AccessDecision decision = caller.decide(need.verb(), target);
         boolean some =
-                need.kind() == RequiredPermission.Coverage.SOME && policy.allowsAnyUnder(who, need.verb(), target);
+                need.kind() == RequiredPermission.Coverage.SOME && policy.allowsAnyUnder(identity, need.verb(), target);
         boolean allowed = decision.allowed() || some;
         if (need.verb() == Action.READ && !allowed) {
             loop.reader(loop.latest(), caller).recordDenial(target);

@@ -72,8 +72,8 @@ public final class BodyFields {
 
     /** Returns a boolean field, which defaults to false. */
     public static boolean isTrue(JsonObject body, String field) {
-        if (body.getValue(field, false) instanceof Boolean wish) {
-            return wish;
+        if (body.getValue(field, false) instanceof Boolean value) {
+            return value;
         }
         throw ProblemException.badRequest("\"" + field + "\" must be true or false");
     }

@@ -39,7 +39,7 @@ public final class RequestCredential {
     }
 
     void bind(Authentication credential) {
-        if (credential.who().kind() != Identity.IdentityType.NOBODY) {
+        if (credential.identity().kind() != Identity.IdentityType.NOBODY) {
             RequestLimiter.onComplete(context, registry.bind(credential, this::revoke));
         }
     }

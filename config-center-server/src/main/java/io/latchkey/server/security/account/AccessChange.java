@@ -157,11 +157,11 @@ public final class AccessChange {
      *
      * @param name the name from the provider, which may already be taken locally
      */
-    public void provisionOidcUser(OidcUser who, String name, List<String> roles) {
-        User there = policy.user(who.account());
+    public void provisionOidcUser(OidcUser oidcUser, String name, List<String> roles) {
+        User there = policy.user(oidcUser.account());
         OidcUser before = there == null ? null : there.person();
         if (there == null || before == null) {
-            createOidcUser(who, name, roles);
+            createOidcUser(oidcUser, name, roles);
             return;
         } else if (there.disabled()) {
             throw AccessChangeException.conflict("user '" + there.name() + "' is disabled; contact an administrator");
@@ -170,9 +170,9 @@ public final class AccessChange {
         if (!now.equals(there)) {
             put(now);
         }
-        OidcUser seen = before.withSignIn(who);
+        OidcUser seen = before.withSignIn(oidcUser);
         if (!seen.equals(before)) {
-            requests.change(OidcAccounts.path(who.account()), OidcAccounts.encode(there.name(), seen));
+            requests.change(OidcAccounts.path(oidcUser.account()), OidcAccounts.encode(there.name(), seen));
         }
     }
 
@@ -190,8 +190,8 @@ public final class AccessChange {
         }
     }
 
-    private void createOidcUser(OidcUser who, String name, List<String> roles) {
-        ProviderAccount account = who.account();
+    private void createOidcUser(OidcUser oidcUser, String name, List<String> roles) {
+        ProviderAccount account = oidcUser.account();
         User other = policy.users().stream()
                 .filter(user -> user.disabled() && mayMatchLegacyUser(user, account, name))
                 .findFirst()
@@ -205,12 +205,12 @@ public final class AccessChange {
                 account.issuer(),
                 taken ->
                         policy.user(taken) != null || !families.createdBy(taken).isEmpty());
-        put(new User(free, null, null, roles, false, 0, who));
+        put(new User(free, null, null, roles, false, 0, oidcUser));
         String path = OidcAccounts.path(account);
         if (tree.node(path) != null) {
             requests.delete(path); // Left over from a user that an earlier release removed.
         }
-        requests.add(OidcAccounts.PATH, OidcAccounts.name(account), OidcAccounts.encode(free, who));
+        requests.add(OidcAccounts.PATH, OidcAccounts.name(account), OidcAccounts.encode(free, oidcUser));
     }
 
     /**
@@ -309,9 +309,9 @@ public final class AccessChange {
         if (!token.user().isEmpty()) {
             endOldest(token);
         } else {
-            String maker = families.rootCreator(token);
-            if (families.createdBy(maker).size() >= TOKENS_MAX) {
-                throw AccessChangeException.conflict(maker + " has reached the limit of " + TOKENS_MAX
+            String creator = families.rootCreator(token);
+            if (families.createdBy(creator).size() >= TOKENS_MAX) {
+                throw AccessChangeException.conflict(creator + " has reached the limit of " + TOKENS_MAX
                         + " valid tokens; revoke unused ones (latchkey tokens list), and set an expiry on new ones");
             }
         }
@@ -323,7 +323,7 @@ public final class AccessChange {
         List<Token> own = families.ofUser(next.user());
         List<Token> others = own.stream()
                 .filter(token -> families.withDescendants(List.of(token)).stream()
-                        .noneMatch(made -> made.id().equals(next.source())))
+                        .noneMatch(created -> created.id().equals(next.source())))
                 .toList();
         int tooMany = own.size() + 1 - PERSONAL_TOKENS_MAX;
         if (tooMany > others.size()) {

@@ -50,13 +50,13 @@ public final class AccessWriter {
      *     LocalTreeView#submit} does
      */
     public Future<DataTree> perform(RequestAttribution by, AccessChange.Plan plan) {
-        Queue<Change> own = queues.get(by.who());
+        Queue<Change> own = queues.get(by.principal());
         if (queued >= QUEUED_MAX || (own != null && own.size() >= QUEUED_PER_CALLER_MAX)) {
             return Future.failedFuture(
                     new OverloadedException("too many changes to users, roles and tokens are in progress"));
         }
         Change change = new Change(by, plan, Promise.promise());
-        queues.computeIfAbsent(by.who(), who -> new ArrayDeque<>()).add(change);
+        queues.computeIfAbsent(by.principal(), principal -> new ArrayDeque<>()).add(change);
         queued++;
         if (!running) {
             runNext();

@@ -107,8 +107,8 @@ public record SessionBinding(
     }
 
     /** Returns whether this user or token may use the session. */
-    public boolean belongsTo(Identity who) {
-        return credentials.stream().anyMatch(one -> one.who().equals(who));
+    public boolean belongsTo(Identity identity) {
+        return credentials.stream().anyMatch(one -> one.identity().equals(identity));
     }
 
     /** Returns the submission that binds an unbound session. */
@@ -139,8 +139,8 @@ public record SessionBinding(
     private static byte[] encode(Collection<Authentication> credentials, boolean ended) {
         JsonArray all = new JsonArray();
         credentials.forEach(one -> all.add(new JsonObject()
-                .put("kind", one.who().kind().name())
-                .put("name", one.who().name())
+                .put("kind", one.identity().kind().name())
+                .put("name", one.identity().name())
                 .put("type", one.credentialType().name())
                 .put("detail", one.detail())));
         return AccessStore.bytes(new JsonObject().put("credentials", all).put("ended", ended));

@@ -61,8 +61,8 @@ public record UsageData(long sinceDay, Map<String, Long> days) {
 
     /** Returns the number of days for which the token is known to have been unused. */
     public long unusedDays(Token token, long today) {
-        long made = TimeUnit.MILLISECONDS.toDays(token.madeMs());
-        long last = Math.max(days.getOrDefault(token.id(), 0L), Math.max(made, sinceDay));
+        long createdDay = TimeUnit.MILLISECONDS.toDays(token.madeMs());
+        long last = Math.max(days.getOrDefault(token.id(), 0L), Math.max(createdDay, sinceDay));
         return sinceDay == 0 ? 0 : Math.max(0, today - last);
     }
 }

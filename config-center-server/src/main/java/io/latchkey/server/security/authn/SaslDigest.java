@@ -80,27 +80,27 @@ public final class SaslDigest {
      * @return null if the response is invalid
      */
     public @Nullable VerifiedResponse check(byte[] response, Function<String, @Nullable String> secrets) {
-        Map<String, String> said = directives(decode(response));
-        String user = said.getOrDefault("username", "");
+        Map<String, String> fields = directives(decode(response));
+        String user = fields.getOrDefault("username", "");
         String secret = secrets.apply(user);
-        boolean sound = said.getOrDefault("nonce", "").equals(nonce)
-                && said.getOrDefault("realm", "").equals(REALM)
-                && said.getOrDefault("digest-uri", "").equals(SERVICE)
-                && said.getOrDefault("nc", "").equals("00000001")
-                && said.getOrDefault("qop", "auth").equals("auth");
+        boolean sound = fields.getOrDefault("nonce", "").equals(nonce)
+                && fields.getOrDefault("realm", "").equals(REALM)
+                && fields.getOrDefault("digest-uri", "").equals(SERVICE)
+                && fields.getOrDefault("nc", "").equals("00000001")
+                && fields.getOrDefault("qop", "auth").equals("auth");
         if (secret == null || !sound) {
             return null;
         }
         for (String hash : secret.split(" ", -1)) {
             String key = hex(md5(join(
                     Base64.getDecoder().decode(hash),
-                    ":" + nonce + ":" + said.getOrDefault("cnonce", "")
-                            + (said.containsKey("authzid") ? ":" + said.get("authzid") : ""))));
+                    ":" + nonce + ":" + fields.getOrDefault("cnonce", "")
+                            + (fields.containsKey("authzid") ? ":" + fields.get("authzid") : ""))));
             boolean right = MessageDigest.isEqual(
-                    digest(key, said, "AUTHENTICATE:" + SERVICE).getBytes(StandardCharsets.US_ASCII),
-                    said.getOrDefault("response", "").getBytes(StandardCharsets.US_ASCII));
+                    digest(key, fields, "AUTHENTICATE:" + SERVICE).getBytes(StandardCharsets.US_ASCII),
+                    fields.getOrDefault("response", "").getBytes(StandardCharsets.US_ASCII));
             if (right) {
-                String proof = "rspauth=" + digest(key, said, ":" + SERVICE);
+                String proof = "rspauth=" + digest(key, fields, ":" + SERVICE);
                 return new VerifiedResponse(user, proof.getBytes(StandardCharsets.UTF_8));
             }
         }
@@ -119,13 +119,13 @@ public final class SaslDigest {
         }
     }
 
-    private String digest(String key, Map<String, String> said, String what) {
+    private String digest(String key, Map<String, String> fields, String what) {
         String all = String.join(
                 ":",
                 key,
                 nonce,
-                said.getOrDefault("nc", ""),
-                said.getOrDefault("cnonce", ""),
+                fields.getOrDefault("nc", ""),
+                fields.getOrDefault("cnonce", ""),
                 "auth",
                 hex(md5(what.getBytes(StandardCharsets.UTF_8))));
         return hex(md5(all.getBytes(StandardCharsets.UTF_8)));

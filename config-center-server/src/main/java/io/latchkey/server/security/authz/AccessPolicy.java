@@ -139,9 +139,9 @@ public final class AccessPolicy {
         if (token == null || !text.hasHash(token.hash())) {
             return null;
         }
-        Identity who = token.user().isEmpty() ? Identity.token(token.id()) : Identity.user(token.user());
-        return !token.isExpired(nowMs) && isValid(who, nowMs)
-                ? new Authentication(who, Authentication.CredentialType.TOKEN, token.id())
+        Identity identity = token.user().isEmpty() ? Identity.token(token.id()) : Identity.user(token.user());
+        return !token.isExpired(nowMs) && isValid(identity, nowMs)
+                ? new Authentication(identity, Authentication.CredentialType.TOKEN, token.id())
                 : null;
     }
 
@@ -155,16 +155,18 @@ public final class AccessPolicy {
      * ones, the identity's own, and those that mention only names it can read. An identity that may modify roles sees
      * all of them.
      */
-    public boolean canViewRole(Identity who, Role role) {
+    public boolean canViewRole(Identity identity, Role role) {
         return isOpen()
                 || role.isBuiltIn()
                 || role.equals(Role.DEFAULT_ANONYMOUS)
-                || decide(who, Action.ADMINISTER, Resource.ENSEMBLE).allowed()
-                || rolesOf(who).contains(role)
+                || decide(identity, Action.ADMINISTER, Resource.ENSEMBLE).allowed()
+                || rolesOf(identity).contains(role)
                 || (!role.rules().isEmpty()
                         && role.rules().stream()
                                 .allMatch(rule -> decide(
-                                                who, Action.READ, rule.scope().asPathResource())
+                                                identity,
+                                                Action.READ,
+                                                rule.scope().asPathResource())
                                         .allowed()));
     }
 
@@ -173,47 +175,50 @@ public final class AccessPolicy {
     }
 
     /** Like {@link #isValid}, but accepts expired tokens. */
-    public boolean isKnown(Identity who) {
-        return isValid(who, 0);
+    public boolean isKnown(Identity identity) {
+        return isValid(identity, 0);
     }
 
     /** Returns whether the identity still exists and has not been disabled or revoked. */
-    public boolean isValid(Identity who, long nowMs) {
-        return switch (who.kind()) {
+    public boolean isValid(Identity identity, long nowMs) {
+        return switch (identity.kind()) {
             case ANYBODY -> isOpen();
             case NOBODY -> !isOpen();
             case ADMIN_KEY -> true;
             case USER -> {
-                User user = users.get(who.name());
+                User user = users.get(identity.name());
                 yield user != null && !user.disabled();
             }
             case TOKEN -> {
-                Token token = tokens.get(who.name());
+                Token token = tokens.get(identity.name());
                 yield token != null && !token.isExpired(nowMs);
             }
         };
     }
 
     /** Makes an authorization decision. All such decisions go through this method. */
-    public AccessDecision decide(Identity who, Action verb, Resource target) {
-        if (who.kind() == Identity.IdentityType.ANYBODY && isOpen()) {
+    public AccessDecision decide(Identity identity, Action verb, Resource target) {
+        if (identity.kind() == Identity.IdentityType.ANYBODY && isOpen()) {
             return new AccessDecision(true, "authentication is disabled because no users exist");
         }
-        for (Role role : rolesOf(who)) {
+        for (Role role : rolesOf(identity)) {
             for (Permission rule : role.rules()) {
                 if (rule.covers(verb, target)) {
                     return new AccessDecision(true, "role " + role.name() + " allows: " + rule);
                 }
             }
         }
-        return new AccessDecision(false, "no rule of " + describe(who) + " allows: " + new Permission(verb, target));
+        return new AccessDecision(
+                false, "no rule of " + describe(identity) + " allows: " + new Permission(verb, target));
     }
 
-    /** @param who an {@link Identity} as named in audit records */
-    public boolean isAdministrator(String who) {
+    /** @param principal an {@link Identity} as named in audit records */
+    public boolean isAdministrator(String principal) {
         String token = Identity.token("").id();
-        Identity identity = who.startsWith(token) ? Identity.token(who.substring(token.length())) : Identity.user(who);
-        return Identity.canonicalId(who).equals(Identity.ADMIN_KEY.id())
+        Identity identity = principal.startsWith(token)
+                ? Identity.token(principal.substring(token.length()))
+                : Identity.user(principal);
+        return Identity.canonicalId(principal).equals(Identity.ADMIN_KEY.id())
                 || decide(identity, Action.ADMINISTER, Resource.ENSEMBLE).allowed();
     }
 
@@ -222,64 +227,64 @@ public final class AccessPolicy {
     }
 
     /** Returns the roles that apply on the client port: the identity's own roles plus {@code anonymous}. */
-    private List<Role> rolesOfClient(Identity who) {
-        List<Role> roles = new ArrayList<>(rolesOf(who));
+    private List<Role> rolesOfClient(Identity identity) {
+        List<Role> roles = new ArrayList<>(rolesOf(identity));
         roles.add(this.roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS));
         return roles;
     }
 
     /** Returns whether roles allow the action on the client port. */
-    boolean allowsClient(Identity who, Action verb, Resource target) {
-        return allow(rolesOfClient(who), verb, target);
+    boolean allowsClient(Identity identity, Action verb, Resource target) {
+        return allow(rolesOfClient(identity), verb, target);
     }
 
     /** Returns whether the action is allowed on the client port for anything at or under the target. */
-    boolean allowsClientAnyUnder(Identity who, Action verb, Resource target) {
-        return reach(rolesOfClient(who), verb, target);
+    boolean allowsClientAnyUnder(Identity identity, Action verb, Resource target) {
+        return reach(rolesOfClient(identity), verb, target);
     }
 
     /**
      * Returns the visibility of a znode on the client port that follows from write permission on it or on a descendant.
      */
-    Visibility visibilityFromWriteAccess(Identity who, String path) {
+    Visibility visibilityFromWriteAccess(Identity identity, String path) {
         Resource target = Resource.path(path);
         Action verb = Action.requiredToWrite(target);
         if (AccessStore.isSecret(path)) {
             return Visibility.NOTHING;
-        } else if (freeForClients || allowsClient(who, verb, target)) {
+        } else if (freeForClients || allowsClient(identity, verb, target)) {
             return Visibility.ALL;
         }
-        return allowsClientAnyUnder(who, verb, target) && !Resource.isTerminalPath(path)
+        return allowsClientAnyUnder(identity, verb, target) && !Resource.isTerminalPath(path)
                 ? Visibility.WAY
                 : Visibility.NOTHING;
     }
 
     /** Returns the scope that the identity may read over HTTP. */
-    public ReadScope httpReadScope(Identity who) {
-        return who.kind() == Identity.IdentityType.ANYBODY && isOpen()
+    public ReadScope httpReadScope(Identity identity) {
+        return identity.kind() == Identity.IdentityType.ANYBODY && isOpen()
                 ? ReadScope.ALL
-                : new ReadScope(rules(rolesOf(who)).toList());
+                : new ReadScope(rules(rolesOf(identity)).toList());
     }
 
     /** Returns the scope that the identity may read on the client port. */
-    ReadScope clientReadScope(Identity who) {
+    ReadScope clientReadScope(Identity identity) {
         return freeForClients
                 ? ReadScope.ALL
-                : new ReadScope(rules(rolesOfClient(who)).toList());
+                : new ReadScope(rules(rolesOfClient(identity)).toList());
     }
 
     /** Returns the scope that roles allow the identity to write on the client port. */
-    ActionScope clientWriteScope(Identity who) {
+    ActionScope clientWriteScope(Identity identity) {
         return new ActionScope(
-                Action.WRITE, Action.LOCK, rules(rolesOfClient(who)).toList());
+                Action.WRITE, Action.LOCK, rules(rolesOfClient(identity)).toList());
     }
 
     /**
      * Returns whether the action is allowed on anything at or under the target, in which case the identity may know
      * that the target exists.
      */
-    public boolean allowsAnyUnder(Identity who, Action verb, Resource target) {
-        return (who.kind() == Identity.IdentityType.ANYBODY && isOpen()) || reach(rolesOf(who), verb, target);
+    public boolean allowsAnyUnder(Identity identity, Action verb, Resource target) {
+        return (identity.kind() == Identity.IdentityType.ANYBODY && isOpen()) || reach(rolesOf(identity), verb, target);
     }
 
     private static boolean allow(List<Role> roles, Action verb, Resource target) {
@@ -295,42 +300,42 @@ public final class AccessPolicy {
     }
 
     /** Returns the person accountable for an identity. For an application, this is the creator of its root token. */
-    public String accountablePerson(Identity who) {
-        Token token = who.kind() == Identity.IdentityType.TOKEN ? tokens.get(who.name()) : null;
-        return token == null ? who.id() : new TokenLineage(this).rootCreator(token);
+    public String accountablePerson(Identity identity) {
+        Token token = identity.kind() == Identity.IdentityType.TOKEN ? tokens.get(identity.name()) : null;
+        return token == null ? identity.id() : new TokenLineage(this).rootCreator(token);
     }
 
     /**
      * Returns whether the identity is a person. Programs use a token, a certificate-only user or the admin key.
      *
-     * @param who an {@link Identity} as named in audit records; a deleted user may have been a person
+     * @param principal an {@link Identity} as named in audit records; a deleted user may have been a person
      */
-    public boolean isHuman(String who) {
-        User user = users.get(who);
+    public boolean isHuman(String principal) {
+        User user = users.get(principal);
         return user == null
-                ? User.isValidName(who) && !who.equals(Identity.ANYBODY.id())
+                ? User.isValidName(principal) && !principal.equals(Identity.ANYBODY.id())
                 : user.password() != null || user.person() != null;
     }
 
     /** Returns the roles of an identity of any kind. */
-    public List<Role> rolesOf(Identity who) {
-        return switch (who.kind()) {
+    public List<Role> rolesOf(Identity identity) {
+        return switch (identity.kind()) {
             case ANYBODY, NOBODY -> List.of();
             case ADMIN_KEY -> List.of(KEY_HOLDER);
             case USER -> {
-                User user = users.get(who.name());
+                User user = users.get(identity.name());
                 yield user == null || user.disabled() ? List.of() : find(user.roles(), assignableRoles);
             }
             case TOKEN -> {
-                Token token = tokens.get(who.name());
+                Token token = tokens.get(identity.name());
                 yield token == null ? List.of() : effectiveRoles(token);
             }
         };
     }
 
-    private String describe(Identity who) {
-        List<String> names = rolesOf(who).stream().map(Role::name).toList();
-        return who + (names.isEmpty() ? " (no roles)" : " (" + String.join(", ", names) + ")");
+    private String describe(Identity identity) {
+        List<String> names = rolesOf(identity).stream().map(Role::name).toList();
+        return identity + (names.isEmpty() ? " (no roles)" : " (" + String.join(", ", names) + ")");
     }
 
     /** Returns whether this policy has an administrator who can sign in. */

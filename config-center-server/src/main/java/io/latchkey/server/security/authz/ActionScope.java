@@ -84,16 +84,16 @@ final class ActionScope {
             if (before != null && before.covers(text, from)) {
                 return Visibility.ALL;
             }
-            Visibility sight = Visibility.NOTHING;
+            Visibility visibility = Visibility.NOTHING;
             for (NamePattern name : names) {
                 if (name.covers(text, from)) {
                     remember(name);
                     return Visibility.ALL;
                 } else if (name.reachesBelow(text, from)) {
-                    sight = Visibility.WAY;
+                    visibility = Visibility.WAY;
                 }
             }
-            return sight;
+            return visibility;
         }
 
         boolean isNothing() {

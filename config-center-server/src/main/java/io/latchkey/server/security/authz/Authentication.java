@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *     password or certificate, followed by a fingerprint of the password; otherwise empty. Session bindings store it,
  *     with the names of both enums
  */
-public record Authentication(Identity who, CredentialType credentialType, String detail) {
+public record Authentication(Identity identity, CredentialType credentialType, String detail) {
     /** The type of credential. */
     public enum CredentialType {
         PASSWORD,
@@ -21,8 +21,8 @@ public record Authentication(Identity who, CredentialType credentialType, String
         OTHER
     }
 
-    public static Authentication of(Identity who) {
-        return new Authentication(who, CredentialType.OTHER, "");
+    public static Authentication of(Identity identity) {
+        return new Authentication(identity, CredentialType.OTHER, "");
     }
 
     /** Returns the authentication of a user who supplied the current password. */
@@ -47,12 +47,12 @@ public record Authentication(Identity who, CredentialType credentialType, String
     /** Returns why the credential is no longer valid and what to do, or null if it is still valid. */
     public @Nullable String invalidReason(DataTree tree, AccessPolicy policy) {
         Token token = credentialType == CredentialType.TOKEN ? policy.token(detail) : null;
-        User user = who.kind() == Identity.IdentityType.USER ? policy.user(who.name()) : null;
+        User user = identity.kind() == Identity.IdentityType.USER ? policy.user(identity.name()) : null;
         if (credentialType == CredentialType.TOKEN && token == null) {
             return "the access token was revoked; request a new one";
         } else if (token != null && token.ended()) {
             return "the access token has expired; request a new one";
-        } else if (who.kind() == Identity.IdentityType.USER && (user == null || user.disabled())) {
+        } else if (identity.kind() == Identity.IdentityType.USER && (user == null || user.disabled())) {
             return "your user was deleted or disabled; contact an administrator";
         } else if (user != null && detail.indexOf(' ') >= 0 && !detail.startsWith(fingerprint(user))) {
             return "an administrator signed you out; sign in again";
@@ -63,12 +63,12 @@ public record Authentication(Identity who, CredentialType credentialType, String
         } else if (credentialType == CredentialType.SESSION && !AccessStore.hasSession(tree, detail, policy)) {
             return "your login has expired; sign in again";
         }
-        return policy.isKnown(who) ? null : "authentication is now required; sign in";
+        return policy.isKnown(identity) ? null : "authentication is now required; sign in";
     }
 
     /** Omits the detail, which may be derived from a secret. */
     @Override
     public String toString() {
-        return who + " by " + credentialType;
+        return identity + " by " + credentialType;
     }
 }

@@ -26,13 +26,13 @@ public final class ClientPortAuthorizer implements WriteRule {
     private final AccessStore access = new AccessStore();
     private final WriteScopeCache writes = new WriteScopeCache();
 
-    /** Returns the caller authenticated as {@code who}, replacing any earlier user or token. */
-    public static Caller withIdentity(Caller caller, Identity who) {
+    /** Returns the caller authenticated as {@code identity}, replacing any earlier user or token. */
+    public static Caller withIdentity(Caller caller, Identity identity) {
         List<Id> ids = new ArrayList<>(caller.ids());
         ids.removeIf(ClientPortAuthorizer::isOwn);
         ids.add(new Id(
-                who.kind() == Identity.IdentityType.TOKEN ? RequestAttribution.TOKEN : RequestAttribution.USER,
-                who.name()));
+                identity.kind() == Identity.IdentityType.TOKEN ? RequestAttribution.TOKEN : RequestAttribution.USER,
+                identity.name()));
         return new Caller(List.copyOf(ids), caller.trusted());
     }
 
@@ -98,10 +98,10 @@ public final class ClientPortAuthorizer implements WriteRule {
             return null;
         }
         AccessPolicy policy = access.of(after);
-        ZNode made = after.node(create.path());
-        return made == null
+        ZNode created = after.node(create.path());
+        return created == null
                         || isAclOnly(policy, context.caller())
-                        || hasValue(made)
+                        || hasValue(created)
                         || policy.allowsClient(
                                 identity(context.caller()), Action.ADMINISTER, Resource.path(create.path()))
                 ? null
@@ -137,17 +137,17 @@ public final class ClientPortAuthorizer implements WriteRule {
         if (written == Visibility.ALL && !deletes) {
             return true;
         }
-        Identity who = identity(context.caller());
+        Identity identity = identity(context.caller());
         Resource target = Resource.path(path);
         if (op instanceof Request.Check check) {
-            return policy.allowsClient(who, Action.READ, target)
+            return policy.allowsClient(identity, Action.READ, target)
                     || (check.version() == Request.ANY_VERSION
-                            && policy.clientReadScope(who).of(path) == Visibility.WAY);
+                            && policy.clientReadScope(identity).of(path) == Visibility.WAY);
         } else if (op instanceof Request.Create create) {
-            boolean administered = isNamespace(path) && policy.allowsClient(who, Action.ADMINISTER, target);
+            boolean administered = isNamespace(path) && policy.allowsClient(identity, Action.ADMINISTER, target);
             return isFolder(create) && (administered || written == Visibility.WAY);
         } else if (deletes && (isNamespace(path) || isForeignQueueEntry(before, target, path, context.sessionId()))) {
-            return policy.allowsClient(who, Action.ADMINISTER, target);
+            return policy.allowsClient(identity, Action.ADMINISTER, target);
         }
         return written == Visibility.ALL;
     }

@@ -22,30 +22,31 @@ final class ElectionWritePolicy {
      * @param path the operation's path
      * @param sessionId the requesting session
      */
-    static boolean allows(AccessPolicy policy, Identity who, DataTree before, Request op, String path, long sessionId) {
+    static boolean allows(
+            AccessPolicy policy, Identity identity, DataTree before, Request op, String path, long sessionId) {
         if (op instanceof Request.Create create) {
             return create.mode().kind() == NodeKind.EPHEMERAL
-                    ? mayJoin(policy, who, ZPath.parent(path)) && isLast(before, create)
-                    : mayCreateQueue(policy, who, path);
+                    ? mayJoin(policy, identity, ZPath.parent(path)) && isLast(before, create)
+                    : mayCreateQueue(policy, identity, path);
         } else if (op instanceof Request.Delete) {
-            return mayJoin(policy, who, ZPath.parent(path)) && isOwn(before, path, sessionId);
+            return mayJoin(policy, identity, ZPath.parent(path)) && isOwn(before, path, sessionId);
         } else if (op instanceof Request.SetData) {
-            return (mayJoin(policy, who, path) && leads(before, path, sessionId))
-                    || (mayJoin(policy, who, ZPath.parent(path)) && isOwn(before, path, sessionId));
+            return (mayJoin(policy, identity, path) && leads(before, path, sessionId))
+                    || (mayJoin(policy, identity, ZPath.parent(path)) && isOwn(before, path, sessionId));
         }
         return false;
     }
 
-    private static boolean mayCreateQueue(AccessPolicy policy, Identity who, String path) {
+    private static boolean mayCreateQueue(AccessPolicy policy, Identity identity, String path) {
         Resource election = Resource.electionAt(path);
         return election != null
                 && EntryName.parse(ZPath.name(path)) == null // Such a znode would stay in the queue indefinitely.
-                && policy.allowsClientAnyUnder(who, Action.LOCK, election);
+                && policy.allowsClientAnyUnder(identity, Action.LOCK, election);
     }
 
-    private static boolean mayJoin(AccessPolicy policy, Identity who, String queue) {
+    private static boolean mayJoin(AccessPolicy policy, Identity identity, String queue) {
         Resource election = Resource.electionAt(queue);
-        return election != null && policy.allowsClient(who, Action.LOCK, election);
+        return election != null && policy.allowsClient(identity, Action.LOCK, election);
     }
 
     /** Returns whether the name carries the next sequence number. A lower number would overtake other candidates. */

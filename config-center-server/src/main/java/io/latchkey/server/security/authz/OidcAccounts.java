@@ -64,11 +64,11 @@ public final class OidcAccounts {
     /**
      * Returns the name for a new user: the provider's name, with the provider's host appended if it is already taken.
      */
-    public static String availableName(String wished, String issuer, Predicate<String> taken) {
-        String name = wished;
+    public static String availableName(String preferred, String issuer, Predicate<String> taken) {
+        String name = preferred;
         for (int i = 1; taken.test(name); i++) {
             String end = (i == 1 ? "" : "-" + i) + "@" + host(issuer);
-            name = wished.substring(0, Math.min(wished.length(), NAME_MAX - end.length())) + end;
+            name = preferred.substring(0, Math.min(preferred.length(), NAME_MAX - end.length())) + end;
         }
         return name;
     }

@@ -37,12 +37,12 @@ public final class ReadScope {
     }
 
     private Visibility evaluate(String path) {
-        Visibility sight = AccessStore.isSecret(path) ? Visibility.NOTHING : allowed.of(path);
-        if (sight == Visibility.NOTHING && isCommonAncestor(path)) {
+        Visibility visibility = AccessStore.isSecret(path) ? Visibility.NOTHING : allowed.of(path);
+        if (visibility == Visibility.NOTHING && isCommonAncestor(path)) {
             boolean leadsOn = allowed.hasNames() || (path.length() <= 1 && allowed.hasPaths());
             return leadsOn ? Visibility.WAY : Visibility.NOTHING;
         }
-        return sight == Visibility.WAY && Resource.isTerminalPath(path) ? Visibility.NOTHING : sight;
+        return visibility == Visibility.WAY && Resource.isTerminalPath(path) ? Visibility.NOTHING : visibility;
     }
 
     /** Returns whether the path is a common ancestor of keys, locks and other znodes. */

@@ -15,11 +15,11 @@ public final class ReadScopeCache {
     /** @param now the policy at the time of the read */
     @SuppressWarnings(
             "ReferenceEquality") // Each authentication creates a new caller, and comparing the IDs would be slower.
-    public ReadScope scope(AccessPolicy now, Caller asking) {
-        if (now != policy || asking != caller) {
-            scope = asking.trusted() ? ReadScope.ALL : now.clientReadScope(ClientPortAuthorizer.identity(asking));
+    public ReadScope scope(AccessPolicy now, Caller requester) {
+        if (now != policy || requester != caller) {
+            scope = requester.trusted() ? ReadScope.ALL : now.clientReadScope(ClientPortAuthorizer.identity(requester));
             policy = now;
-            caller = asking;
+            caller = requester;
         }
         return scope;
     }
@@ -28,9 +28,9 @@ public final class ReadScopeCache {
      * Returns the visibility of a znode that follows from write permission. An HTTP client that may write a key can
      * learn as much through conditional writes.
      */
-    public static Visibility visibilityFromWriteAccess(AccessPolicy now, Caller asking, String path) {
-        return asking.trusted()
+    public static Visibility visibilityFromWriteAccess(AccessPolicy now, Caller requester, String path) {
+        return requester.trusted()
                 ? Visibility.ALL
-                : now.visibilityFromWriteAccess(ClientPortAuthorizer.identity(asking), path);
+                : now.visibilityFromWriteAccess(ClientPortAuthorizer.identity(requester), path);
     }
 }

@@ -10,10 +10,10 @@ import java.util.List;
  * The identity on whose behalf a request is submitted, and its channel. It travels to the leader as {@link Caller} IDs
  * that no client can forge.
  *
- * @param who the authenticated identity
+ * @param principal the authenticated identity
  * @param entryPoint {@link #HTTP}, {@link #CLIENT_PORT} or {@code server}; the origin has more detail
  */
-public record RequestAttribution(String who, String entryPoint, RequestOrigin origin) {
+public record RequestAttribution(String principal, String entryPoint, RequestOrigin origin) {
     /** The channel of requests from the HTTP API and the admin UI. */
     public static final String HTTP = "http";
 
@@ -28,8 +28,8 @@ public record RequestAttribution(String who, String entryPoint, RequestOrigin or
 
     private static final String IP = "ip";
 
-    public RequestAttribution(String who, String address, String entryPoint) {
-        this(who, entryPoint, new RequestOrigin(address, "", ""));
+    public RequestAttribution(String principal, String address, String entryPoint) {
+        this(principal, entryPoint, new RequestOrigin(address, "", ""));
     }
 
     public String address() {
@@ -43,7 +43,7 @@ public record RequestAttribution(String who, String entryPoint, RequestOrigin or
 
     /** Returns a caller that bypasses ACLs. The server must already have checked permissions. */
     public Caller caller() {
-        return addOrigin(new Caller(List.of(new Id(USER, who)), true));
+        return addOrigin(new Caller(List.of(new Id(USER, principal)), true));
     }
 
     /** Adds the request's origin for the audit log, without changing what the caller is permitted to do. */
@@ -54,7 +54,7 @@ public record RequestAttribution(String who, String entryPoint, RequestOrigin or
 
     public static RequestAttribution of(Caller caller) {
         String token = find(caller, TOKEN, "");
-        String who = find(caller, USER, token.isEmpty() ? "nobody" : "token " + token);
+        String principal = find(caller, USER, token.isEmpty() ? "nobody" : "token " + token);
         // Without users, the HTTP API acts as the server and attaches only metadata.
         if (caller.ids().isEmpty()
                 || (caller.trusted()
@@ -67,18 +67,18 @@ public record RequestAttribution(String who, String entryPoint, RequestOrigin or
         String entryPoint = requireNonNullElse(metadata.port(), CLIENT_PORT);
         boolean client = entryPoint.equals(CLIENT_PORT);
         return new RequestAttribution(
-                who.isEmpty() ? Identity.ADMIN_KEY.toString() : who, // The only identity without a name.
+                principal.isEmpty() ? Identity.ADMIN_KEY.toString() : principal, // The only identity without a name.
                 entryPoint,
                 new RequestOrigin(
                         requireNonNullElse(metadata.address(), find(caller, IP, "")),
                         requireNonNullElse(metadata.channel(), client ? CLIENT_PORT : ""),
-                        client ? claimedName(caller, who) : requireNonNullElse(metadata.clientInfo(), "")));
+                        client ? claimedName(caller, principal) : requireNonNullElse(metadata.clientInfo(), "")));
     }
 
     /** Returns the name that a client claims for ACLs, which need not be a user. */
-    private static String claimedName(Caller caller, String who) {
+    private static String claimedName(Caller caller, String principal) {
         String name = find(caller, "digest", "").replaceFirst(":.*", "");
-        return name.isEmpty() || name.equals(who) ? "" : "digest " + name;
+        return name.isEmpty() || name.equals(principal) ? "" : "digest " + name;
     }
 
     private static String find(Caller caller, String scheme, String otherwise) {

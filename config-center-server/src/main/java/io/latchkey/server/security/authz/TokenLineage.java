@@ -33,9 +33,9 @@ public final class TokenLineage {
         Set<Token> found = new LinkedHashSet<>(first);
         Deque<Token> next = new ArrayDeque<>(first);
         while (!next.isEmpty()) {
-            for (Token made : bySource.getOrDefault(next.remove().id(), List.of())) {
-                if (found.add(made)) {
-                    next.add(made);
+            for (Token created : bySource.getOrDefault(next.remove().id(), List.of())) {
+                if (found.add(created)) {
+                    next.add(created);
                 }
             }
         }
@@ -43,10 +43,10 @@ public final class TokenLineage {
     }
 
     /** Returns the valid application tokens that an identity created, directly or through its tokens. */
-    public List<Token> createdBy(String maker) {
+    public List<Token> createdBy(String creator) {
         return tokens.stream()
                 .filter(token -> !token.ended() && token.user().isEmpty())
-                .filter(token -> rootCreator(token).equals(maker))
+                .filter(token -> rootCreator(token).equals(creator))
                 .toList();
     }
 
@@ -110,10 +110,10 @@ public final class TokenLineage {
      * @param unseenDays the inactivity threshold
      */
     public boolean isOrphan(Token token, long nowMs, int unseenDays) {
-        String maker = rootCreator(token);
-        User user = policy.user(maker);
+        String creator = rootCreator(token);
+        User user = policy.user(creator);
         if (user == null) {
-            return !maker.equals(Identity.ADMIN_KEY.id());
+            return !creator.equals(Identity.ADMIN_KEY.id());
         }
         OidcUser person = user.person();
         return user.disabled() || (person != null && (user.roles().isEmpty() || person.isInactive(nowMs, unseenDays)));

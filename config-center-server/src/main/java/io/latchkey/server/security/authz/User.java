@@ -59,8 +59,8 @@ public record User(
         return new User(name, password, saslSecret, roles, disabled || off, signedOut + 1, person);
     }
 
-    User withPerson(OidcUser who) {
-        return new User(name, password, saslSecret, roles, disabled, signedOut, who);
+    User withPerson(OidcUser oidcUser) {
+        return new User(name, password, saslSecret, roles, disabled, signedOut, oidcUser);
     }
 
     /** Returns the identity provider account, or null for a local user. */

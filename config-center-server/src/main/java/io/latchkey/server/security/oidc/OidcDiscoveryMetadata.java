@@ -35,11 +35,12 @@ record OidcDiscoveryMetadata(
      * @param tenants the tenants to accept from a multi-tenant provider
      * @throws OidcSignInException if the metadata is incomplete or belongs to another provider
      */
-    static OidcDiscoveryMetadata of(JsonObject said, String address, Set<String> tenants) throws OidcSignInException {
-        TrustedIssuers issuers = TrustedIssuers.of(text(said, "issuer"), address, tenants);
-        String authorization = text(said, "authorization_endpoint");
-        String token = text(said, "token_endpoint");
-        String keys = text(said, "jwks_uri");
+    static OidcDiscoveryMetadata of(JsonObject document, String address, Set<String> tenants)
+            throws OidcSignInException {
+        TrustedIssuers issuers = TrustedIssuers.of(text(document, "issuer"), address, tenants);
+        String authorization = text(document, "authorization_endpoint");
+        String token = text(document, "token_endpoint");
+        String keys = text(document, "jwks_uri");
         if (authorization == null || token == null || keys == null) {
             throw OidcSignInException.misconfigured("the OpenID Connect metadata of " + address
                     + " (http.oidcIssuer) lacks authorization_endpoint, token_endpoint or jwks_uri");
@@ -48,18 +49,18 @@ record OidcDiscoveryMetadata(
                 issuers,
                 authorization,
                 token,
-                text(said, "userinfo_endpoint"),
+                text(document, "userinfo_endpoint"),
                 keys,
-                texts(said, "scopes_supported"),
-                texts(said, "token_endpoint_auth_methods_supported"));
+                texts(document, "scopes_supported"),
+                texts(document, "token_endpoint_auth_methods_supported"));
     }
 
-    private static @Nullable String text(JsonObject said, String name) {
-        return said.getValue(name) instanceof String text && !text.isBlank() ? text : null;
+    private static @Nullable String text(JsonObject document, String name) {
+        return document.getValue(name) instanceof String text && !text.isBlank() ? text : null;
     }
 
-    private static @Nullable List<String> texts(JsonObject said, String name) {
-        if (!(said.getValue(name) instanceof JsonArray all)) {
+    private static @Nullable List<String> texts(JsonObject document, String name) {
+        if (!(document.getValue(name) instanceof JsonArray all)) {
             return null;
         }
         List<String> texts = new ArrayList<>();

@@ -115,8 +115,8 @@ record OidcIdentityResolver(
         if (!response.body().stripLeading().startsWith("{")) {
             return tokens.additionalClaims(response.body().strip(), subject);
         }
-        JsonObject said = response.json();
-        return subject.equals(said.getValue("sub")) ? said.getMap() : Map.of();
+        JsonObject body = response.json();
+        return subject.equals(body.getValue("sub")) ? body.getMap() : Map.of();
     }
 
     /**

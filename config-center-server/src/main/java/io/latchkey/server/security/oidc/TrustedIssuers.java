@@ -41,29 +41,30 @@ record TrustedIssuers(Set<String> names, boolean multiTenant) {
     /**
      * Derives the accepted issuers from the discovery metadata.
      *
-     * @param said the issuer in the metadata, or null if absent
+     * @param advertised the issuer in the metadata, or null if absent
      * @param address the URL of the metadata
      * @param tenants the tenants to accept from a multi-tenant provider
      * @throws OidcSignInException if any tenant would be accepted; the message names the setting to change
      */
-    static TrustedIssuers of(@Nullable String said, String address, Set<String> tenants) throws OidcSignInException {
-        if (said == null) {
+    static TrustedIssuers of(@Nullable String advertised, String address, Set<String> tenants)
+            throws OidcSignInException {
+        if (advertised == null) {
             return new TrustedIssuers(Set.of(address), false);
         }
-        boolean multiTenant = said.contains(TENANT);
+        boolean multiTenant = advertised.contains(TENANT);
         boolean itself = multiTenant
-                ? ALL_TENANTS.stream().anyMatch(all -> same(said.replace(TENANT, all), address))
-                : same(said, address);
-        boolean strange = !itself && !(isMicrosoft(said) && isMicrosoft(address));
-        if (strange && multiTenant) {
+                ? ALL_TENANTS.stream().anyMatch(all -> same(advertised.replace(TENANT, all), address))
+                : same(advertised, address);
+        boolean mismatched = !itself && !(isMicrosoft(advertised) && isMicrosoft(address));
+        if (mismatched && multiTenant) {
             throw OidcSignInException.misconfigured("the identity provider at " + address + " reports the issuer "
-                    + said + "; set http.oidcIssuer to " + said);
-        } else if (strange) {
+                    + advertised + "; set http.oidcIssuer to " + advertised);
+        } else if (mismatched) {
             log.warn(
                     "the identity provider at {} (http.oidcIssuer) reports the issuer {}, which is used to validate its"
                             + " tokens; set http.oidcIssuer to that value if possible",
                     address,
-                    said);
+                    advertised);
         }
         if (multiTenant && tenants.isEmpty()) {
             throw OidcSignInException.misconfigured(address
@@ -73,8 +74,11 @@ record TrustedIssuers(Set<String> names, boolean multiTenant) {
         }
         return multiTenant
                 ? new TrustedIssuers(
-                        tenants.stream().map(id -> said.replace(TENANT, id)).collect(Collectors.toSet()), true)
-                : new TrustedIssuers(Set.of(said), false);
+                        tenants.stream()
+                                .map(id -> advertised.replace(TENANT, id))
+                                .collect(Collectors.toSet()),
+                        true)
+                : new TrustedIssuers(Set.of(advertised), false);
     }
 
     /** Compares issuers, ignoring a trailing slash, which some providers use and operators often omit. */

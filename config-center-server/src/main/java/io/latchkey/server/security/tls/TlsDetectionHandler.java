@@ -21,7 +21,7 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     private static final int TLS_HANDSHAKE = 22;
 
     private final boolean tls;
-    private final MismatchListener stranger;
+    private final MismatchListener onMismatch;
     private boolean rejected;
 
     /** Notified of each rejected connection, on its event loop. */
@@ -34,9 +34,9 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
     }
 
     /** @param tls whether the port uses TLS */
-    public TlsDetectionHandler(boolean tls, MismatchListener stranger) {
+    public TlsDetectionHandler(boolean tls, MismatchListener onMismatch) {
         this.tls = tls;
-        this.stranger = stranger;
+        this.onMismatch = onMismatch;
     }
 
     /** Call on the connection's event loop. */
@@ -64,7 +64,7 @@ public final class TlsDetectionHandler extends ChannelInboundHandlerAdapter {
 
     private void reject(ChannelHandlerContext ctx, boolean text) {
         rejected = true;
-        byte[] response = stranger.onMismatch(ctx.channel(), text);
+        byte[] response = onMismatch.onMismatch(ctx.channel(), text);
         if (response.length == 0) {
             ctx.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
             return;

@@ -207,7 +207,7 @@ public final class ApolloAdapter implements CompatAdapter {
                         return found;
                     })
                     .map(found -> {
-                        listening.forEach(who -> contents.polling.acknowledge(who, tree.zxid()));
+                        listening.forEach(subscriber -> contents.polling.acknowledge(subscriber, tree.zxid()));
                         return form.apply(found);
                     });
         }));
@@ -284,12 +284,12 @@ public final class ApolloAdapter implements CompatAdapter {
         Map<String, Long> known = ApolloNameResolver.parseNotifications(request.query("notifications"));
         request.respond(contents.syncedTree().compose(tree -> {
             ClientDescriptor requester = identifyClient(request, tree, application);
-            ConfigTree center = new ConfigTree(tree);
+            ConfigTree config = new ConfigTree(tree);
             Map<String, List<CandidateNamespace>> places = new HashMap<>();
             Set<String> names = new HashSet<>();
             known.keySet().forEach(requested -> {
                 List<CandidateNamespace> visible =
-                        CandidateNamespace.of(center, own, ApolloNameResolver.stripExtension(requested)).stream()
+                        CandidateNamespace.of(config, own, ApolloNameResolver.stripExtension(requested)).stream()
                                 .filter(place ->
                                         requester.caller().canReadAnyUnder(Resource.namespace(place.namespace())))
                                 .toList();
@@ -298,7 +298,7 @@ public final class ApolloAdapter implements CompatAdapter {
             });
             long current = changed(tree, places, known).isEmpty() ? tree.zxid() : 0;
             names.stream()
-                    .filter(name -> center.namespaceNode(name) != null)
+                    .filter(name -> config.namespaceNode(name) != null)
                     .forEach(name -> contents.polling.touchOrRegister(requester.asSubscriber(name), current));
             return contents.awaitChange(
                             request, names, now -> !changed(now, places, known).isEmpty(), HOLD_MS)
@@ -324,7 +324,7 @@ public final class ApolloAdapter implements CompatAdapter {
                     .max()
                     .orElse(0);
             // The data may have been replaced since the client last saw it.
-            boolean anew = since <= 0
+            boolean startsOver = since <= 0
                     ? last > 0
                     : last < since || (last != since && RestoreMarker.invalidatesCache(tree, since));
             String name = ApolloNameResolver.stripExtension(requested);
@@ -333,7 +333,7 @@ public final class ApolloAdapter implements CompatAdapter {
                     place.namespace(),
                     since,
                     key -> place.extent() != CandidateNamespace.Extent.PART || ApolloNameResolver.covers(name, key));
-            if (anew || (since > 0 && all.stream().anyMatch(concerned))) {
+            if (startsOver || (since > 0 && all.stream().anyMatch(concerned))) {
                 changed.put(requested, last);
             }
         });

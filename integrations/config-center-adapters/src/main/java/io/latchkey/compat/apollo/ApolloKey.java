@@ -62,8 +62,8 @@ public final class ApolloKey {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(key);
-            byte[] made = mac.doFinal((MARK + " " + tokenId).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(Arrays.copyOf(made, SECRET_BYTES));
+            byte[] created = mac.doFinal((MARK + " " + tokenId).getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(Arrays.copyOf(created, SECRET_BYTES));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HmacSHA256 is not available", e);
         }

@@ -68,12 +68,12 @@ record ApolloSignature(String application, String signature, long timeMs, Set<St
             return null;
         }
         for (Token token : policy.tokens()) {
-            Identity who = Identity.token(token.id());
+            Identity identity = Identity.token(token.id());
             if (token.hash().equals(ApolloKey.MARK)
                     && token.name().equals(application)
-                    && policy.isValid(who, nowMs)
+                    && policy.isValid(identity, nowMs)
                     && isSignedBy(key.secret(token.id()))) {
-                return new Authentication(who, Authentication.CredentialType.TOKEN, token.id());
+                return new Authentication(identity, Authentication.CredentialType.TOKEN, token.id());
             }
         }
         return null;

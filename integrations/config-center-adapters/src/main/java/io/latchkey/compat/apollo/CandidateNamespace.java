@@ -29,7 +29,7 @@ record CandidateNamespace(String namespace, Extent extent) {
      * @param own the application's namespaces
      * @param name the requested name
      */
-    static List<CandidateNamespace> of(ConfigTree center, List<String> own, String name) {
+    static List<CandidateNamespace> of(ConfigTree config, List<String> own, String name) {
         List<CandidateNamespace> places = new ArrayList<>();
         if (name.equals(ApolloNameResolver.ALL)) {
             own.forEach(each -> places.add(new CandidateNamespace(each, Extent.WHOLE)));
@@ -38,7 +38,7 @@ record CandidateNamespace(String namespace, Extent extent) {
         List<String> wanted = new ArrayList<>(
                 own.stream().map(each -> each + SEPARATOR + name).toList());
         wanted.add(name);
-        List<String> spelled = resolveCase(center, wanted, name.length());
+        List<String> spelled = resolveCase(config, wanted, name.length());
         for (int i = 0; i < own.size(); i++) {
             places.add(new CandidateNamespace(spelled.get(i), Extent.WHOLE));
             places.add(new CandidateNamespace(own.get(i), Extent.PART));
@@ -52,13 +52,13 @@ record CandidateNamespace(String namespace, Extent extent) {
      *
      * @param length the length of the suffix that is matched case-insensitively
      */
-    private static List<String> resolveCase(ConfigTree center, List<String> wanted, int length) {
-        if (wanted.stream().allMatch(center::hasNamespace)) {
+    private static List<String> resolveCase(ConfigTree config, List<String> wanted, int length) {
+        if (wanted.stream().allMatch(config::hasNamespace)) {
             return wanted;
         }
-        List<String> all = center.namespaces();
+        List<String> all = config.namespaces();
         return wanted.stream()
-                .map(each -> center.hasNamespace(each)
+                .map(each -> config.hasNamespace(each)
                         ? each
                         : all.stream()
                                 .filter(other -> other.equalsIgnoreCase(each)

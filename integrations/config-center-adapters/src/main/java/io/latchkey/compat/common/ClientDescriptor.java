@@ -58,8 +58,8 @@ public record ClientDescriptor(
 
     /** Returns this client as a subscriber of the namespace. */
     public ConfigSubscriber asSubscriber(String namespace) {
-        String who = application + "\n" + address + "\n" + new TreeMap<>(labels);
-        UUID id = UUID.nameUUIDFromBytes(who.getBytes(StandardCharsets.UTF_8));
+        String principal = application + "\n" + address + "\n" + new TreeMap<>(labels);
+        UUID id = UUID.nameUUIDFromBytes(principal.getBytes(StandardCharsets.UTF_8));
         return new ConfigSubscriber(
                         id.getMostSignificantBits(),
                         ConfigSubscriber.POLLING | namespace.hashCode(),
@@ -69,6 +69,6 @@ public record ClientDescriptor(
                         application + "@" + address,
                         address,
                         labels)
-                .authenticatedAs(SubscriberIdentity.overHttp(caller.who()));
+                .authenticatedAs(SubscriberIdentity.overHttp(caller.identity()));
     }
 }

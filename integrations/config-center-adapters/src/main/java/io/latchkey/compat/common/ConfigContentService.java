@@ -288,12 +288,12 @@ public final class ConfigContentService {
         if (node == null) {
             return null;
         }
-        ConfigSubscriber who = requester.asSubscriber(name);
-        Map<String, KeyChange> gray = new GrayOverlay(grayReleases, who)
+        ConfigSubscriber subscriber = requester.asSubscriber(name);
+        Map<String, KeyChange> gray = new GrayOverlay(grayReleases, subscriber)
                 .values(tree, () -> switch (requester.listening()) {
                     case YES -> true;
                     case NO -> false;
-                    case IF_POLLING -> polling.isPolling(who);
+                    case IF_POLLING -> polling.isPolling(subscriber);
                 });
         return new ClientNamespaceView(tree, name, node, reader(tree, requester).bulk(name), gray);
     }
@@ -409,10 +409,10 @@ public final class ConfigContentService {
         }
 
         private static List<PropertyDocument> lastGood(ClientNamespaceView namespace, ConfigKey key) {
-            ConfigTree center = new ConfigTree(namespace.tree());
+            ConfigTree config = new ConfigTree(namespace.tree());
             for (Revision revision :
-                    center.history(key).stream().limit(FALLBACK_VERSIONS_MAX).toList()) {
-                KeyChange stored = revision.hasValue() ? center.revision(key, revision.version()) : null;
+                    config.history(key).stream().limit(FALLBACK_VERSIONS_MAX).toList()) {
+                KeyChange stored = revision.hasValue() ? config.revision(key, revision.version()) : null;
                 byte[] value = stored == null ? null : namespace.reader().value(stored);
                 if (value != null) {
                     try {

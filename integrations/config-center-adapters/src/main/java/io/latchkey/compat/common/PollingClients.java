@@ -22,9 +22,9 @@ public final class PollingClients {
 
     private record Id(long client, String namespace) {}
 
-    private record PollRecord(ConfigSubscriber who, SubscriptionCharge charge, long nanos) {
+    private record PollRecord(ConfigSubscriber subscriber, SubscriptionCharge charge, long nanos) {
         PollRecord at(long later) {
-            return new PollRecord(who, charge, later);
+            return new PollRecord(subscriber, charge, later);
         }
     }
 
@@ -39,49 +39,49 @@ public final class PollingClients {
     }
 
     /** Records that the client polls a namespace and is current up to this zxid. */
-    public void acknowledge(ConfigSubscriber who, long zxid) {
-        Id asking = new Id(who.client(), who.namespace());
-        if (who.validationError() != null) {
+    public void acknowledge(ConfigSubscriber subscriber, long zxid) {
+        Id clientId = new Id(subscriber.client(), subscriber.namespace());
+        if (subscriber.validationError() != null) {
             return;
         }
-        PollRecord now = clients.compute(asking, (id, before) -> {
-            if (before != null && before.who().equals(who)) {
+        PollRecord now = clients.compute(clientId, (id, before) -> {
+            if (before != null && before.subscriber().equals(subscriber)) {
                 return before.at(nanoClock.getAsLong());
             } else if (before != null) {
                 before.charge().release();
             }
-            SubscriptionCharge charge = new SubscriptionCharge(account, who);
+            SubscriptionCharge charge = new SubscriptionCharge(account, subscriber);
             // These records are optional, so they leave half of the account to watches.
             if (!account.hasCapacity(account.limit() / 2) || !charge.tryCharge(List.of())) {
                 return null;
             }
-            deliveries.joined(who, 0);
-            return new PollRecord(who, charge, nanoClock.getAsLong());
+            deliveries.joined(subscriber, 0);
+            return new PollRecord(subscriber, charge, nanoClock.getAsLong());
         });
         if (now != null) {
-            deliveries.acknowledge(now.who(), zxid, 0, List.of());
+            deliveries.acknowledge(now.subscriber(), zxid, 0, List.of());
         }
     }
 
     /** Returns whether the client has recently polled any server. */
-    public boolean isPolling(ConfigSubscriber who) {
-        return deliveries.isConnected(who);
+    public boolean isPolling(ConfigSubscriber subscriber) {
+        return deliveries.isConnected(subscriber);
     }
 
     /** Records activity from a client whose state is unchanged. The zxid is used if the client is no longer tracked. */
-    public void touchOrRegister(ConfigSubscriber who, long zxid) {
-        Id asking = new Id(who.client(), who.namespace());
-        if (clients.computeIfPresent(asking, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
-            acknowledge(who, zxid);
+    public void touchOrRegister(ConfigSubscriber subscriber, long zxid) {
+        Id clientId = new Id(subscriber.client(), subscriber.namespace());
+        if (clients.computeIfPresent(clientId, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
+            acknowledge(subscriber, zxid);
         }
     }
 
     /** Records that the client has unsubscribed. Another client with the same name reappears with its next poll. */
-    public void unregister(ConfigSubscriber who) {
-        PollRecord last = clients.remove(new Id(who.client(), who.namespace()));
+    public void unregister(ConfigSubscriber subscriber) {
+        PollRecord last = clients.remove(new Id(subscriber.client(), subscriber.namespace()));
         if (last != null) {
             last.charge().release();
-            deliveries.unregister(last.who(), false);
+            deliveries.unregister(last.subscriber(), false);
         }
     }
 
@@ -91,7 +91,7 @@ public final class PollingClients {
         clients.forEach((id, last) -> {
             if (now - last.nanos() > IDLE_NANOS_MAX && clients.remove(id, last)) {
                 last.charge().release();
-                deliveries.unregister(last.who(), false);
+                deliveries.unregister(last.subscriber(), false);
             }
         });
     }

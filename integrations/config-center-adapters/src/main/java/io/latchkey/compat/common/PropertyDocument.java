@@ -87,9 +87,9 @@ public record PropertyDocument(
     }
 
     /** Removes the lists that are redefined, so that a shorter list does not keep elements of a longer one. */
-    private static void dropLists(Map<String, String> merged, Set<String> anew) {
+    private static void dropLists(Map<String, String> merged, Set<String> replaced) {
         Set<String> names = new HashSet<>();
-        anew.forEach(name -> names.add(listName(name)));
+        replaced.forEach(name -> names.add(listName(name)));
         merged.keySet().removeIf(name -> names.contains(listName(name)));
     }
 

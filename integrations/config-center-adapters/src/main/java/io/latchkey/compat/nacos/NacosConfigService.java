@@ -140,7 +140,7 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
     }
 
     private Future<Boolean> write(AuthenticatedCaller caller, ConfigWrite write) {
-        Note note = new Note(caller.isAuthenticated() ? caller.who().toString() : "", "", 0);
+        Note note = new Note(caller.isAuthenticated() ? caller.identity().toString() : "", "", 0);
         ConfigChange change =
                 new ConfigChange(write, Provenance.of(note, caller.attribution()), caller.authority(), caller.caller());
         return loop.withTimeout(loop.renderRejection(loop.writer().perform(change), caller, write))

@@ -92,7 +92,7 @@ final class NacosGrpcConnection {
      * @param tree this event loop's latest tree, or a change could be missed
      * @return the keys for which the client has a different value
      */
-    List<NacosKey> listen(DataTree tree, ClientDescriptor who, List<ListenedKey> listened) {
+    List<NacosKey> listen(DataTree tree, ClientDescriptor client, List<ListenedKey> listened) {
         if (gone) {
             return List.of();
         }
@@ -111,12 +111,12 @@ final class NacosGrpcConnection {
         }
         unbind.run();
         // The client reconnects and must authenticate again.
-        unbind = bindings.bind(who.caller().authentication(), reason -> end());
+        unbind = bindings.bind(client.caller().authentication(), reason -> end());
         if (gone) {
             return List.of();
         }
-        descriptor = who;
-        List<NacosKey> changed = configs.changed(tree, who, listened);
+        descriptor = client;
+        List<NacosKey> changed = configs.changed(tree, client, listened);
         Set<NacosKey> outdated = new HashSet<>(changed);
         boolean more = false;
         for (ListenedKey each : listened) {
@@ -137,7 +137,7 @@ final class NacosGrpcConnection {
                 followed.notified.remove(key.name());
             }
         }
-        namespaces.forEach((name, followed) -> holds(who, name, followed, tree));
+        namespaces.forEach((name, followed) -> holds(client, name, followed, tree));
         if (more) {
             awaitNextChange();
         }
@@ -183,19 +183,19 @@ final class NacosGrpcConnection {
         }
     }
 
-    private void holds(ClientDescriptor who, String name, NamespaceSubscription followed, DataTree tree) {
+    private void holds(ClientDescriptor descriptor, String name, NamespaceSubscription followed, DataTree tree) {
         if (followed.notified.isEmpty() && followed.changedAt == contents.changedAt(tree, name)) {
             followed.holds = tree.zxid();
-            contents.polling.acknowledge(who.asSubscriber(name), tree.zxid());
+            contents.polling.acknowledge(descriptor.asSubscriber(name), tree.zxid());
         }
     }
 
     /** Records activity from the client. */
     void onActivity() {
-        ClientDescriptor who = descriptor;
-        if (who != null) {
+        ClientDescriptor client = descriptor;
+        if (client != null) {
             namespaces.forEach(
-                    (name, followed) -> contents.polling.touchOrRegister(who.asSubscriber(name), followed.holds));
+                    (name, followed) -> contents.polling.touchOrRegister(client.asSubscriber(name), followed.holds));
         }
     }
 
@@ -222,14 +222,14 @@ final class NacosGrpcConnection {
     }
 
     private void notifyChange(DataTree tree) {
-        ClientDescriptor who = contents.reauthorize(Objects.requireNonNull(descriptor), tree);
+        ClientDescriptor client = contents.reauthorize(Objects.requireNonNull(descriptor), tree);
         namespaces.forEach((name, followed) -> {
             long before = followed.changedAt;
             followed.changedAt = contents.changedAt(tree, name);
             if (followed.changedAt != before) {
-                configs.changed(tree, who, possiblyChanged(tree, name, followed, before))
+                configs.changed(tree, client, possiblyChanged(tree, name, followed, before))
                         .forEach(key -> push(key, followed));
-                holds(who, name, followed, tree);
+                holds(client, name, followed, tree);
             }
         });
     }

@@ -293,11 +293,11 @@ abstract class BarrierAttempt<T> extends PendingOperation<T> {
             home = outcome.serverSession();
         }
         if (code == ResultCode.NO_NODE && node == null) {
-            at.createContainer(core.session(), made -> {
-                if (made == ResultCode.OK || made == ResultCode.CONNECTION_LOST) {
+            at.createContainer(core.session(), result -> {
+                if (result == ResultCode.OK || result == ResultCode.CONNECTION_LOST) {
                     observe();
                 } else {
-                    stop(made);
+                    stop(result);
                 }
             });
         } else if (code == ResultCode.UNAVAILABLE && home == null) { // No server is reachable.
@@ -317,14 +317,14 @@ abstract class BarrierAttempt<T> extends PendingOperation<T> {
 
     // Waiting.
 
-    private void onNodeState(NodeState sight) {
+    private void onNodeState(NodeState observed) {
         AwaitChange<T> until = awaited;
         if (until == null) {
             return;
         }
-        NodeStat stat = sight.node() == null ? null : sight.node().stat();
-        if (stat == null && !sight.absent()) {
-            stop(sight.code());
+        NodeStat stat = observed.node() == null ? null : observed.node().stat();
+        if (stat == null && !observed.absent()) {
+            stop(observed.code());
         } else if ((stat == null ? 0 : stat.czxid()) != until.czxid()) {
             unwatch();
             children.put(until.child(), stat);

@@ -62,8 +62,8 @@ final class EnteredMember implements Attendance {
         watches.remove(recipePath.path() + "/" + ownNodeName, nodeListener);
     }
 
-    private void onNodeState(NodeState sight) {
-        if (sight.absent()) {
+    private void onNodeState(NodeState observed) {
+        if (observed.absent()) {
             lose(LossReason.ENTRY_REMOVED);
         }
     }

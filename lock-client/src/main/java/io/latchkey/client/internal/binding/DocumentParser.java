@@ -158,9 +158,9 @@ public enum DocumentParser {
             } else if (node instanceof MappingNode mapping) {
                 nodeCount = fill(tree, mapping, path, nodeCount);
             }
-            Subtree made = new Subtree(tree, nodeCount);
-            done.put(node, made);
-            return made;
+            Subtree created = new Subtree(tree, nodeCount);
+            done.put(node, created);
+            return created;
         }
 
         private int fill(PropertyTree tree, MappingNode mapping, String path, int before)

@@ -362,10 +362,10 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public <T> ConfigValue<T> bind(String below, Class<T> type) {
         LiveRecord<?> record = records.computeIfAbsent(new Binding(below, type), binding -> {
-            LiveRecord<T> made = new LiveRecord<>(this, store, below, type);
-            onChange(new EagerRefresh(made::get));
-            made.get();
-            return made;
+            LiveRecord<T> created = new LiveRecord<>(this, store, below, type);
+            onChange(new EagerRefresh(created::get));
+            created.get();
+            return created;
         });
         @SuppressWarnings("unchecked") // It has the type that it was created for.
         ConfigValue<T> typed = (ConfigValue<T>) record;
@@ -450,7 +450,7 @@ public final class DefaultConfigView implements ConfigView {
 
         @Override
         public void processedZxid() {
-            DefaultConfigView.this.heard();
+            DefaultConfigView.this.onServerResponse();
         }
     }
 
@@ -466,7 +466,7 @@ public final class DefaultConfigView implements ConfigView {
         return () -> {
             listeners.remove(added);
             rejections.acceptAll(listener);
-            heard();
+            onServerResponse();
         };
     }
 
@@ -493,7 +493,7 @@ public final class DefaultConfigView implements ConfigView {
         }
     }
 
-    private void heard() {
+    private void onServerResponse() {
         core.onLoop(() -> cache.acknowledge(
                 listeners.stream().mapToLong(ListenerDispatcher::processedZxid).reduce(completed, Math::min)));
     }
@@ -560,8 +560,8 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     /** Records that a part of the application rejects the current value of a key. */
-    void refuse(Object who, String key, String reason) {
-        rejections.reject(who, key, currentValue(key), reason);
+    void refuse(Object consumer, String key, String reason) {
+        rejections.reject(consumer, key, currentValue(key), reason);
     }
 
     /**

@@ -210,9 +210,9 @@ final class KeyCache implements ShutdownNotifier.Subscriber {
             restarting = false;
             ackInFlight = false;
             subscribed = current;
-            SubscribeRequest.SubscriberIdentity who =
+            SubscribeRequest.SubscriberIdentity identity =
                     new SubscribeRequest.SubscriberIdentity(client, core.application(), core.owner(), core.labels());
-            session.submit(SubscribeRequest.subscribe(id, prefix.path(), heldZxid, who), current, outcome -> {
+            session.submit(SubscribeRequest.subscribe(id, prefix.path(), heldZxid, identity), current, outcome -> {
                 if (outcome.ok()) {
                     sendAck(); // The server may not know this client's status yet.
                 } else if (subscribed == current && !isLost(outcome.code())) {

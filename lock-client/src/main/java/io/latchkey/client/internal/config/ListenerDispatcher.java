@@ -132,8 +132,8 @@ final class ListenerDispatcher {
         int call = calls.get();
         ConfigChange now = currentChange;
         boolean same = now != null && call == callsSeen;
-        boolean news = same && !stuck;
-        if (news && now != null) {
+        boolean isNew = same && !stuck;
+        if (isNew && now != null) {
             LOG.warn(
                     "listener {} of {} has been blocked for {} s handling a change of {}; it receives no further changes"
                             + " until it returns, and other listeners are not affected",
@@ -144,7 +144,7 @@ final class ListenerDispatcher {
         }
         callsSeen = call;
         stuck = same;
-        return news;
+        return isNew;
     }
 
     /**

@@ -104,9 +104,9 @@ final class LiveDocument implements ConfigDocument {
         }
     }
 
-    private void reject(Object who, ValueConversionException reason) {
+    private void reject(Object consumer, ValueConversionException reason) {
         LOG.warn("{} of {}: {}; keeping the last valid value", key, view, reason.getMessage());
-        view.refuse(who, key, reason.getMessage());
+        view.refuse(consumer, key, reason.getMessage());
     }
 
     @Override

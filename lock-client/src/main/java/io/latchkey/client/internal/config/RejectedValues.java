@@ -37,54 +37,54 @@ final class RejectedValues {
     /**
      * Records a rejection.
      *
-     * @param who the source, compared by equality
+     * @param consumer the source, compared by equality
      * @param rejectedValue the rejected value, or null if the key's absence is rejected
      * @param reason must not contain the value, which may be a secret; see {@link WhyUnused}
      */
-    void reject(Object who, String key, @Nullable StoredValue rejectedValue, String reason) {
+    void reject(Object consumer, String key, @Nullable StoredValue rejectedValue, String reason) {
         Rejection now = new Rejection(rejectedValue, reason);
-        boolean[] news = new boolean[1];
+        boolean[] isNew = new boolean[1];
         byKey.compute(key, (same, known) -> {
             Map<Object, Rejection> all = known == null ? new LinkedHashMap<>() : new LinkedHashMap<>(known);
-            news[0] = !now.equals(all.put(who, now));
+            isNew[0] = !now.equals(all.put(consumer, now));
             return all;
         });
-        if (news[0]) {
+        if (isNew[0]) {
             onChange.run();
         }
     }
 
     /** Clears the source's rejection of a key, because it uses the current value or the key was deleted. */
-    void accept(Object who, String key) {
-        if (!byKey.isEmpty() && remove(who, key)) {
+    void accept(Object consumer, String key) {
+        if (!byKey.isEmpty() && remove(consumer, key)) {
             onChange.run();
         }
     }
 
     /** Clears all rejections of the source. */
-    void acceptAll(Object who) {
-        acceptAllExcept(who, Set.of());
+    void acceptAll(Object consumer) {
+        acceptAllExcept(consumer, Set.of());
     }
 
     /** Clears the source's rejections of all keys except the given ones. */
-    void acceptAllExcept(Object who, Set<String> refused) {
-        boolean news = false;
+    void acceptAllExcept(Object consumer, Set<String> refused) {
+        boolean isNew = false;
         for (String key : byKey.keySet()) {
-            news |= !refused.contains(key) && remove(who, key);
+            isNew |= !refused.contains(key) && remove(consumer, key);
         }
-        if (news) {
+        if (isNew) {
             onChange.run();
         }
     }
 
-    private boolean remove(Object who, String key) {
-        boolean[] news = new boolean[1];
+    private boolean remove(Object consumer, String key) {
+        boolean[] isNew = new boolean[1];
         byKey.computeIfPresent(key, (same, known) -> {
             Map<Object, Rejection> all = new LinkedHashMap<>(known);
-            news[0] = all.remove(who) != null;
+            isNew[0] = all.remove(consumer) != null;
             return all.isEmpty() ? null : all;
         });
-        return news[0];
+        return isNew[0];
     }
 
     /** Returns the reasons by key. */

@@ -96,9 +96,9 @@ final class StoredValue {
 
     /** Returns whether this unusable value has not been reported yet. */
     boolean markReported() {
-        boolean news = !reported;
+        boolean isNew = !reported;
         reported = true;
-        return news;
+        return isNew;
     }
 
     /** Returns the last usable value before this one, while this one is unusable. */

@@ -217,8 +217,8 @@ public final class CounterFactory {
             private @Nullable LatchState first;
 
             @Override
-            public boolean test(NodeState sight) {
-                ZkRequest.NodeData node = sight.node();
+            public boolean test(NodeState observed) {
+                ZkRequest.NodeData node = observed.node();
                 LatchState now = read(node == null ? null : node.data());
                 LatchState before = first == null ? now : first;
                 first = before;

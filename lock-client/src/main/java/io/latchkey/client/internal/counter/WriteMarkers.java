@@ -36,42 +36,42 @@ final class WriteMarkers {
         this.root = root;
     }
 
-    void acquire(SlotCallback taker) {
+    void acquire(SlotCallback callback) {
         if (used >= SLOTS_MAX) {
-            waiting.add(taker);
+            waiting.add(callback);
             return;
         }
         used++;
         Slot slot = free.poll();
-        dispatch(slot, taker);
+        dispatch(slot, callback);
     }
 
-    private void dispatch(@Nullable Slot slot, SlotCallback taker) {
+    private void dispatch(@Nullable Slot slot, SlotCallback callback) {
         if (slot != null && slot.ownerSession() == core.session().serverSession()) {
-            taker.acquire(ResultCode.OK, slot);
+            callback.acquire(ResultCode.OK, slot);
         } else {
-            createSlot(taker, true);
+            createSlot(callback, true);
         }
     }
 
-    private void createSlot(SlotCallback taker, boolean mayMakeParents) {
+    private void createSlot(SlotCallback callback, boolean mayMakeParents) {
         RecipePath at = new RecipePath(root, "_receipts", core.newId().toString());
         core.session().submit(ZkRequest.createNode(at.path(), null, ZkRequest.NodeMode.EPHEMERAL), null, outcome -> {
             ServerSession ownerSession = outcome.serverSession();
             if (outcome.ok() && ownerSession != null) {
-                taker.acquire(ResultCode.OK, new Slot(at.path(), ownerSession));
+                callback.acquire(ResultCode.OK, new Slot(at.path(), ownerSession));
             } else if (outcome.code() == ResultCode.NO_NODE && mayMakeParents) {
                 at.createParents(core.session(), code -> {
                     if (code == ResultCode.OK || code == ResultCode.CONNECTION_LOST) {
-                        createSlot(taker, false);
+                        createSlot(callback, false);
                     } else {
                         release(null);
-                        taker.acquire(code, null);
+                        callback.acquire(code, null);
                     }
                 });
             } else {
                 release(null);
-                taker.acquire(outcome.code(), null);
+                callback.acquire(outcome.code(), null);
             }
         });
     }

@@ -172,8 +172,8 @@ public final class QueueElection implements LeaderElection {
         return elected;
     }
 
-    private void failed(Throwable why) {
-        failure.set(why);
+    private void failed(Throwable cause) {
+        failure.set(cause);
         state.compareAndSet(State.CANDIDATE, State.FAILED);
     }
 
@@ -301,11 +301,11 @@ public final class QueueElection implements LeaderElection {
     public CompletionStage<Optional<LeaderInfo>> current() {
         CompletableFuture<Optional<LeaderInfo>> found = new CompletableFuture<>();
         core.onLoop(() -> {
-            var unused = LeaderQuery.start(core, lock).whenComplete((leader, why) -> {
-                if (why == null) {
+            var unused = LeaderQuery.start(core, lock).whenComplete((leader, cause) -> {
+                if (cause == null) {
                     found.complete(leader);
                 } else {
-                    found.completeExceptionally(why);
+                    found.completeExceptionally(cause);
                 }
             });
         });
@@ -403,10 +403,10 @@ public final class QueueElection implements LeaderElection {
             refreshPending = false;
             var unused = LeaderQuery.start(core, lock).whenComplete((leader, failure) -> {
                 refreshing = false;
-                LeaderUpdate news = failure == null ? new LeaderUpdate(leader) : null;
-                if (news != null && !news.equals(last)) {
-                    last = news;
-                    report(news);
+                LeaderUpdate update = failure == null ? new LeaderUpdate(leader) : null;
+                if (update != null && !update.equals(last)) {
+                    last = update;
+                    report(update);
                 }
                 if (failure != null && core.session().state() == ConnectionState.CONNECTED) {
                     core.loop().after(RETRY_MILLIS, this::refresh);
@@ -417,8 +417,8 @@ public final class QueueElection implements LeaderElection {
         }
 
         /** Queues an update, replacing any undelivered one. */
-        private void report(LeaderUpdate news) {
-            if (undelivered.getAndSet(news) == null) {
+        private void report(LeaderUpdate update) {
+            if (undelivered.getAndSet(update) == null) {
                 core.callbacks().dispatchTo(executor, () -> {
                     LeaderUpdate newest = undelivered.getAndSet(null);
                     if (newest != null && !closed) {

@@ -205,9 +205,9 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
 
     /** @param own the holds of the waiting thread, which would make it wait indefinitely */
     void failIfSelfHeld(List<HeldLock> own) {
-        AcquisitionSite taker = own.isEmpty() ? null : own.get(0).acquisitionSite();
-        if (taker != null) {
-            fail("self-deadlock: this thread already holds the lock, acquired at " + taker.line()
+        AcquisitionSite site = own.isEmpty() ? null : own.get(0).acquisitionSite();
+        if (site != null) {
+            fail("self-deadlock: this thread already holds the lock, acquired at " + site.line()
                     + ". Leases are not reentrant; pass the lease along, call reenter(), or use asLock()");
         }
     }

@@ -59,16 +59,16 @@ record AttemptRunner<L>(
             throws InterruptedException {
         AcquireAttempt<L> attempt = attempt(options, tries);
         queues.core.checkMayWait();
-        AcquisitionSite taker = AcquisitionSite.capture();
+        AcquisitionSite site = AcquisitionSite.capture();
         if (options.waitAtMost() == null) {
-            attempt.declareHeld(queues.recentHolds.ownedBy(taker));
+            attempt.declareHeld(queues.recentHolds.ownedBy(site));
         }
         AttemptTrace trace = AttemptTrace.start(queues, subject);
         start(attempt);
         try {
-            checkSelfDeadlockIfSlow(attempt, taker);
+            checkSelfDeadlockIfSlow(attempt, site);
             Optional<L> granted = queues.core.await(attempt.result());
-            granted.ifPresent(lease -> holds.apply(lease).forEach(hold -> hold.recordAcquisitionSite(taker)));
+            granted.ifPresent(lease -> holds.apply(lease).forEach(hold -> hold.recordAcquisitionSite(site)));
             trace.end(granted.map(holds));
             return granted;
         } catch (InterruptedException e) {
@@ -82,7 +82,7 @@ record AttemptRunner<L>(
     }
 
     /** Blocks until the attempt ends or the self-deadlock threshold is reached. */
-    private void checkSelfDeadlockIfSlow(AcquireAttempt<L> attempt, AcquisitionSite taker) throws InterruptedException {
+    private void checkSelfDeadlockIfSlow(AcquireAttempt<L> attempt, AcquisitionSite site) throws InterruptedException {
         MonotonicClock clock = queues.core.options().clock();
         long begunNanos = clock.nanos();
         while (clock.nanos() - begunNanos < SELF_DEADLOCK_NANOS) {
@@ -90,7 +90,7 @@ record AttemptRunner<L>(
                 return;
             }
         }
-        queues.core.onLoop(() -> attempt.checkSelfDeadlock(taker));
+        queues.core.onLoop(() -> attempt.checkSelfDeadlock(site));
     }
 
     private static boolean endsSoon(AcquireAttempt<?> attempt) throws InterruptedException {

@@ -392,8 +392,8 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
         }
     }
 
-    LeaseLostException notHeld(String why) {
-        return new LeaseLostException("lock " + token.lock() + " " + why + lossMessageSuffix());
+    LeaseLostException notHeld(String reason) {
+        return new LeaseLostException("lock " + token.lock() + " " + reason + lossMessageSuffix());
     }
 
     /** Returns a suffix for the loss message. */

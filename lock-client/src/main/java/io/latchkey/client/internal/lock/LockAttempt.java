@@ -306,8 +306,8 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         String reason = String.format(Locale.ROOT, "%s/%020d", DEADLOCKS, czxid);
         queues.session().submit(ZkRequest.readNode(reason, null), session, outcome -> {
             if (outcome.ok()) {
-                byte[] circle = outcome.get().data();
-                fail(circle == null ? removed : "deadlock: " + new String(circle, StandardCharsets.UTF_8));
+                byte[] cycle = outcome.get().data();
+                fail(cycle == null ? removed : "deadlock: " + new String(cycle, StandardCharsets.UTF_8));
             } else {
                 queues.core.retryIfTransient(outcome.code(), this::failRemoved, code -> failRemoved(session, removed));
             }

@@ -143,10 +143,10 @@ final class LockQueues {
         List<HeldLock> own = new ArrayList<>();
         for (SessionMember member : held) {
             if (member instanceof HeldLock hold && hold.entryPath().startsWith(path + "/")) {
-                AcquisitionSite taker = hold.acquisitionSite();
-                if (taker != null
-                        && taker.thread() == waiting.thread()
-                        && (hold.attachments.get() > 0 || taker.isWithin(waiting))) {
+                AcquisitionSite site = hold.acquisitionSite();
+                if (site != null
+                        && site.thread() == waiting.thread()
+                        && (hold.attachments.get() > 0 || site.isWithin(waiting))) {
                     own.add(hold);
                 }
             }

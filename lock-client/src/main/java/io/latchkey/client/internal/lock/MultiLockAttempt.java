@@ -160,12 +160,12 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         parts.forEach(part -> part.bindToSession(session));
         queues.session().submit(ZkRequest.sync(parts.get(0).path.root()), session, outcome -> {});
         list(snapshots -> {
-            boolean made = false;
+            boolean created = false;
             for (int i = 0; i < parts.size(); i++) {
                 QueueSnapshot queue = snapshots.get(i);
-                made |= queue != null && queue.first(parts.get(i).prefix) != null;
+                created |= queue != null && queue.first(parts.get(i).prefix) != null;
             }
-            if (made) {
+            if (created) {
                 parts.forEach(part -> part.switchToZooKeeperProtocol().recover());
             } else if (!isDone()) {
                 useZooKeeperProtocol();

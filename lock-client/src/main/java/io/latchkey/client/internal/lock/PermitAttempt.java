@@ -162,11 +162,11 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
 
     private void onResponse(ServerSession session, Transaction.MultiReply reply) {
         if (reply.code() == ResultCode.OK) {
-            List<String> made = new ArrayList<>();
+            List<String> created = new ArrayList<>();
             for (int i = 1; i <= permits; i++) {
-                made.add(reply.created(i).path());
+                created.add(reply.created(i).path());
             }
-            onTaken(made, reply.created(1).stat().czxid(), session);
+            onTaken(created, reply.created(1).stat().czxid(), session);
         } else if (reply.failedIndex() == 0 && reply.code() == ResultCode.NO_NODE) {
             recover(session); // The entry was deleted externally, or an earlier request already succeeded.
         } else if (reply.code() == ResultCode.NO_NODE) {

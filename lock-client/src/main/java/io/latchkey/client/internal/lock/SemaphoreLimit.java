@@ -67,9 +67,9 @@ final class SemaphoreLimit {
         queues.session().submit(ZkRequest.writeNode(path.max(), data, -1), null, written -> {
             boolean again = written.code() == ResultCode.CONNECTION_LOST && round < ROUNDS_MAX;
             if (written.code() == ResultCode.NO_NODE && round < ROUNDS_MAX) {
-                queues.createParents(path.queue(), made -> {
-                    if (made == ResultCode.NO_AUTH) {
-                        end(made, done);
+                queues.createParents(path.queue(), result -> {
+                    if (result == ResultCode.NO_AUTH) {
+                        end(result, done);
                     } else {
                         create(data, () -> write(max, round + 1, done), done);
                     }

@@ -192,11 +192,11 @@ public final class TlsNetwork implements Network {
         }
 
         private void notifyConnected() {
-            Consumer<Connection> hears = connected;
+            Consumer<Connection> callback = connected;
             boolean done = engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
-            if (open && hears != null && done && engine.getSession().isValid()) {
+            if (open && callback != null && done && engine.getSession().isValid()) {
                 connected = null;
-                hears.accept(this);
+                callback.accept(this);
             }
         }
 

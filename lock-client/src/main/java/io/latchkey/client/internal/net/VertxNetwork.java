@@ -112,9 +112,9 @@ public final class VertxNetwork implements Network {
         }
 
         private void fail(String reason) {
-            Consumer<String> hears = broken;
+            Consumer<String> callback = broken;
             broken = again -> {};
-            hears.accept(reason);
+            callback.accept(reason);
         }
 
         @Override

@@ -50,14 +50,14 @@ public final class NodeConditionWait extends PendingOperation<Boolean> {
         watches.add(path, listener);
     }
 
-    private void onNodeState(NodeState sight) {
+    private void onNodeState(NodeState observed) {
         if (isDone()) {
             return;
         }
         try {
-            if (sight.node() == null && !sight.absent()) {
-                throw ClientExceptions.of(core, what, sight.code());
-            } else if (condition.test(sight)) {
+            if (observed.node() == null && !observed.absent()) {
+                throw ClientExceptions.of(core, what, observed.code());
+            } else if (condition.test(observed)) {
                 succeed(true);
             }
         } catch (LatchkeyException e) {

@@ -37,15 +37,15 @@ public final class PathCreation {
     public static void create(
             ZkSession session, List<String> lasting, List<String> containers, Consumer<ResultCode> done) {
         session.createChroot();
-        PathCreation made = new PathCreation();
+        PathCreation created = new PathCreation();
         lasting.forEach(path -> session.submit(
                 ZkRequest.createNode(path, null, ZkRequest.NodeMode.PERSISTENT),
                 null,
-                outcome -> made.next(outcome.code())));
+                outcome -> created.next(outcome.code())));
         String last = containers.get(containers.size() - 1);
         containers.forEach(path ->
                 session.submit(ZkRequest.createNode(path, null, ZkRequest.NodeMode.CONTAINER), null, outcome -> {
-                    ResultCode code = made.next(outcome.code());
+                    ResultCode code = created.next(outcome.code());
                     if (path.equals(last)) {
                         done.accept(code == ResultCode.NODE_EXISTS ? ResultCode.OK : code);
                     }

@@ -72,12 +72,12 @@ public final class ShutdownNotifier {
     }
 
     private void notifyServers() {
-        CompletableFuture<Void> said = new CompletableFuture<>();
+        CompletableFuture<Void> reported = new CompletableFuture<>();
         core.onLoop(() -> {
-            var unused = leaveAll().whenComplete((nothing, failure) -> said.complete(null));
+            var unused = leaveAll().whenComplete((nothing, failure) -> reported.complete(null));
         });
         try {
-            said.get(MILLIS_MAX, TimeUnit.MILLISECONDS);
+            reported.get(MILLIS_MAX, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {

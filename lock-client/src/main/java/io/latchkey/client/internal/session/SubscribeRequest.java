@@ -28,16 +28,16 @@ public final class SubscribeRequest {
      *
      * @param held the zxid up to which the client has everything, or -1 if it has nothing
      */
-    public static ZkRequest<Boolean> subscribe(int id, String path, long held, SubscriberIdentity who) {
+    public static ZkRequest<Boolean> subscribe(int id, String path, long held, SubscriberIdentity identity) {
         return of(OpCode.FOLLOW, (out, chroot) -> {
             out.writeInt(id);
             out.writeString(chroot.toServer(path));
             out.writeLong(held);
-            out.writeLong(who.client());
-            out.writeString(who.application());
-            out.writeString(who.instance());
-            out.writeInt(who.labels().size());
-            who.labels().forEach((name, value) -> {
+            out.writeLong(identity.client());
+            out.writeString(identity.application());
+            out.writeString(identity.instance());
+            out.writeInt(identity.labels().size());
+            identity.labels().forEach((name, value) -> {
                 out.writeString(name);
                 out.writeString(value);
             });

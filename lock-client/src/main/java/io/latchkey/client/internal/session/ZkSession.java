@@ -272,12 +272,12 @@ public final class ZkSession {
         }
         serverSession = null;
         List<PendingRequest<?>> rest = queue.takeAll();
-        boolean polite = state == ConnectionState.CONNECTED && link != null;
+        boolean graceful = state == ConnectionState.CONNECTED && link != null;
         transitionTo(ConnectionState.CLOSED, last);
         retries.close();
         rest.forEach(pending -> pending.failed(ResultCode.CLOSED));
         whenClosed = closed;
-        if (polite && link != null) {
+        if (graceful && link != null) {
             link.sendClose();
             Loop.Timer unused = loop.after(config.timeoutMillis() / 4L, this::finishClose);
         } else {

@@ -126,8 +126,8 @@ public final class NodeWatches {
             }
         }
 
-        private void notifyListeners(NodeState sight) {
-            List.copyOf(listeners).forEach(listener -> listener.accept(sight));
+        private void notifyListeners(NodeState observed) {
+            List.copyOf(listeners).forEach(listener -> listener.accept(observed));
         }
 
         /**

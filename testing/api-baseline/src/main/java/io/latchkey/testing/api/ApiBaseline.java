@@ -42,8 +42,8 @@ public final class ApiBaseline {
         SortedSet<String> needed = new TreeSet<>(now);
         needed.removeIf(line -> !line.contains(NEEDS) || released.contains(line) || !released.contains(user(line)));
         if (!gone.isEmpty() || !needed.isEmpty()) {
-            throw new AssertionError(say("Released API was removed. Restore it and mark it as deprecated:", gone)
-                    + say("Released API has new requirements. Make them optional:", needed));
+            throw new AssertionError(report("Released API was removed. Restore it and mark it as deprecated:", gone)
+                    + report("Released API has new requirements. Make them optional:", needed));
         }
     }
 
@@ -51,7 +51,7 @@ public final class ApiBaseline {
         return line.substring(0, line.indexOf(NEEDS));
     }
 
-    private static String say(String what, Collection<String> lines) {
+    private static String report(String what, Collection<String> lines) {
         return lines.isEmpty()
                 ? ""
                 : Stream.concat(Stream.of(what), lines.stream()).collect(Collectors.joining("\n  ", "\n", "\n"));

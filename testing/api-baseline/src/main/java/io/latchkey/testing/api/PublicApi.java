@@ -84,9 +84,9 @@ public final class PublicApi {
         boolean extensible = extended && type.isInterface();
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             if (isOpen(constructor.getModifiers(), extended)) {
-                String made = Modifier.isAbstract(type.getModifiers()) ? "#super" : "#new";
-                lines.add(name + made + erased(constructor));
-                lines.add(name + made + generic(constructor) + thrown(constructor));
+                String suffix = Modifier.isAbstract(type.getModifiers()) ? "#super" : "#new";
+                lines.add(name + suffix + erased(constructor));
+                lines.add(name + suffix + generic(constructor) + thrown(constructor));
                 extensible = extended;
             }
         }

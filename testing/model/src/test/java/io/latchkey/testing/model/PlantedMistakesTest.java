@@ -58,7 +58,7 @@ class PlantedMistakesTest {
                 mistake(
                         "a rollout from drafts forgets its approvers",
                         "rollout/DraftRollout",
-                        "DraftApprovals.of(center.tree(), drafts)",
+                        "DraftApprovals.of(config.tree(), drafts)",
                         "io.latchkey.server.config.release.Approval.NONE"),
                 mistake(
                         "a schedule is published as the server",

@@ -49,7 +49,7 @@ public final class Inbox implements PeerTransport.Listener {
     private long durableTicket;
     private boolean tick;
     private boolean closed;
-    private boolean mail;
+    private boolean hasPeerInput;
     private TurnOwner owner = TurnOwner.ENGINE_THREAD;
     private Runnable turn = () -> {};
     private BooleanSupplier diskLags = () -> false;
@@ -84,7 +84,7 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /** Queues a submission, or returns false if the server is not serving or too much is pending. */
-    public boolean offer(Submission submission, ReplyTo whose, int bytes) {
+    public boolean offer(Submission submission, ReplyTo replyTo, int bytes) {
         lock.lock();
         try {
             boolean tooLong = pendingBytes > 0 && pendingBytes + bytes > pendingBytesMax;
@@ -93,8 +93,8 @@ public final class Inbox implements PeerTransport.Listener {
             }
             pending++;
             pendingBytes += bytes;
-            submissions.add(new TurnInput.QueuedSubmission(submission, whose, bytes));
-            wake(whose.owner());
+            submissions.add(new TurnInput.QueuedSubmission(submission, replyTo, bytes));
+            wake(replyTo.owner());
             return true;
         } finally {
             lock.unlock();
@@ -102,15 +102,15 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     /** Like {@link #offer}, for a sync. It counts as one submission of zero bytes. */
-    public boolean offerSync(ReplyTo whose) {
+    public boolean offerSync(ReplyTo replyTo) {
         lock.lock();
         try {
             if (!serving || pending >= pendingMax) {
                 return false;
             }
             pending++;
-            syncs.add(whose);
-            wake(whose.owner());
+            syncs.add(replyTo);
+            wake(replyTo.owner());
             return true;
         } finally {
             lock.unlock();
@@ -248,7 +248,7 @@ public final class Inbox implements PeerTransport.Listener {
     public void onLinkUp(int peer, long link, int version) {
         put(() -> {
             frameQueue(peer).up(link, version);
-            mail = true;
+            hasPeerInput = true;
         });
     }
 
@@ -256,7 +256,7 @@ public final class Inbox implements PeerTransport.Listener {
     public void onLinkDown(int peer, long link) {
         put(() -> {
             frameQueue(peer).down(link);
-            mail = true;
+            hasPeerInput = true;
         });
     }
 
@@ -266,7 +266,7 @@ public final class Inbox implements PeerTransport.Listener {
         lock.lock();
         try {
             overflowed = frameQueue(peer).add(link, frame);
-            mail = true;
+            hasPeerInput = true;
             wake(peers);
         } finally {
             lock.unlock();
@@ -279,7 +279,7 @@ public final class Inbox implements PeerTransport.Listener {
     public void snapshotSent(int peer, long link) {
         put(() -> {
             frameQueue(peer).snapshotSent(link);
-            mail = true;
+            hasPeerInput = true;
         });
     }
 
@@ -416,7 +416,7 @@ public final class Inbox implements PeerTransport.Listener {
     }
 
     private boolean hasWork() {
-        boolean fresh = mail || !submissions.isEmpty() || !syncs.isEmpty();
+        boolean fresh = hasPeerInput || !submissions.isEmpty() || !syncs.isEmpty();
         return tick || hasRareWork() || durableTicket > 0 || (fresh && !diskLags.getAsBoolean());
     }
 
@@ -429,8 +429,8 @@ public final class Inbox implements PeerTransport.Listener {
         input.tick = tick;
         boolean lags = diskLags.getAsBoolean();
         // The leader must receive a session's heartbeat before it responds to its sync.
-        boolean hears = tick || (!lags && !syncs.isEmpty());
-        if (hears && !touches.isEmpty()) {
+        boolean drainsTouches = tick || (!lags && !syncs.isEmpty());
+        if (drainsTouches && !touches.isEmpty()) {
             input.touches = touches.stream().mapToLong(Long::longValue).toArray();
             touches = new HashSet<>(); // A set that was once large stays slow.
         }
@@ -444,11 +444,11 @@ public final class Inbox implements PeerTransport.Listener {
             submissions = input.submissions;
             input.submissions = taken;
             move(syncs, input.syncs);
-            if (mail) {
+            if (hasPeerInput) {
                 for (int i = 0; i < activeFrameQueues.size(); i++) {
                     activeFrameQueues.get(i).drainTo(input);
                 }
-                mail = false;
+                hasPeerInput = false;
             }
         }
     }

@@ -235,11 +235,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         statusHolder.onTick(replica.state());
     }
 
-    private void receive(TurnInput.PeerInput mail) {
-        int peer = mail.peer();
+    private void receive(TurnInput.PeerInput input) {
+        int peer = input.peer();
         long known = links.linkNumber(peer);
-        boolean lost = known != PeerFrameQueue.NO_LINK && (known != mail.link() || !mail.up());
-        boolean found = mail.up() && known != mail.link();
+        boolean lost = known != PeerFrameQueue.NO_LINK && (known != input.link() || !input.up());
+        boolean found = input.up() && known != input.link();
         if (lost || found) {
             drain(); // Messages for the lost link must not be sent on the next one.
         }
@@ -249,13 +249,13 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         }
         if (found) {
             drain();
-            links.onLinkUp(peer, mail.link(), mail.version());
-            zab.onLinkUp(peer, mail.version() >= PeerTransport.IF_DURABLE_VERSION);
+            links.onLinkUp(peer, input.link(), input.version());
+            zab.onLinkUp(peer, input.version() >= PeerTransport.IF_DURABLE_VERSION);
         }
-        if (mail.snapshotSent()) {
+        if (input.snapshotSent()) {
             links.snapshotSent(peer);
         }
-        links.read(peer, mail.frames(), budget);
+        links.read(peer, input.frames(), budget);
     }
 
     // Peer messages.

@@ -327,9 +327,9 @@ public final class ReplicatedServer implements ZabServer {
 
     /** Returns a rejection that keeps the submission's position in its session's order. */
     private static Submission tooLarge(Submission s) {
-        Caller nobody = new Caller(List.of(), false);
+        Caller anonymous = new Caller(List.of(), false);
         return new Submission(
-                s.sessionId(), s.attachment(), nobody, null, new Request.Refused(ErrorCode.BAD_ARGUMENTS));
+                s.sessionId(), s.attachment(), anonymous, null, new Request.Refused(ErrorCode.BAD_ARGUMENTS));
     }
 
     @Override

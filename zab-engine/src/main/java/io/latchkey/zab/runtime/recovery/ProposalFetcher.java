@@ -31,7 +31,7 @@ public final class ProposalFetcher {
     private static final class Peer {
         final boolean supportsFetch;
         long next; // Lower zxids have been requested in this round.
-        PeerFrame.@Nullable FetchProposalsRequest asked;
+        PeerFrame.@Nullable FetchProposalsRequest request;
         boolean done; // In this round.
         boolean serves;
 
@@ -68,7 +68,7 @@ public final class ProposalFetcher {
     /** Returns the next request for the peer, or null if there is none or a response is outstanding. */
     PeerFrame.@Nullable FetchProposalsRequest nextRequest(int id) {
         Peer peer = peers.get(id);
-        if (peer == null || !peer.supportsFetch || peer.asked != null || peer.done) {
+        if (peer == null || !peer.supportsFetch || peer.request != null || peer.done) {
             return null;
         }
         Long from = missing.ceiling(peer.next);
@@ -80,19 +80,19 @@ public final class ProposalFetcher {
         while (missing.contains(to + 1)) {
             to++;
         }
-        peer.asked = new PeerFrame.FetchProposalsRequest(from, to);
-        return peer.asked;
+        peer.request = new PeerFrame.FetchProposalsRequest(from, to);
+        return peer.request;
     }
 
     /** @throws FormatException if the response does not match the outstanding request */
     void onResponse(int id, PeerFrame.FetchProposalsResponse response) {
         Peer peer = peers.get(id);
-        PeerFrame.FetchProposalsRequest asked = peer == null ? null : peer.asked;
-        if (peer == null || asked == null || response.to() < asked.from() || response.to() > asked.to()) {
+        PeerFrame.FetchProposalsRequest request = peer == null ? null : peer.request;
+        if (peer == null || request == null || response.to() < request.from() || response.to() > request.to()) {
             throw new FormatException("unsolicited proposals");
         }
         for (Proposal proposal : response.proposals()) {
-            if (proposal.zxid() < asked.from() || proposal.zxid() > response.to()) {
+            if (proposal.zxid() < request.from() || proposal.zxid() > response.to()) {
                 throw new FormatException("unsolicited proposal");
             }
             if (missing.remove(proposal.zxid())) {
@@ -102,7 +102,7 @@ public final class ProposalFetcher {
         }
         peer.serves = response.serves();
         peer.next = response.to() + 1;
-        peer.asked = null;
+        peer.request = null;
     }
 
     /** Starts a new round, since a peer may now have what it lacked. */

@@ -150,10 +150,10 @@ public final class NamespaceReader {
 
         /** SnakeYAML reports the context and then the problem, each followed by indented lines from the file. */
         private static String problem(String message) {
-            List<String> said = message.lines()
+            List<String> messageLines = message.lines()
                     .filter(line -> !line.isBlank() && !line.startsWith(" ") && !line.startsWith("in "))
                     .toList();
-            return said.isEmpty() ? message.strip() : said.get(said.size() - 1);
+            return messageLines.isEmpty() ? message.strip() : messageLines.get(messageLines.size() - 1);
         }
     }
 }

@@ -109,7 +109,8 @@ public final class StatusEvaluator {
             overrides.detect(namespace).forEach((key, reason) -> evaluation.add(key, KeyStatus.notInUse(reason)));
             namespace
                     .problems(round.context.getEnvironment())
-                    .forEach((key, why) -> evaluation.add(new ImportedKey(namespace, key), KeyStatus.notInUse(why)));
+                    .forEach((key, explanation) ->
+                            evaluation.add(new ImportedKey(namespace, key), KeyStatus.notInUse(explanation)));
         }
         evaluation.unreadKeys();
         awaitingRestart = Map.copyOf(evaluation.earlierRestarts);

@@ -35,7 +35,7 @@ public final class LiveImport implements AutoCloseable {
     private static final int STEP = 100_000;
 
     private final Plan plan;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     private final BooleanSupplier switchWanted;
     private final TaskQueue tasks = new TaskQueue();
     private final CopyProblems problems = new CopyProblems();
@@ -70,17 +70,17 @@ public final class LiveImport implements AutoCloseable {
     /**
      * Starts connecting to both clusters.
      *
-     * @param say receives messages for the operator
+     * @param output receives messages for the operator
      * @param switchWanted returns whether the operator wants to cut over now; called frequently
      */
-    public LiveImport(Plan plan, Consumer<String> say, BooleanSupplier switchWanted) {
+    public LiveImport(Plan plan, Consumer<String> output, BooleanSupplier switchWanted) {
         this.plan = plan;
-        this.say = say;
+        this.output = output;
         this.switchWanted = switchWanted;
         source = new EnsembleConnection("ZooKeeper", plan.source(), tasks);
         target = new EnsembleConnection("Latchkey", plan.target(), tasks);
-        tasks.addPeriodicCheck(new OutageReporter(source, say)::check);
-        tasks.addPeriodicCheck(new OutageReporter(target, say)::check);
+        tasks.addPeriodicCheck(new OutageReporter(source, output)::check);
+        tasks.addPeriodicCheck(new OutageReporter(target, output)::check);
         mirror = new TreeReplicator(source, target, problems);
         sweep = new Sweep(mirror, tasks, plan.resume());
         counters = new SequenceCounters(mirror, tasks);
@@ -98,13 +98,13 @@ public final class LiveImport implements AutoCloseable {
         source.onState(() -> missed = true, () -> unwatched = true);
         checkPlaces();
         watch();
-        say.accept("copying");
+        output.accept("copying");
         mirror.changed("/");
         for (int notified = STEP; !mirror.isIdle(); notified += STEP) {
             int next = notified;
             tasks.runUntil(() -> mirror.isIdle() || mirror.copied.size() >= next);
             if (!mirror.isIdle()) {
-                say.accept(String.format("copied %,d znodes", next));
+                output.accept(String.format("copied %,d znodes", next));
             }
         }
         counters.raise(sweep.run());
@@ -129,14 +129,14 @@ public final class LiveImport implements AutoCloseable {
     }
 
     private int replicate() throws InterruptedException, ImportRejectedException {
-        say.accept(String.format(
+        output.accept(String.format(
                 "Latchkey has copied all %,d znodes and is replicating changes from ZooKeeper. To cut over, stop the"
                         + " applications and press Enter; press Ctrl-C to abort",
                 mirror.copied.size()));
         while (true) {
             tasks.runUntil(() -> missed || problems.isUnreported() || switchWanted.getAsBoolean());
             if (problems.isUnreported()) {
-                say.accept("NOT copied: " + problems.report());
+                output.accept("NOT copied: " + problems.report());
                 continue;
             }
             if (missed) {
@@ -148,7 +148,7 @@ public final class LiveImport implements AutoCloseable {
             if (isInSync()) {
                 return mirror.copied.size();
             }
-            say.accept("ZooKeeper is still receiving writes; stop the applications, then press Enter again");
+            output.accept("ZooKeeper is still receiving writes; stop the applications, then press Enter again");
         }
     }
 
@@ -192,7 +192,7 @@ public final class LiveImport implements AutoCloseable {
     private void checkAllCopied() throws ImportRejectedException {
         Stream.concat(problems.compatibility.violations().stream(), problems.compatibility.notices().stream())
                 .filter(notices::add)
-                .forEach(notice -> say.accept("note: " + notice));
+                .forEach(notice -> output.accept("note: " + notice));
         if (problems.any()) {
             throw new ImportRejectedException("the copy is incomplete: " + problems.report()
                     + ". Copied data is kept; fix the cause and continue with --resume");
@@ -231,7 +231,7 @@ public final class LiveImport implements AutoCloseable {
                                 .code()
                         == ResultCode.OK;
         if (!whole) {
-            say.accept("this ZooKeeper is older than 3.6, so each znode is watched individually");
+            output.accept("this ZooKeeper is older than 3.6, so each znode is watched individually");
             mirror.watchEachNode();
         }
     }

@@ -9,21 +9,21 @@ final class OutageReporter {
     private static final long PAUSE_SECONDS_MAX = 60;
 
     private final EnsembleConnection remote;
-    private final Consumer<String> say;
+    private final Consumer<String> output;
     private long beginNanos;
     /** The time of the next report, or 0 while connected. */
     private long nextSeconds;
 
-    OutageReporter(EnsembleConnection remote, Consumer<String> say) {
+    OutageReporter(EnsembleConnection remote, Consumer<String> output) {
         this.remote = remote;
-        this.say = say;
+        this.output = output;
     }
 
     /** Call periodically. */
     void check() {
         if (remote.isConnected()) {
             if (nextSeconds > FIRST_SECONDS) {
-                say.accept(remote.name + " is responding again");
+                output.accept(remote.name + " is responding again");
             }
             nextSeconds = 0;
             return;
@@ -35,7 +35,7 @@ final class OutageReporter {
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(now - beginNanos);
         if (seconds >= nextSeconds) {
-            say.accept(String.format(
+            output.accept(String.format(
                     "waiting for %s for %d s (%s). The copy resumes when it responds; press Ctrl-C to abort",
                     remote.describe(), seconds, remote.connectionError()));
             nextSeconds = seconds + Math.min(seconds, PAUSE_SECONDS_MAX);

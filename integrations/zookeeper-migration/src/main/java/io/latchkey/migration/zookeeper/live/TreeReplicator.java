@@ -239,13 +239,13 @@ final class TreeReplicator {
         }
         writes++;
         target.sendWrite(
-                TreeCopyRequest.createPersistent(path, node.data(), acl), path.length() + length(node), made -> {
+                TreeCopyRequest.createPersistent(path, node.data(), acl), path.length() + length(node), created -> {
                     // The znode already exists, from earlier or from a request whose response was lost.
-                    if (made.code() == ResultCode.NODE_EXISTS) {
+                    if (created.code() == ResultCode.NODE_EXISTS) {
                         writeData(path, node);
                         writeAcl(path, acl);
                     } else {
-                        checkWritten(path, made.code());
+                        checkWritten(path, created.code());
                     }
                 });
     }

@@ -5,7 +5,7 @@ package io.latchkey.server.rollout;
  *
  * @param graceMs how long a process may be disconnected before it counts as crashed
  */
-record Patience(long graceMs) {
+record RolloutTimeouts(long graceMs) {
     private static final long TIMEOUT_MS_MIN = 60_000;
 
     /** Returns how long a canary has to answer, and how long a process has to succeed one that exited. */
