@@ -17,8 +17,9 @@ import java.util.TreeSet;
 class RecordCodecsTest {
     private static final String CODECS = """
             audit.AuditRecord
-            config.Draft config.DraftStore config.DraftVersions config.FormatSettings config.JsonHeaderCodec
-            config.NamespaceSettings config.Release config.Revision
+            config.draft.Draft config.draft.DraftStore config.draft.DraftVersions
+            config.validation.FormatSettings config.JsonHeaderCodec
+            config.NamespaceSettings config.release.Release config.Revision
             delivery.GrayEvent delivery.GrayReleaseStore
             lock.ForcedRelease
             rollout.RolloutStore
@@ -32,9 +33,9 @@ class RecordCodecsTest {
     private static final String OTHER_PARSERS = """
             audit.AuditPosition
             compat.apollo.ApolloNameResolver compat.nacos.GrpcPayload
-            config.SchemaValidator config.SyntaxValidator
+            config.format.SchemaValidator config.format.SyntaxValidator
             discovery.RegistryLayout
-            http.config.ConfigWriteService http.config.DraftRoutes http.config.ReleaseRoutes http.support.ApiRequest
+            http.config.ConfigWriteService http.config.draft.DraftRoutes http.config.ReleaseRoutes http.support.ApiRequest
             http.support.EndedRolloutReport
             monitoring.ServerStatus
             security.oidc.OidcProvider security.oidc.ProviderResponse
