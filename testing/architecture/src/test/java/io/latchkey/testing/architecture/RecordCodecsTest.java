@@ -35,7 +35,7 @@ class RecordCodecsTest {
             compat.apollo.ApolloNameResolver compat.nacos.GrpcPayload
             config.format.SchemaValidator config.format.SyntaxValidator
             discovery.RegistryLayout
-            http.config.ConfigWriteService http.config.draft.DraftRoutes http.config.ReleaseRoutes http.support.ApiRequest
+            http.config.ConfigWriteService http.config.DraftRoutes http.config.ReleaseRoutes http.support.ApiRequest
             http.support.EndedRolloutReport
             monitoring.ServerStatus
             security.oidc.OidcProvider security.oidc.ProviderResponse
