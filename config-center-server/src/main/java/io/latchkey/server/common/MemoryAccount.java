@@ -14,15 +14,22 @@ public final class MemoryAccount {
     private final String name;
     private final String purpose;
     private final @Nullable MemoryAccount parent;
+    private final long reserve;
     private final AtomicLong used = new AtomicLong();
     private final AtomicLong rejections = new AtomicLong();
     private volatile long limit;
 
     /** @param parent is also charged for everything that this account is charged for; null for none */
     MemoryAccount(String name, String purpose, long limit, @Nullable MemoryAccount parent) {
+        this(name, purpose, limit, 0, parent);
+    }
+
+    /** @param reserve the part of the limit that is only for callers that use {@link #hasReservedCapacity} */
+    MemoryAccount(String name, String purpose, long limit, long reserve, @Nullable MemoryAccount parent) {
         this.name = name;
         this.purpose = purpose;
         this.limit = limit;
+        this.reserve = reserve;
         this.parent = parent;
     }
 
@@ -70,13 +77,13 @@ public final class MemoryAccount {
         return used.get() / 2 > limit;
     }
 
-    /** Whether the bytes fit without using the parent's reserve. */
+    /** Whether the bytes fit without using a reserve. */
     public boolean hasCapacity(long bytes) {
-        return used.get() + bytes <= limit
+        return used.get() + bytes <= limit - reserve
                 && (parent == null || parent.used() + bytes <= parent.limit - parent.limit / RESERVE_PARTS);
     }
 
-    /** Whether the bytes fit if the parent's reserve is used. This is for sessions and locks. */
+    /** Whether the bytes fit if the reserves are used. This is for sessions and locks. */
     public boolean hasReservedCapacity(long bytes) {
         return used.get() + bytes <= limit && (parent == null || parent.hasReservedCapacity(bytes));
     }

@@ -43,7 +43,8 @@ public final class MemoryLedger {
                 "HTTP and gRPC connections and their requests",
                 (long) budget.httpClients(false) * MemoryBudget.HTTP_CLIENT_BYTES,
                 connectionState);
-        watches = new MemoryAccount("watches", "watches and subscriptions", budget.watches(), connectionState);
+        watches = new MemoryAccount(
+                "watches", "watches and subscriptions", budget.watches(), budget.watches() / 16, connectionState);
         buffers = new MemoryAccount("buffers", "requests and responses together", budget.buffers(), null);
         requests = new MemoryAccount("requests", "requests on the client port", budget.requests(), buffers);
         httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), buffers);

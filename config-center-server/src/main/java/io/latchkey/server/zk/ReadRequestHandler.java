@@ -83,7 +83,7 @@ final class ReadRequestHandler {
         ZNode node = loop.view().tree().node(r.path());
         ExistenceVisibility seen = ExistenceVisibility.of(processor, r);
         ErrorCode problem = seen.problem(node, r);
-        problem = problem == null ? watchProblem(r.path(), r.watch()) : problem;
+        problem = problem == null ? watchProblem(r.path(), node, r.watch()) : problem;
         if (problem != null) {
             respond(xid, problem);
             return;
@@ -155,7 +155,8 @@ final class ReadRequestHandler {
     /** Sends the error response if the read is denied, the znode is absent, or there is no capacity for its watch. */
     private boolean respondIfRejected(
             int xid, String path, @Nullable ZNode node, @Nullable ErrorCode problem, boolean watch) {
-        ErrorCode reason = problem != null ? problem : node == null ? ErrorCode.NO_NODE : watchProblem(path, watch);
+        ErrorCode reason =
+                problem != null ? problem : node == null ? ErrorCode.NO_NODE : watchProblem(path, node, watch);
         if (reason != null) {
             respond(xid, reason);
         }
@@ -318,8 +319,8 @@ final class ReadRequestHandler {
         }
     }
 
-    private @Nullable ErrorCode watchProblem(String path, boolean watch) {
-        ErrorCode problem = watch ? loop.watches.admissionError(path, processor) : null;
+    private @Nullable ErrorCode watchProblem(String path, @Nullable ZNode node, boolean watch) {
+        ErrorCode problem = watch ? loop.watches.admissionError(path, processor, WatchTable.isLockNode(node)) : null;
         if (problem == ErrorCode.THROTTLED) {
             processor.logWatchLimit();
         }

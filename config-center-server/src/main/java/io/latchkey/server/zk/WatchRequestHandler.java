@@ -5,7 +5,6 @@ import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.ZNode;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes watches, and restores those of an earlier connection. */
@@ -26,7 +25,8 @@ final class WatchRequestHandler {
     }
 
     void addWatch(int xid, ClientRequest.AddWatch r) {
-        ErrorCode problem = watches.admissionError(r.path(), processor);
+        ErrorCode problem = watches.admissionError(
+                r.path(), processor, WatchTable.isLockNode(view.tree().node(r.path())));
         if (problem != null) {
             processor.logWatchLimit();
             answer(xid, problem);
@@ -50,13 +50,16 @@ final class WatchRequestHandler {
 
     /** Fires the watches whose events the client missed, and re-registers the others. */
     void setWatches(int xid, ClientRequest.SetWatches r) {
-        long count = (long) r.data().size() + r.exist().size() + r.child().size();
-        long pathLengths = Stream.of(r.data(), r.exist(), r.child(), r.persistent(), r.persistent(), r.recursive())
+        // A persistent watch is a data watch and a child watch.
+        List<List<String>> lists =
+                List.of(r.data(), r.exist(), r.child(), r.persistent(), r.persistent(), r.recursive());
+        long count = lists.stream().mapToLong(List::size).sum();
+        long pathLengths =
+                lists.stream().flatMap(List::stream).mapToLong(String::length).sum();
+        boolean forLocks = lists.stream()
                 .flatMap(List::stream)
-                .mapToLong(String::length)
-                .sum();
-        if (!watches.hasCapacity(
-                processor, count + 2L * r.persistent().size() + r.recursive().size(), pathLengths)) {
+                .allMatch(path -> WatchTable.isLockNode(view.tree().node(path)));
+        if (!watches.hasCapacity(processor, count, pathLengths, forLocks)) {
             processor.logWatchLimit();
             answer(xid, ErrorCode.THROTTLED);
             processor.closeAfterReplies("the watches exceed the limit of the connection or the server");

@@ -14,6 +14,7 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
+import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -38,8 +39,8 @@ final class WatchTable {
     private static final int WATCH_BYTES = 240;
 
     /**
-     * The last eighth of the account is reserved for connections with fewer watches than this, so that a client that
-     * leaks watches cannot prevent others from waiting for a lock.
+     * A connection with more watches than this is rejected a sixteenth of the account earlier than others, so that a
+     * client that leaks watches does not affect them. It also cannot use the account's reserve for lock waiters.
      */
     private static final int FEW_WATCHES = 64;
 
@@ -72,16 +73,20 @@ final class WatchTable {
         this.watchesMaxEach = watchesMaxEach;
     }
 
-    /** Returns whether {@code watcher} may set {@code count} more watches, whose paths have this total length. */
-    boolean hasCapacity(WatchingConnection watcher, long count, long pathLengths) {
+    /**
+     * Returns whether {@code watcher} may set {@code count} more watches, whose paths have this total length.
+     *
+     * @param forLocks whether all of them watch {@linkplain #isLockNode lock znodes}
+     */
+    boolean hasCapacity(WatchingConnection watcher, long count, long pathLengths, boolean forLocks) {
         long own = nodes.sizeOf(watcher) + children.sizeOf(watcher) + count;
         if (nodes.size + children.size + count > watchesMax || own > watchesMaxEach) {
             return false;
         }
         long bytes = bytes(count, pathLengths);
-        boolean fits = own <= FEW_WATCHES
-                ? account.hasReservedCapacity(bytes)
-                : account.hasCapacity(bytes + account.limit() / 8);
+        boolean fits = own > FEW_WATCHES
+                ? account.hasCapacity(bytes + account.limit() / 16)
+                : forLocks ? account.hasReservedCapacity(bytes) : account.hasCapacity(bytes);
         if (!fits) {
             account.rejected();
         }
@@ -92,10 +97,15 @@ final class WatchTable {
         return count * WATCH_BYTES + 2 * pathLengths;
     }
 
+    /** Returns whether waiters for locks, elections and semaphores watch znodes of this kind: entries and their parents. */
+    static boolean isLockNode(@Nullable ZNode node) {
+        return node != null && node.kind() != NodeKind.PERSISTENT;
+    }
+
     /** Returns the error for setting a watch at {@code path}, or null if it is allowed. */
     @Nullable
-    ErrorCode admissionError(String path, WatchingConnection watcher) {
-        return hasCapacity(watcher, 2, 2L * path.length()) ? null : ErrorCode.THROTTLED;
+    ErrorCode admissionError(String path, WatchingConnection watcher, boolean forLock) {
+        return hasCapacity(watcher, 2, 2L * path.length(), forLock) ? null : ErrorCode.THROTTLED;
     }
 
     boolean isEmpty() {
