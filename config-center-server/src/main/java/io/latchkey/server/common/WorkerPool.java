@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +34,11 @@ public enum WorkerPool {
 
     /** Keeps the threads of all pools alive between tasks, until the calling verticle is undeployed. */
     public static void retainAll(Vertx vertx) {
-        for (WorkerPool pool : values()) {
-            pool.open(vertx);
-        }
+        // Vert.x closes an executor that becomes unreachable, after which every task would start a thread.
+        vertx.getOrCreateContext()
+                .put(
+                        WorkerPool.class,
+                        Stream.of(values()).map(pool -> pool.open(vertx)).toList());
     }
 
     private WorkerExecutor open(Vertx vertx) {
