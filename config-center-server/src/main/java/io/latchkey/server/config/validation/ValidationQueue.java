@@ -7,10 +7,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,14 @@ public final class ValidationQueue implements Shareable {
     /** Half of the time after which an HTTP write reports an unknown outcome. */
     private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
-    /** The last queued validation of each namespace that has any. */
-    private final Map<String, Future<Void>> last = new ConcurrentHashMap<>();
+    /**
+     * How long a namespace keeps its thread while more of its validations wait. Returning to the event loop after each
+     * one would space out concurrent writes, so that they could not share a round of replication.
+     */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** The unfinished validations of each namespace whose turn is scheduled or running. Guarded by this. */
+    private final Map<String, Queue<Validation<?>>> queues = new HashMap<>();
 
     private ValidationQueue() {}
 
@@ -48,18 +56,55 @@ public final class ValidationQueue implements Shareable {
             }
             return validation.call();
         };
-        Context context = vertx.getOrCreateContext();
         Promise<T> result = Promise.promise();
-        Promise<Void> finished = Promise.promise();
-        Future<Void> previous =
-                Objects.requireNonNullElse(last.put(namespace, finished.future()), Future.succeededFuture());
-        previous.onComplete(turn -> context.runOnContext(start -> Future.succeededFuture()
-                .compose(now -> WorkerPool.VALIDATION.run(vertx, task))
-                .onComplete(done -> {
-                    last.remove(namespace, finished.future());
-                    finished.complete();
-                    result.handle(done);
-                })));
+        if (enqueue(namespace, new Validation<>(task, vertx.getOrCreateContext(), result))) {
+            scheduleTurn(namespace);
+        }
         return result.future();
+    }
+
+    /** Returns whether the namespace was idle. */
+    private synchronized boolean enqueue(String namespace, Validation<?> validation) {
+        boolean idle = !queues.containsKey(namespace);
+        queues.computeIfAbsent(namespace, name -> new ConcurrentLinkedQueue<>()).add(validation);
+        return idle;
+    }
+
+    private synchronized void scheduleTurn(String namespace) {
+        Queue<Validation<?>> queue = Objects.requireNonNull(queues.get(namespace));
+        if (queue.isEmpty()) {
+            queues.remove(namespace);
+            return;
+        }
+        Context context = queue.element().context();
+        context.runOnContext(start -> Future.succeededFuture()
+                .compose(now -> WorkerPool.VALIDATION.run(context.owner(), () -> runTurn(queue)))
+                .onComplete(turn -> {
+                    if (turn.failed()) {
+                        queue.remove().fail(turn.cause());
+                    }
+                    scheduleTurn(namespace);
+                }));
+    }
+
+    /** A validation that throws ends the turn and stays at the head of the queue. */
+    private static Void runTurn(Queue<Validation<?>> queue) throws Exception {
+        long startNanos = System.nanoTime();
+        do {
+            queue.element().run();
+            queue.remove();
+        } while (!queue.isEmpty() && System.nanoTime() - startNanos < TURN_NANOS);
+        return null;
+    }
+
+    private record Validation<T extends @Nullable Object>(Callable<T> task, Context context, Promise<T> result) {
+        void run() throws Exception {
+            T value = task.call();
+            context.runOnContext(done -> result.complete(value));
+        }
+
+        void fail(Throwable cause) {
+            context.runOnContext(done -> result.fail(cause));
+        }
     }
 }
