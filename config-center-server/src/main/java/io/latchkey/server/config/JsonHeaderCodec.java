@@ -15,10 +15,18 @@ public final class JsonHeaderCodec {
     private JsonHeaderCodec() {}
 
     public static byte[] encode(JsonObject head, byte @Nullable [] value) {
-        Buffer line = head.toBuffer();
-        return value == null
-                ? line.getBytes()
-                : line.appendByte((byte) LINE_FEED).appendBytes(value).getBytes();
+        return withValue(head.toBuffer().getBytes(), value);
+    }
+
+    /** Appends a value to a record that was encoded without one. */
+    public static byte[] withValue(byte[] head, byte @Nullable [] value) {
+        if (value == null) {
+            return head;
+        }
+        byte[] whole = Arrays.copyOf(head, head.length + 1 + value.length);
+        whole[head.length] = LINE_FEED;
+        System.arraycopy(value, 0, whole, head.length + 1, value.length);
+        return whole;
     }
 
     public static JsonObject header(byte[] data) {

@@ -1,5 +1,7 @@
 package io.latchkey.server.config;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.DataTree;
@@ -53,6 +55,19 @@ public record NamespaceSettings(
 
     private static final int FORMAT = 1;
 
+    private static final int CACHED_BYTES_MAX = 256 << 10;
+
+    /**
+     * Several rules read the settings for each write. The key is the identity of a znode's immutable data, so an entry
+     * cannot be stale.
+     */
+    private static final Cache<byte[], NamespaceSettings> DECODED = Caffeine.newBuilder()
+            .weakKeys()
+            .maximumWeight(CACHED_BYTES_MAX)
+            .weigher((byte[] data, NamespaceSettings settings) -> data.length)
+            .executor(Runnable::run)
+            .build();
+
     public static String path(String namespace) {
         return ROOT + "/" + namespace;
     }
@@ -63,7 +78,7 @@ public record NamespaceSettings(
 
     public static NamespaceSettings of(@Nullable ZNode node) {
         byte[] data = node == null ? null : node.data();
-        return data == null ? DEFAULT : decode(data);
+        return data == null ? DEFAULT : DECODED.get(data, NamespaceSettings::decode);
     }
 
     /**

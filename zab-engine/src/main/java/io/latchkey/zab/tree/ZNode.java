@@ -41,8 +41,8 @@ public final class ZNode implements NodeView {
         children = f.children;
     }
 
-    /** Used by {@link #restored}, which creates nodes in bulk and so avoids allocating {@link Fields}. */
-    private ZNode(NodeView n) {
+    /** Avoids allocating {@link Fields} where nodes are copied in bulk: along a changed path, and from a snapshot. */
+    private ZNode(NodeView n, Children children) {
         data = n.data();
         acl = n.acl();
         kind = n.kind();
@@ -56,7 +56,7 @@ public final class ZNode implements NodeView {
         mtime = n.mtime();
         creates = n.createCount();
         contentHash = n.contentHash();
-        children = Children.NONE;
+        this.children = children;
     }
 
     /** Returns the data, which may be null. The array is shared and must not be modified. */
@@ -187,16 +187,12 @@ public final class ZNode implements NodeView {
 
     /** Returns a copy with the named child replaced. */
     ZNode withReplaced(PathPart name, ZNode child) {
-        Fields f = new Fields(this);
-        f.children = children.replacing(name, child);
-        return new ZNode(f);
+        return withChildren(children.replacing(name, child));
     }
 
     /** Returns a copy with an additional child that does not count as created. */
     ZNode withChild(String name, ZNode child) {
-        Fields f = new Fields(this);
-        f.children = children.putting(name, child);
-        return new ZNode(f);
+        return withChildren(children.putting(name, child));
     }
 
     ZNode withCreated(String name, ZNode child, long zxid) {
@@ -245,13 +241,11 @@ public final class ZNode implements NodeView {
 
     /** Creates a node from a snapshot, without its children. */
     static ZNode restored(NodeView stored) {
-        return new ZNode(stored);
+        return new ZNode(stored, Children.NONE);
     }
 
     ZNode withChildren(Children all) {
-        Fields f = new Fields(this);
-        f.children = all;
-        return new ZNode(f);
+        return new ZNode(this, all);
     }
 
     /** Constructor arguments, which live only for one call. */

@@ -4,6 +4,7 @@ import io.latchkey.protocol.HistoryKeyEncoder;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.HistoryLayout;
+import io.latchkey.server.config.JsonHeaderCodec;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.zab.tree.Acl;
@@ -45,8 +46,8 @@ final class HistoryUpdate {
      * @param acl the ACL of the znode that holds or held the value
      */
     void add(Revision revision, byte @Nullable [] value, List<Acl> acl) {
-        byte[] whole = revision.encode(value);
-        byte[] head = value == null ? whole : revision.encode(null);
+        byte[] head = revision.encode(null);
+        byte[] whole = JsonHeaderCodec.withValue(head, value);
         if (history == null) {
             ensure(ConfigKey.historyPath(key.namespace()));
             create(path, head, ConfigTree.readers(acl));
