@@ -77,6 +77,9 @@ public final class LocalTreeView implements Subscriber {
     private volatile boolean eager = true;
     private volatile boolean hasClients;
 
+    /** The size of {@link #tree}, which retains deleted data until the event loop catches up. */
+    private volatile long treeBytes;
+
     // Iterated for nearly every request, and rarely modified.
     private final List<LoopObserver> observers = new CopyOnWriteArrayList<>();
     private final List<Consumer<Batch>> listeners = new CopyOnWriteArrayList<>();
@@ -304,7 +307,8 @@ public final class LocalTreeView implements Subscriber {
             return;
         }
         int now = waitingTxns.addAndGet(txns);
-        long bytes = waitingBytes.addAndGet(batch.bytes());
+        long deletedBytes = Math.max(0, treeBytes - batch.tree().memoryBytes());
+        long bytes = waitingBytes.addAndGet(batch.bytes()) + deletedBytes;
         waiting.add(batch);
         if (eager || txns == 0 || now > LAZY_MAX || bytes > LAZY_BYTES_MAX || isRelevant(batch)) {
             wake();
@@ -418,6 +422,7 @@ public final class LocalTreeView implements Subscriber {
     private void takeOver(Batch batch) {
         boolean lost = state.serving() && !batch.state().serving();
         tree = batch.tree();
+        treeBytes = tree.memoryBytes();
         state = batch.state();
         if (lost) {
             failPromises();

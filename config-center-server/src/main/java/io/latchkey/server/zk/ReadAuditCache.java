@@ -20,7 +20,7 @@ final class ReadAuditCache {
     private final @Nullable ReadAuditor reads;
     private final Set<ReportedRead> reported = new HashSet<>();
     private long hour;
-    private DataTree tree = DataTree.empty();
+    private @Nullable DataTree tree;
     /** Whether that tree has any audited namespace. */
     private boolean enabled;
 
@@ -52,17 +52,21 @@ final class ReadAuditCache {
             enabled = reads.isEnabled(now);
         }
         if (enabled && (path.startsWith("/config/") || path.startsWith("/latchkey/"))) {
-            audit(reads, path, allowed, caller);
+            audit(reads, now, path, allowed, caller);
         }
     }
 
-    private void audit(ReadAuditor all, String path, boolean allowed, Caller caller) {
+    void releaseTree() {
+        tree = null;
+    }
+
+    private void audit(ReadAuditor all, DataTree now, String path, boolean allowed, Caller caller) {
         if (hour != all.hour() || reported.size() >= REPORTED_MAX) {
             reported.clear();
             hour = all.hour();
         }
         if (reported.add(new ReportedRead(caller, path, allowed))) {
-            all.recordRead(tree, Resource.path(path), allowed, () -> RequestAttribution.of(caller));
+            all.recordRead(now, Resource.path(path), allowed, () -> RequestAttribution.of(caller));
         }
     }
 }

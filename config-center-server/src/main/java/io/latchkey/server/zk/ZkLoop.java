@@ -98,7 +98,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private long ticks;
     private long departures;
     private AccessPolicy policy = AccessPolicy.OPEN;
-    private DataTree rightsTree = DataTree.empty();
+    private @Nullable DataTree rightsTree;
     private @Nullable CredentialBindings credentials;
     private @Nullable LocalTreeView view;
 
@@ -429,6 +429,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     @Override
     public void onCaughtUp(ServerState state) {
+        // Both would retain an outdated tree, with its deleted data, until the next read.
+        rightsTree = null;
+        readAuditCache.releaseTree();
         server.setLeading(state.leading());
         if (state.serving()) {
             List.copyOf(readOnly).forEach(connection -> connection.close("a leader is available again"));

@@ -159,6 +159,27 @@ class LocalTreeViewTest {
     }
 
     @Test
+    void lazy_loop_wakes_to_release_deleted_data() throws Exception {
+        List<String> paths = List.of("/a", "/b");
+        onLoop(() -> {
+            view.setEager(false);
+            paths.forEach(path -> engine.commit(
+                    Submission.ofServer(new Request.Create(path, new byte[900_000], Acl.OPEN, CreateMode.PERSISTENT))));
+            engine.publish();
+            return null;
+        });
+        nextTurn();
+        onLoop(() -> {
+            view.catchUp();
+            paths.forEach(path -> engine.commit(Submission.ofServer(new Request.Delete(path, -1))));
+            engine.publish();
+            return null;
+        });
+        nextTurn();
+        assertThat(events).endsWith("caught up at 4");
+    }
+
+    @Test
     void lazy_loop_wakes_for_its_own_submission_and_for_session_changes() throws Exception {
         onLoop(() -> {
             view.setEager(false);

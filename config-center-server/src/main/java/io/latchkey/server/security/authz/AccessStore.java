@@ -26,8 +26,6 @@ public final class AccessStore {
     /** The version of this znode changes with every change under it. */
     public static final String ROOT = ReservedPath.ACCESS;
 
-    private static final String ABOVE_ROOT = "/latchkey";
-
     /** Returns whether the path is unreadable for all clients, regardless of identity. */
     public static boolean isSecret(String path) {
         return path.equals(ROOT) || path.startsWith(ROOT + "/");
@@ -55,18 +53,12 @@ public final class AccessStore {
     private static final Cache<ZNode, AccessPolicy> POLICIES =
             byIdentity().maximumSize(4).build();
 
-    private @Nullable ZNode aboveRoot;
     private @Nullable ZNode root;
     private List<ZNode> sources = List.of();
     private AccessPolicy policy = AccessPolicy.OPEN;
 
     /** Returns the policy in the tree, reparsing it only when it has changed. Not thread-safe. */
     public AccessPolicy of(DataTree tree) {
-        ZNode above = tree.node(ABOVE_ROOT);
-        if (above == aboveRoot) { // The common case; this is called for every write.
-            return policy;
-        }
-        aboveRoot = above;
         ZNode now = tree.node(ROOT);
         if (now != root) { // More than the policy changes under that znode.
             root = now;

@@ -56,12 +56,23 @@ public final class SnapshotWriter {
     }
 
     private void run() {
-        for (DataTree tree = await(); tree != null; tree = await()) {
-            unthrottled = false;
-            Throwable problem = tryWrite(tree);
-            forget();
-            inbox.snapshotEnded(tree.zxid(), problem);
+        boolean open = true;
+        while (open) {
+            open = writeNext();
         }
+    }
+
+    /** Returns false once closed. A variable in the loop would retain the last tree, and its deleted data, while waiting. */
+    private boolean writeNext() {
+        DataTree tree = await();
+        if (tree == null) {
+            return false;
+        }
+        unthrottled = false;
+        Throwable problem = tryWrite(tree);
+        forget();
+        inbox.snapshotEnded(tree.zxid(), problem);
+        return true;
     }
 
     private void forget() {
