@@ -33,8 +33,8 @@ record AdminApi(String httpUrl) {
 
     /** Returns an access token that may write one namespace. */
     String createToken(String namespace) throws IOException, InterruptedException {
-        send("PUT", "access/roles/publisher", "{\"rules\": [\"write " + namespace + "/\"]}");
-        String created = send("POST", "access/tokens", "{\"name\": \"publisher\", \"roles\": [\"publisher\"]}");
+        send("PUT", "access/roles/bench", "{\"rules\": [\"write " + namespace + "/\"]}");
+        String created = send("POST", "access/tokens", "{\"name\": \"bench\", \"roles\": [\"bench\"]}");
         return new JsonObject(created).getString("token");
     }
 

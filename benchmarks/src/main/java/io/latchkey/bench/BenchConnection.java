@@ -4,6 +4,7 @@ import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -76,12 +77,28 @@ final class BenchConnection {
         this.server = server;
         this.listener = listener;
         try {
-            channel = SocketChannel.open(server);
+            channel = session == 0 ? SocketChannel.open(server) : reconnect(id, server);
         } catch (IOException | java.nio.channels.UnresolvedAddressException e) {
             throw new IOException("cannot connect to " + server + ": " + e, e);
         }
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         channel.write(ByteBuffer.wrap(ZkRequestFrames.connect(SESSION_TIMEOUT_MS, session, password, extended)));
+    }
+
+    /**
+     * Connects from one of many loopback addresses. Linux needs milliseconds to find a free port once an address has
+     * about 14,000 connections to one server, and sessions would expire while they wait for the tool.
+     */
+    private static SocketChannel reconnect(int id, InetSocketAddress server) throws IOException {
+        SocketChannel channel = SocketChannel.open();
+        try {
+            channel.bind(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 1, (byte) id, 1}), 0));
+            channel.connect(server);
+            return channel;
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     /** Requests this session on a new connection. Must be followed by {@link #awaitSession}. */

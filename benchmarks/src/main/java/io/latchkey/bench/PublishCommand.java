@@ -100,6 +100,7 @@ final class PublishCommand extends MeasuringCommand {
         String namespace = "namespaces/" + ConfigSubscriber.NAMESPACE;
         api.send("PUT", namespace + "/keys/first", "{\"number\": 0}");
         api.send("PUT", namespace + "/formats", FORMATS);
+        api.send("PUT", namespace + "/settings", "{\"description\": \"Benchmark\"}");
         api.createFirstUser();
         return api.createToken(ConfigSubscriber.NAMESPACE);
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
             "Requires redis-server on the PATH.",
             "",
             "Latchkey fsyncs every write, and runs with one and with three servers. Redis runs as one server, with",
-            "its default snapshots and with an fsync per write. Ratios are one Latchkey server divided by the row.",
+            "its default snapshots and with an fsync per write. Ratios are Latchkey divided by the row.",
             ""
         })
 final class RedissonCommand extends MeasuringCommand {
@@ -54,8 +54,9 @@ final class RedissonCommand extends MeasuringCommand {
                     new Setup("fair lock, Redis defaults", LockUser.REDISSON_FAIR, defaults),
                     new Setup("RLock, Redis defaults", LockUser.REDISSON, defaults));
             System.out.println(
-                    "| workload | setup | ops/s | **ratio** | p50 us | p99 us | server CPU us/op | holder changed |");
-            System.out.println("| --- | --- | ---: | :---: | ---: | ---: | ---: | ---: |");
+                    "| workload | setup | ops/s | **ratio, 1 server** | **ratio, 3 servers** | p50 us | p99 us"
+                            + " | server CPU us/op | holder changed |");
+            System.out.println("| --- | --- | ---: | :---: | :---: | ---: | ---: | ---: | ---: |");
             // The busiest workload runs first, because it warms up the servers and clients fastest.
             compare("cycles, 16 clients", setups, CYCLING_CLIENTS, false, options.warmUpSeconds());
             compare("cycles, 1 client", setups, 1, false, options.laterWarmUpSeconds());
@@ -77,13 +78,15 @@ final class RedissonCommand extends MeasuringCommand {
             List<MeasurementSeries> results = options.alternate(runners, warmUpSeconds, SLICE_SECONDS);
             for (int i = 0; i < setups.size(); i++) {
                 MeasurementSeries row = results.get(i);
+                boolean isLatchkey = setups.get(i).client().equals(LockUser.LATCHKEY);
                 System.out.printf(
                         Locale.ROOT,
-                        "| %s | %s | %,.0f | %s | %,.0f | %,.0f | %,.0f | %s |%n",
+                        "| %s | %s | %,.0f | %s | %s | %,.0f | %,.0f | %,.0f | %s |%n",
                         workload,
                         setups.get(i).name(),
                         row.perSecond(),
-                        i == 0 ? "-" : results.get(0).speedRatio(row),
+                        isLatchkey ? "-" : results.get(0).speedRatio(row),
+                        isLatchkey ? "-" : results.get(1).speedRatio(row),
                         row.micros(50),
                         row.micros(99),
                         row.cpuPerThousand() * 1e3,
