@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
  */
 record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir) {
     /** The heap and garbage collector of every server, overriding the options file. */
-    static final List<String> COMMON_JVM_OPTIONS = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC");
+    static final List<String> COMMON_JVM_OPTIONS =
+            List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:+UseTransparentHugePages");
 
     /** The options that tune the JIT compiler for Latchkey's code, and would be unfair to ZooKeeper. */
     private static final Pattern COMPILER_TUNING = Pattern.compile("-XX:(Tier\\d|FreqInlineSize).*");

@@ -39,6 +39,11 @@ public interface NodeEnvironment {
         return MemoryBudget.ofProcess();
     }
 
+    /** Returns whether the node may resize the heap, which it must not do inside an application. */
+    default boolean ownsHeap() {
+        return false;
+    }
+
     /** Returns the event loops that write to the journal, if the host supports this. The node closes them. */
     default Future<@Nullable IoUringDiskIo> diskLoops(Vertx vertx) {
         return Future.succeededFuture();
@@ -55,6 +60,11 @@ public interface NodeEnvironment {
             @Override
             public void warmUp() {
                 DiskStorage.warmUp();
+            }
+
+            @Override
+            public boolean ownsHeap() {
+                return true;
             }
 
             @Override

@@ -441,6 +441,9 @@ public final class NodeVerticle extends VerticleBase {
                 attention,
                 config.settings().get(Settings.CLIENT_ROLLOUT_GRACE_MS));
         SelfCheck.watch(vertx, config.dataDir(), attention);
+        if (machine.ownsHeap()) {
+            HeapTrimmer.start(vertx, () -> lazyView.tree().memoryBytes() + ledger().heapBytes());
+        }
         vertx.setPeriodic(DELIVERY_TIDY_MS, timer -> deliveries.evictExpired());
     }
 

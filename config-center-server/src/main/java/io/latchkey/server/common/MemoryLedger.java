@@ -58,6 +58,11 @@ public final class MemoryLedger {
         sendBuffers = new MemoryAccount("sendBuffers", "socket output, off the heap", budget.sendBuffers(), null);
     }
 
+    /** Returns the bytes in use on the heap. */
+    public long heapBytes() {
+        return connectionState.used() + buffers.used();
+    }
+
     public List<MemoryAccount> accounts() {
         return List.of(
                 clients,

@@ -21,6 +21,8 @@ public enum WorkerPool {
     /** Resolving the host names of webhook receivers. */
     WEBHOOKS("latchkey-webhooks", 4),
 
+    /** Waiting for garbage collections that shrink the heap. */
+    HEAP("latchkey-heap", 1),
     /** Validating values against user-supplied schemas. */
     VALIDATION("latchkey-validation", 2);
 
