@@ -23,7 +23,7 @@ final class HeapTrimmer {
     /** Exceeds the factor of two that {@code MaxHeapFreeRatio} leaves after a cycle, so that the target is reachable. */
     private static final int HEAP_PER_BYTE_HELD = 3;
 
-    /** A smaller change of the excess is no reason for another attempt. */
+    /** A smaller change of the excess does not trigger another attempt. */
     private static final long NOISE_BYTES = 1 << 20;
 
     private static final long INTERVAL_MS = 2_000;
