@@ -25,6 +25,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -88,7 +89,9 @@ public final class ConfigContentService {
     /** The keys changed since a zxid. Most clients have the same zxid and poll at the same time. */
     private final Map<Since, Optional<List<String>>> changedKeys = new HashMap<>();
 
-    private @Nullable ZNode changedUnder;
+    /** Weak, because an outdated subtree would retain purged history until the next poll. */
+    private WeakReference<@Nullable ZNode> changedUnder = new WeakReference<>(null);
+
     private boolean closed;
 
     private record Since(String namespace, long zxid) {}
@@ -273,13 +276,13 @@ public final class ConfigContentService {
         });
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
     private long known(DataTree tree, String name, LongSupplier look) {
         ZNode now = tree.node("/latchkey");
-        if (now != changedUnder || changed.size() >= CACHE_SIZE_MAX || changedKeys.size() >= CACHE_SIZE_MAX) {
+        boolean unchanged = now != null && changedUnder.refersTo(now);
+        if (!unchanged || changed.size() >= CACHE_SIZE_MAX || changedKeys.size() >= CACHE_SIZE_MAX) {
             changed.clear();
             changedKeys.clear();
-            changedUnder = now;
+            changedUnder = new WeakReference<>(now);
         }
         Long known = changed.get(name);
         if (known == null) {
