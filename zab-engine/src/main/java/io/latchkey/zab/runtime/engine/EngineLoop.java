@@ -49,7 +49,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
      * The minimum memory for transactions retained for peers. Above it, the budget is half the data size, because a
      * server that lags further catches up as fast with a snapshot.
      */
-    private static final long HISTORY_BYTES_MIN = 4 << 20;
+    private static final long HISTORY_BYTES_MIN = 16 << 20;
 
     private final Zab zab;
     private final int self;
