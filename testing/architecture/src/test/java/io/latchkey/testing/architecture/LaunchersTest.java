@@ -22,6 +22,8 @@ class LaunchersTest {
                 // The Windows launcher has no class archive.
                 .filter(option ->
                         !option.matches("-XX:(ArchiveClasses|SharedArchive|\\w+ClassList|AOTCache|\\+PrintFlags).*"))
+                // This option requires glibc.
+                .filter(option -> !option.startsWith("-XX:TrimNativeHeapInterval="))
                 .distinct();
     }
 
