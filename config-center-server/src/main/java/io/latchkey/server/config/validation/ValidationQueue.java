@@ -7,13 +7,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Shareable;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +30,11 @@ public final class ValidationQueue implements Shareable {
      */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** The unfinished validations of each namespace whose turn is scheduled or running. Guarded by this. */
-    private final Map<String, Queue<Validation<?>>> queues = new HashMap<>();
+    /**
+     * The unfinished validations of each namespace whose turn is scheduled or running. Adding to a queue and removing an
+     * empty one are atomic operations of the map, so that no validation is left in a removed queue.
+     */
+    private final Map<String, Queue<Validation<?>>> queues = new ConcurrentHashMap<>();
 
     private ValidationQueue() {}
 
@@ -64,16 +67,21 @@ public final class ValidationQueue implements Shareable {
     }
 
     /** Returns whether the namespace was idle. */
-    private synchronized boolean enqueue(String namespace, Validation<?> validation) {
-        boolean idle = !queues.containsKey(namespace);
-        queues.computeIfAbsent(namespace, name -> new ConcurrentLinkedQueue<>()).add(validation);
-        return idle;
+    private boolean enqueue(String namespace, Validation<?> validation) {
+        AtomicBoolean idle = new AtomicBoolean();
+        queues.compute(namespace, (name, waiting) -> {
+            idle.set(waiting == null);
+            Queue<Validation<?>> queue = waiting == null ? new ConcurrentLinkedQueue<>() : waiting;
+            queue.add(validation);
+            return queue;
+        });
+        return idle.get();
     }
 
-    private synchronized void scheduleTurn(String namespace) {
-        Queue<Validation<?>> queue = Objects.requireNonNull(queues.get(namespace));
-        if (queue.isEmpty()) {
-            queues.remove(namespace);
+    private void scheduleTurn(String namespace) {
+        Queue<Validation<?>> queue =
+                queues.computeIfPresent(namespace, (name, waiting) -> waiting.isEmpty() ? null : waiting);
+        if (queue == null) {
             return;
         }
         Context context = queue.element().context();
