@@ -8,6 +8,7 @@ import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -233,7 +234,7 @@ public final class DevCommand extends ClientCommand {
 
         private static final int STOP_SECONDS = 6;
         private static final int POLL_MS = 50;
-        private static final String HEAP = "-Xmx512m";
+        private static final long HEAP_BYTES = 512 << 20;
 
         private final DevClusterSpec plan;
         private final BlockingQueue<DevNode> ends;
@@ -277,7 +278,7 @@ public final class DevCommand extends ClientCommand {
                     return;
                 }
                 List<String> command = new ArrayList<>(context().relaunch().get());
-                command.add(1, HEAP); // The user's JVM options come later and take precedence.
+                command.add(1, defaultHeapOption()); // The user's JVM options come later and take precedence.
                 command.addAll(List.of("server", "--config", node.configFile().toString()));
                 command.addAll(List.of("--end-with", Long.toString(ServerArguments.STANDARD_INPUT)));
                 ProcessBuilder builder = new ProcessBuilder(command)
@@ -294,6 +295,13 @@ public final class DevCommand extends ClientCommand {
             } finally {
                 lock.unlock();
             }
+        }
+
+        /** The servers inherit this JVM's {@code -Xms}, and would not start with a lower maximum. */
+        private static String defaultHeapOption() {
+            long initialBytes =
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getInit();
+            return "-Xmx" + Math.max(HEAP_BYTES, initialBytes);
         }
 
         /** Restarts nodes that exit, unless they ran only briefly. Returns when no node is left. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -38,6 +39,10 @@ class DevIT {
     private final int httpPort = Ports.firstOf(SERVERS_MAX);
 
     private Program dev(String... more) {
+        return Program.latchkey(dir.resolve("dev-" + System.nanoTime() + ".log"), devArguments(more));
+    }
+
+    private List<String> devArguments(String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "dev",
                 "--data-dir",
@@ -47,11 +52,23 @@ class DevIT {
                 "--http-port",
                 String.valueOf(httpPort)));
         arguments.addAll(List.of(more));
-        return Program.latchkey(dir.resolve("dev-" + System.nanoTime() + ".log"), arguments);
+        return arguments;
     }
 
     private String server() {
         return "127.0.0.1:" + clientPort;
+    }
+
+    @Test
+    void starts_with_an_initial_heap_above_its_default_maximum() throws Exception {
+        List<String> command = new ArrayList<>(List.of(Program.java(), "-Xms1g", "-jar", Program.JAR.toString()));
+        command.addAll(devArguments());
+
+        try (Program dev = Program.start(dir.resolve("dev.log"), command, Map.of())) {
+            dev.awaitOutput(READY);
+
+            assertThat(dev.output()).contains(server()).doesNotContain("exited");
+        }
     }
 
     @Test
