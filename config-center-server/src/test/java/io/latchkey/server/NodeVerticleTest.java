@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -292,9 +293,10 @@ class NodeVerticleTest {
     private static int status(int port, String path) {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .build();
-        return CheckedHttpClient.forHealthPort()
+        HttpResponse<Void> response = CheckedHttpClient.forHealthPort()
                 .sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                .join()
-                .statusCode();
+                .join();
+        assertThat(response.version()).as("the h2c upgrade is ignored").isEqualTo(HttpClient.Version.HTTP_1_1);
+        return response.statusCode();
     }
 }

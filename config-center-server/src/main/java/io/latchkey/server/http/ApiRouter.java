@@ -169,7 +169,10 @@ final class ApiRouter {
         endpoints.forEach(endpoint -> routers.computeIfAbsent(endpoint.method(), this::router));
         // The router for GET also serves HEAD, and rejects the methods that no endpoint has.
         Router reads = Objects.requireNonNull(routers.get(GET));
-        return request -> routers.getOrDefault(request.method(), reads).handle(request);
+        return request -> {
+            limiter.beforeRouting(request);
+            routers.getOrDefault(request.method(), reads).handle(request);
+        };
     }
 
     private Router router(HttpMethod method) {

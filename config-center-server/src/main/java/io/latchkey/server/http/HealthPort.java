@@ -1,6 +1,8 @@
 package io.latchkey.server.http;
 
 import io.latchkey.server.common.AcceptedConnections;
+import io.latchkey.server.http.support.H2cUpgradeFilter;
+import io.latchkey.server.http.support.Http2Flusher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpConnection;
@@ -41,12 +43,16 @@ public final class HealthPort {
                 .onSuccess(server -> {
                     AcceptedConnections accepted = AcceptedConnections.of(vertx);
                     if (accepted != null) { // A silent connection also holds a file descriptor.
-                        accepted.guard(server.actualPort(), connection -> true);
+                        accepted.guard(server.actualPort(), connection -> {
+                            H2cUpgradeFilter.install(connection);
+                            return true;
+                        });
                     }
                 });
     }
 
     private void admit(HttpConnection connection) {
+        Http2Flusher.install(connection);
         connections++;
         connection.closeHandler(ignored -> connections--);
         if (connections > CONNECTIONS_MAX) {

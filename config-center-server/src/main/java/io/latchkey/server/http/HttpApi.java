@@ -13,11 +13,13 @@ import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.ConnectionGate;
+import io.latchkey.server.http.support.Http2Flusher;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpReadTracker;
 import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.account.AccessWriter;
@@ -192,8 +194,11 @@ public final class HttpApi {
 
         private static final int HEADERS_BYTES_MAX = 16_384;
         private static final int SUBSCRIBER_EXPIRY_MS = 1_000;
-        /** The HTTP/2 limit. A client that needs more opens another connection. */
-        private static final int STREAMS_PER_CONNECTION = 100;
+        /**
+         * At the HTTP/2 stream limit, Java's client fails any request, including a lease renewal (JDK-8225647), and other
+         * clients queue it. {@link RequestLimiter} bounds the streams instead, because it can choose which to reject.
+         */
+        private static final int STREAMS_PER_CONNECTION = Integer.MAX_VALUE;
 
         private final HttpContext shared;
         private @Nullable LocalTreeView view;
@@ -256,6 +261,10 @@ public final class HttpApi {
                     .setInitialSettings(new Http2Settings()
                             .setMaxConcurrentStreams(STREAMS_PER_CONNECTION)
                             .setMaxHeaderListSize(FIRST_LINE_BYTES_MAX + HEADERS_BYTES_MAX))
+                    // A client that cancels all its waiting requests must keep the connection for its renewals.
+                    .setHttp2RstFloodMaxRstFramePerWindow(
+                            HttpServerOptions.DEFAULT_HTTP2_RST_FLOOD_MAX_RST_FRAME_PER_WINDOW
+                                    + config.limits().connectionsMax())
                     .setMaxFormAttributeSize(config.limits().releaseBytesMax())
                     .setCompressionSupported(false)
                     // There are no WebSockets, and these options would add a handler to every connection.
@@ -265,6 +274,7 @@ public final class HttpApi {
             HttpServer created = vertx.createHttpServer(
                             config.applyTo(options, "the HTTP client", "the client must use an https:// URL"))
                     .exceptionHandler(HttpVerticle::onConnectionFailure)
+                    .connectionHandler(Http2Flusher::install)
                     .requestHandler(new ApiRouter(vertx, shared, loop, events, others).handler());
             server = created;
             vertx.setPeriodic(config.limits().heartbeatMs(), ignored -> events.heartbeat());

@@ -30,7 +30,6 @@ class CrossSiteGuardTest {
         HttpConfig config = StandaloneHttpServer.DEFAULT_CONFIG.withLimits(
                 new HttpLimits(20, 5, 5_000, 600_000, 300_000, 1_000_000, 64 << 20));
         server = new StandaloneHttpServer(config, ScriptedEngine.serving());
-        server.useHttp1();
         server.namespace("app");
     }
 

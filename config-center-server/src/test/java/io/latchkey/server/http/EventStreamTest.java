@@ -34,7 +34,6 @@ class EventStreamTest {
     @BeforeEach
     void start() {
         server = new HttpTestServer();
-        server.useHttp1();
         server.namespace("app");
     }
 
@@ -183,7 +182,6 @@ class EventStreamTest {
         ScriptedEngine shortHistory = new ScriptedEngine(new HistoryLimits(10, 100_000, 2));
         shortHistory.serve();
         server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, shortHistory);
-        server.useHttp1();
         server.namespace("app");
         String first;
         try (EventStreamReader events = open("")) {
@@ -294,7 +292,6 @@ class EventStreamTest {
         HttpLimits fastHeartbeat = new HttpLimits(100, 2, 20, 600_000, 300_000, 1_000_000, 64 << 20);
         server = new StandaloneHttpServer(
                 StandaloneHttpServer.DEFAULT_CONFIG.withLimits(fastHeartbeat), ScriptedEngine.serving());
-        server.useHttp1();
         try (EventStreamReader events = EventStreamReader.open(server, "later", "")) {
             String heartbeatId = events.nextHeartbeatId();
             assertThat(heartbeatId).matches("\\d+");

@@ -5,17 +5,22 @@ import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.http.support.HttpLimits;
+import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,8 +28,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Many event streams and requests on one connection. */
 class Http2Test {
@@ -32,18 +39,28 @@ class Http2Test {
     private static final int STREAMS_MAX = 12;
     private static final int CONNECTIONS_MAX = STREAMS_MAX + 1;
 
+    private static TestCertificate certificate;
+
     private StandaloneHttpServer server;
 
+    @BeforeAll
+    static void createCertificate(@TempDir Path dir) throws Exception {
+        certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
+    }
+
     @BeforeEach
-    void start() {
+    void start() throws Exception {
         server = serve(CONNECTIONS_MAX);
         server.namespace("app");
     }
 
-    private static StandaloneHttpServer serve(int connectionsMax) {
+    private static StandaloneHttpServer serve(int connectionsMax) throws Exception {
         HttpLimits limits = new HttpLimits(connectionsMax, STREAMS_MAX, 5_000, 600_000, 300_000, 1_000_000, 64 << 20);
-        return new StandaloneHttpServer(
-                StandaloneHttpServer.DEFAULT_CONFIG.withLimits(limits), ScriptedEngine.serving());
+        ServerTls tls = ServerTls.load(new ServerTls.Config(certificate.inPem(), null, ClientAuth.NONE));
+        StandaloneHttpServer started = new StandaloneHttpServer(
+                StandaloneHttpServer.DEFAULT_CONFIG.withLimits(limits).withTls(tls), ScriptedEngine.serving());
+        started.useTls(certificate);
+        return started;
     }
 
     @AfterEach
@@ -51,7 +68,6 @@ class Http2Test {
         server.close();
     }
 
-    /** The JDK's client negotiates HTTP/2 with an upgrade. */
     @Test
     void one_connection_carries_the_maximum_number_of_event_streams() throws IOException {
         assertThat(server.get("/livez").version()).isEqualTo(HttpClient.Version.HTTP_2);
@@ -81,7 +97,7 @@ class Http2Test {
 
     /** Occupies one connection. */
     private Socket connected() throws IOException {
-        Socket socket = new Socket("127.0.0.1", server.port());
+        Socket socket = server.client().sslContext().getSocketFactory().createSocket("127.0.0.1", server.port());
         socket.getOutputStream().write(bytes("GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n"));
         assertThat(socket.getInputStream().read()).isEqualTo('H');
         return socket;
@@ -101,7 +117,7 @@ class Http2Test {
     @Test
     void cross_origin_write_over_http2_gets_403() {
         String key = "/api/v1/namespaces/app/keys/guarded";
-        assertThat(server.put(key, "x", "Origin", "http://127.0.0.1:" + server.port())
+        assertThat(server.put(key, "x", "Origin", "https://127.0.0.1:" + server.port())
                         .statusCode())
                 .isEqualTo(201);
         assertThat(server.put(key, "x", "Origin", "http://evil.example").statusCode())
@@ -109,7 +125,7 @@ class Http2Test {
     }
 
     @Test
-    void concurrent_requests_are_bounded_by_the_connection_limit() {
+    void concurrent_requests_are_bounded_by_the_connection_limit() throws Exception {
         server.close();
         server = serve(3);
         try (EventStreamReader one = EventStreamReader.open(server, "app", "");
@@ -128,12 +144,16 @@ class Http2Test {
         assertThat(status).isEqualTo(200);
     }
 
-    /** A slow reader costs the server no more than over HTTP/1.1. This client uses HTTP/2 with prior knowledge. */
+    /** A slow reader costs the server no more than over HTTP/1.1. */
     @Test
     void slow_reader_gets_coalesced_events_that_end_with_the_latest_value() throws Exception {
         Vertx vertx = Vertx.vertx();
-        HttpClientOptions options =
-                new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
+        HttpClientOptions options = new HttpClientOptions()
+                .setProtocolVersion(HttpVersion.HTTP_2)
+                .setSsl(true)
+                .setUseAlpn(true)
+                .setTrustOptions(new PemTrustOptions()
+                        .addCertPath(certificate.certificate().toString()));
         HttpClientAgent client = vertx.createHttpClient(options); // closes itself once it is unreferenced
         try {
             HttpClientResponse stream = client.request(HttpMethod.GET, server.port(), "127.0.0.1", EVENTS)

@@ -2,7 +2,9 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -37,6 +39,7 @@ abstract class HttpTestClient implements AutoCloseable {
     static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(5);
 
     private HttpClient client = CheckedHttpClient.create();
+    private String scheme = "http";
 
     abstract int port();
 
@@ -47,9 +50,11 @@ abstract class HttpTestClient implements AutoCloseable {
     @Override
     public abstract void close();
 
-    /** Switches to HTTP/1.1. By default, the JDK's client upgrades to HTTP/2. */
-    void useHttp1() {
-        client = CheckedHttpClient.create(options -> options.version(HttpClient.Version.HTTP_1_1));
+    /** Switches to HTTPS, over which the JDK's client uses HTTP/2. */
+    void useTls(TestCertificate trusted) {
+        client = CheckedHttpClient.create(
+                options -> options.sslContext(SslContextFactory.trusting(trusted.certificate())));
+        scheme = "https";
     }
 
     HttpClient client() {
@@ -57,7 +62,7 @@ abstract class HttpTestClient implements AutoCloseable {
     }
 
     URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + port() + path);
+        return URI.create(scheme + "://127.0.0.1:" + port() + path);
     }
 
     HttpRequest.Builder request(String path) {

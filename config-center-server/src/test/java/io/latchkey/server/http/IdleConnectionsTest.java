@@ -95,7 +95,6 @@ class IdleConnectionsTest {
             for (int i = 0; i < CONNECTIONS_MAX + ConnectionGate.RESERVE; i++) {
                 connect(server);
             }
-            server.useHttp1();
 
             assertThat(server.get("/api/v1/namespaces").statusCode()).isEqualTo(503);
             for (String path : List.of("/livez", "/readyz", "/metrics", "/api/v1/cluster")) {

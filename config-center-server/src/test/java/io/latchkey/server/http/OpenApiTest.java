@@ -43,7 +43,6 @@ class OpenApiTest {
     @Test
     void server_serves_openapi_yaml_unchanged() {
         try (HttpTestServer server = new HttpTestServer()) {
-            server.useHttp1(); // Java 17's client misreads some long responses to an HTTP/2 upgrade request.
             assertThat(server.get("/openapi.yaml").body()).isEqualTo(OpenApiDocument.TEXT);
         }
     }

@@ -21,7 +21,6 @@ class PlainHttpTest {
     @BeforeAll
     static void start() {
         server = new HttpTestServer();
-        server.useHttp1();
         assertThat(server.put(KEYS + "db/url", "jdbc:中").statusCode()).isEqualTo(201);
     }
 

@@ -12,7 +12,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -212,7 +211,6 @@ class SignInTest extends AuthenticatedServerTestBase {
 
     private BufferedReader openHttp1Stream(String authorization) throws Exception {
         HttpRequest open = server.request("/api/v1/namespaces/orders/events")
-                .version(HttpClient.Version.HTTP_1_1)
                 .header("Authorization", authorization)
                 .build();
         return new BufferedReader(new InputStreamReader(

@@ -29,6 +29,7 @@ import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -153,18 +154,25 @@ public record LeaseRoutes(HttpLoopContext loop) {
                 .put("locks", locks(tree, session)));
     }
 
+    /** Lists held locks first, because a client treats a lock that is missing from the list as lost. */
     private static JsonArray locks(DataTree tree, Session session) {
         JsonArray locks = new JsonArray();
+        List<JsonObject> waiting = new ArrayList<>();
         for (String path : tree.ephemerals(session.id())) {
             if (locks.size() == LOCKS_MAX) {
                 break;
             }
             ZNode node = tree.node(path);
-            if (node != null && EntryName.parse(ZPath.name(path)) != null) {
-                locks.add(lock(path, node)
-                        .put("granted", tree.queue(ZPath.parent(path)).isGranted(ZPath.name(path))));
+            if (node == null || EntryName.parse(ZPath.name(path)) == null) {
+                continue;
+            }
+            if (tree.queue(ZPath.parent(path)).isGranted(ZPath.name(path))) {
+                locks.add(lock(path, node).put("granted", true));
+            } else if (waiting.size() < LOCKS_MAX) {
+                waiting.add(lock(path, node).put("granted", false));
             }
         }
+        waiting.stream().limit(LOCKS_MAX - locks.size()).forEach(locks::add);
         return locks;
     }
 

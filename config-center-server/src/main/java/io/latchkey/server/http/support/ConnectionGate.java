@@ -68,6 +68,7 @@ public final class ConnectionGate implements Predicate<Channel> {
             enterReserve(slot);
         }
         accepted.config().setWriteBufferWaterMark(WATER_MARK);
+        H2cUpgradeFilter.install(accepted);
         accepted.pipeline().addFirst(slot);
         accepted.closeFuture().addListener(closed -> leave(slot));
         return true;

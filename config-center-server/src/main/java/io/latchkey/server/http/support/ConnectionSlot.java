@@ -40,6 +40,12 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     /** Whether a connection in the reserve has sent an essential request. */
     volatile boolean serving;
 
+    /** The HTTP/2 streams that were answered without being admitted, and are still open. */
+    int unadmittedStreams;
+
+    /** The bytes that the socket has accepted from all {@link ResponseQueue}s of this connection. */
+    long sentBytes;
+
     private long undecodedBytes;
 
     ConnectionSlot(ConnectionGate gate, Channel channel, MemoryLedger ledger, boolean grpc) {

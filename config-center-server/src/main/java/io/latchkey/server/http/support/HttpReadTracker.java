@@ -26,10 +26,12 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
 
     private final LocalTreeView view;
     private final AtomicLong exposedZxid;
-    private final Map<Promise<Void>, BooleanSupplier> waiters = new LinkedHashMap<>();
+    private final Map<Future<Void>, Waiter> waiters = new LinkedHashMap<>();
     private int needs;
     private final Deque<Runnable> queuedReads = new ArrayDeque<>();
     private int activeReads;
+
+    private record Waiter(Promise<Void> promise, BooleanSupplier condition) {}
 
     /** @param exposedZxid the highest zxid exposed by any of the server's event loops */
     public HttpReadTracker(LocalTreeView view, AtomicLong exposedZxid) {
@@ -85,17 +87,15 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
             return Future.succeededFuture();
         }
         Promise<Void> promise = Promise.promise();
-        waiters.put(promise, condition);
+        waiters.put(promise.future(), new Waiter(promise, condition));
         onFeedAdded();
         return promise.future();
     }
 
     /** Cancels a wait started by {@link #until}. */
     public void cancel(Future<Void> future) {
-        for (Promise<Void> promise : List.copyOf(waiters.keySet())) {
-            if (promise.future() == future) {
-                remove(promise);
-            }
+        if (waiters.remove(future) != null) {
+            release();
         }
     }
 
@@ -120,19 +120,13 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
         }
     }
 
-    private void remove(Promise<Void> promise) {
-        if (waiters.remove(promise) != null) {
-            release();
-        }
-    }
-
     @Override
     public void onCaughtUp(
             ServerState state) { // Not earlier, because the tree exposes no transaction before this point.
-        for (Map.Entry<Promise<Void>, BooleanSupplier> waiter : List.copyOf(waiters.entrySet())) {
-            if (waiter.getValue().getAsBoolean()) {
-                remove(waiter.getKey());
-                waiter.getKey().complete();
+        for (Waiter waiter : List.copyOf(waiters.values())) {
+            if (waiter.condition().getAsBoolean()) {
+                cancel(waiter.promise().future());
+                waiter.promise().complete();
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.Reservation;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Admits the HTTP requests of one event loop and charges their memory until they are answered. With HTTP/2, one
- * connection can have many requests in progress.
+ * connection can have any number of requests in progress, and each stays charged until its stream is closed.
  */
 public final class RequestLimiter {
     /** The fixed cost of a request covers a body up to this length, such as that of a lock request. */
@@ -28,6 +30,12 @@ public final class RequestLimiter {
 
     private static final int FIELD_BYTES = 96;
     private static final int CONGESTION_WAIT_MS_MAX = 1_000;
+
+    /** A connection with at most this many unread rejections is not the cause of a memory shortage. */
+    private static final int UNADMITTED_STREAMS_TOLERATED = 100;
+
+    /** Unread rejections may exceed the memory limit by the limit divided by this. */
+    private static final int OVERDRAFT_PARTS = 8;
 
     private final HttpLimits limits;
     private final HttpUsage usage;
@@ -43,13 +51,20 @@ public final class RequestLimiter {
         this.essential = endpoints.stream().filter(Endpoint::essential).toList();
     }
 
+    /** Covers the HTTP/2 requests that the router rejects as malformed, which never reach {@link #enter}. */
+    public void beforeRouting(HttpServerRequest request) {
+        if (request.version() == HttpVersion.HTTP_2) {
+            new InFlightRequest(request, ConnectionSlot.of(request.connection())).observeResponse();
+        }
+    }
+
     /** Passes a request to the next handler, or rejects it with status 503. */
     public void enter(RoutingContext context) {
         HttpServerRequest request = context.request();
         ConnectionSlot slot = ConnectionSlot.of(request.connection());
-        InFlightRequest visit = new InFlightRequest(slot);
+        InFlightRequest visit = new InFlightRequest(request, slot);
         context.put(InFlightRequest.NAME, visit);
-        context.response().endHandler(ended -> visit.end()).closeHandler(closed -> visit.close());
+        visit.observeResponse();
         if (slot != null) {
             slot.headDecoded();
         }
@@ -83,7 +98,7 @@ public final class RequestLimiter {
         } else if (usage.requests.get() >= limits.connectionsMax()) {
             rejection =
                     "the limit of " + limits.connectionsMax() + " concurrent requests is reached (http.connectionsMax)";
-        } else if (!visit.tryReserveHead(request)) {
+        } else if (!visit.tryReserveHead()) {
             rejection = "the memory for HTTP requests is exhausted";
         } else {
             visit.count(usage.requests);
@@ -203,14 +218,48 @@ public final class RequestLimiter {
 
         private final List<Runnable> onClose = new ArrayList<>(1);
         private final List<Runnable> onComplete = new ArrayList<>(2);
+        private final HttpServerRequest request;
         private final @Nullable ConnectionSlot slot;
         private @Nullable Reservation head;
         private @Nullable Reservation body;
         private boolean waiting;
         private boolean over;
 
-        InFlightRequest(@Nullable ConnectionSlot slot) {
+        InFlightRequest(HttpServerRequest request, @Nullable ConnectionSlot slot) {
+            this.request = request;
             this.slot = slot;
+        }
+
+        /** Replaces any earlier observer. */
+        void observeResponse() {
+            request.response().endHandler(ended -> onAnswered()).closeHandler(closed -> close());
+        }
+
+        private void onAnswered() {
+            if (!over && request.version() == HttpVersion.HTTP_2) {
+                chargeUntilClosed();
+            }
+            end();
+        }
+
+        /** A stream stays in memory until its client has sent the whole request and accepted the whole response. */
+        private void chargeUntilClosed() {
+            MemoryAccount account = ledger.httpClients;
+            long responseBytes = request.response().bytesWritten(); // A ResponseQueue charges a large body.
+            Reservation stream = account.reserve(
+                    headBytes(request) + (responseBytes <= BufferCharge.SMALL_BYTES ? responseBytes : 0));
+            onClose.add(stream::close);
+            ConnectionSlot connection = slot;
+            if (head != null || connection == null) {
+                return;
+            }
+            connection.unadmittedStreams++;
+            onClose.add(() -> connection.unadmittedStreams--);
+            if (connection.unadmittedStreams > UNADMITTED_STREAMS_TOLERATED
+                    && account.used() > account.limit() + account.limit() / OVERDRAFT_PARTS) {
+                account.rejected();
+                connection.close();
+            }
         }
 
         void count(AtomicInteger counter) {
@@ -218,7 +267,7 @@ public final class RequestLimiter {
             onComplete.add(counter::decrementAndGet);
         }
 
-        boolean tryReserveHead(HttpServerRequest request) {
+        boolean tryReserveHead() {
             head = ledger.httpClients.tryReserveEssential(headBytes(request));
             return head != null;
         }

@@ -40,6 +40,7 @@ public final class ResponseQueue {
     private long unsentBytes;
     private long ownBytes;
     private int stalledMs;
+    private long connectionSentBytes;
     private boolean pumping;
     private boolean full;
     private boolean ending;
@@ -166,6 +167,10 @@ public final class ResponseQueue {
             return;
         }
         stalledMs = 0;
+        if (slot != null) {
+            slot.sentBytes += bytes;
+            connectionSentBytes = slot.sentBytes;
+        }
         inFlightBytes -= bytes;
         windowCharge.resize(inFlightBytes);
         if (last) {
@@ -180,6 +185,11 @@ public final class ResponseQueue {
 
     /** Adds an interval without progress, and returns for how many milliseconds there has been none. */
     int stalledFor(int intervalMs) {
+        // An HTTP/2 stream that waits while its client reads other streams has not stalled.
+        if (slot != null && slot.sentBytes - connectionSentBytes >= WINDOW_BYTES) {
+            connectionSentBytes = slot.sentBytes;
+            stalledMs = 0;
+        }
         stalledMs += intervalMs;
         return stalledMs;
     }

@@ -5,6 +5,7 @@ import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.SharedPort;
 import io.latchkey.server.common.Timeouts;
 import io.latchkey.server.http.support.ConnectionSlot;
+import io.latchkey.server.http.support.Http2Flusher;
 import io.latchkey.server.http.support.HttpAuthenticator;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -96,7 +97,10 @@ final class NacosGrpcServer {
         HttpServer created = vertx.createHttpServer(config.applyTo(
                         options, "the Nacos client", "the client must set nacos.remote.client.rpc.tls.enable=true"))
                 .exceptionHandler(NacosGrpcServer::onConnectionFailure)
-                .connectionHandler(connection -> connection.exceptionHandler(NacosGrpcServer::onConnectionFailure))
+                .connectionHandler(connection -> {
+                    connection.exceptionHandler(NacosGrpcServer::onConnectionFailure);
+                    Http2Flusher.install(connection);
+                })
                 .requestHandler(request -> admit(request, calls));
         server = created;
         return created.listen(port.requestedPort(), config.address())

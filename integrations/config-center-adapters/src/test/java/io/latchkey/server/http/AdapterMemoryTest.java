@@ -35,7 +35,6 @@ class AdapterMemoryTest {
 
     @BeforeAll
     void publish() {
-        server.useHttp1(); // Many concurrent responses on one HTTP/2 connection can stall, regardless of this account.
         server.publish("large", "a.txt", "${b}" + "a".repeat(VALUE_BYTES));
         server.publish("small", "a.txt", "a".repeat(VALUE_BYTES / 10));
     }

@@ -12,7 +12,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -139,7 +138,6 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
         }
         HttpResponse<String> byHttp1 = server.send(
                 HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.nacosPort() + "/Request/request"))
-                        .version(HttpClient.Version.HTTP_1_1)
                         .POST(HttpTestServer.body("")));
         assertThat(byHttp1.statusCode()).isEqualTo(505);
     }
