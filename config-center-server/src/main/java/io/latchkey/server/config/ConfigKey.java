@@ -26,6 +26,14 @@ public record ConfigKey(String namespace, String key) {
         return slash < 0 ? null : new ConfigKey(path.substring(BELOW_ROOT.length(), slash), path.substring(slash + 1));
     }
 
+    /** Returns the key whose history znode is at the path, or null for any other path or a hashed name. */
+    public static @Nullable ConfigKey fromHistoryPath(String path) {
+        int start = HISTORY.length() + 1;
+        int slash = path.startsWith(HISTORY + "/") && ZPath.isZnodePath(path) ? path.indexOf('/', start) : -1;
+        String key = slash == path.lastIndexOf('/') && slash > 0 ? HistoryKeyEncoder.keyOf(path.substring(slash + 1)) : null;
+        return key == null ? null : new ConfigKey(path.substring(start, slash), key);
+    }
+
     /** Returns the namespace whose znode is at the path, an empty string for the root, or null for any other path. */
     public static @Nullable String namespaceAt(String path) {
         if (path.equals(ROOT)) {

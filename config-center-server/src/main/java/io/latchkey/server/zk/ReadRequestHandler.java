@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.Xid;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.NodeVisibilityFilter;
@@ -129,6 +130,11 @@ final class ReadRequestHandler {
     void getData(int xid, ClientRequest.GetData r) {
         ZNode node = loop.view().tree().node(r.path());
         ClientReadFilter seen = processor.readFilter();
+        if (node != null && isEmptyKeyOfWriter(r, node, seen)) {
+            long at = zxid();
+            replies.respond(at, out -> out.data(xid, at, node.data(), seen.statForWriter(r.path(), node)));
+            return;
+        }
         ErrorCode problem = seen.dataReadError(r.path(), node);
         auditRead(r.path(), node, problem);
         if (respondIfRejected(xid, r.path(), node, problem, r.watch()) || node == null) {
@@ -143,6 +149,20 @@ final class ReadRequestHandler {
         Stat stat = seen.stat(r.path(), node);
         Stat notified = use == null ? stat : stat.withDataLength(use.length());
         replies.respond(zxid, data, out -> out.data(xid, zxid, data, notified));
+    }
+
+    /**
+     * The Java client must distinguish a folder from an empty value to plan a write. A writer may learn that, because an
+     * exists request reveals the length, and a conditional write over HTTP reveals whether the key exists.
+     */
+    private boolean isEmptyKeyOfWriter(ClientRequest.GetData r, ZNode node, ClientReadFilter seen) {
+        return seen.latchkeyClient()
+                && node.dataLength() == 0
+                && !r.watch()
+                && !seen.seesAll(r.path())
+                && ConfigKey.fromPath(r.path()) != null
+                && seen.allows(node, Acl.READ)
+                && processor.visibilityFromWriteAccess(r.path()) == Visibility.ALL;
     }
 
     /** Audits a read. A folder has no value to read. */

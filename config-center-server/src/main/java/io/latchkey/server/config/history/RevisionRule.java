@@ -8,6 +8,8 @@ import io.latchkey.server.config.TraceContext;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
@@ -24,6 +26,23 @@ import org.jspecify.annotations.Nullable;
 public record RevisionRule(HistoryLimits limits, UndoRetention undoRetention) implements WriteRule {
     public RevisionRule(HistoryLimits limits) {
         this(limits, UndoRetention.NEVER);
+    }
+
+    /**
+     * A client's check of a history znode is its condition on the key's version, so only the version of a live value
+     * satisfies it. The znode version would also match a deletion that left a folder, and earlier Java clients send "any
+     * version" when a release expects version 0. If the key's znode does not exist, there is nothing to overwrite.
+     */
+    @Override
+    public @Nullable ErrorCode authorize(DataTree before, Request op, Context context) {
+        if (!(op instanceof Request.Check check) || context.sessionId() == 0) {
+            return null;
+        }
+        ConfigKey key = ConfigKey.fromHistoryPath(check.path());
+        ZNode node = key == null || before.node(check.path()) == null ? null : before.node(key.path());
+        return node != null && (node.data() == null || check.version() == Request.ANY_VERSION)
+                ? ErrorCode.BAD_VERSION
+                : null;
     }
 
     @Override
