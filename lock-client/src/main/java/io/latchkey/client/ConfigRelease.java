@@ -1,8 +1,9 @@
 package io.latchkey.client;
 
+import io.latchkey.client.internal.config.KeyCondition;
+import io.latchkey.client.internal.config.KeyEdit;
 import io.latchkey.client.internal.config.KeyPath;
-import io.latchkey.client.internal.config.ReleaseAttempt;
-import io.latchkey.client.internal.config.ReleaseAttempt.Change;
+import io.latchkey.client.internal.config.PublishOperation;
 import io.latchkey.client.internal.session.SharedClientState;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -19,14 +20,13 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ConfigRelease {
-    private static final int ANY = -2;
     /** The maximum request size minus protocol overhead. */
     private static final int BYTES_MAX = 1_000_000;
 
     private static final int BYTES_OF_CHANGE = 100;
 
     private final SharedClientState core;
-    private final Map<String, Change> changes = new LinkedHashMap<>();
+    private final Map<String, KeyEdit> changes = new LinkedHashMap<>();
     private @Nullable String author;
     private String comment = "";
     private @Nullable LockGuard guard;
@@ -41,7 +41,7 @@ public final class ConfigRelease {
      * @param key a namespace and a name, such as {@code orders/pool.max}
      */
     public ConfigRelease put(String key, String value) {
-        return change(key, value, ANY);
+        return change(key, value, KeyCondition.ANY);
     }
 
     /**
@@ -54,12 +54,12 @@ public final class ConfigRelease {
             throw new IllegalArgumentException(
                     "the expected version of " + key + " must be at least -1, but is " + expectedVersion);
         }
-        return change(key, value, expectedVersion);
+        return change(key, value, KeyCondition.of(expectedVersion));
     }
 
     /** Deletes a key if it exists. */
     public ConfigRelease remove(String key) {
-        return change(key, null, ANY);
+        return change(key, null, KeyCondition.ANY);
     }
 
     /**
@@ -72,16 +72,16 @@ public final class ConfigRelease {
             throw new IllegalArgumentException(
                     "the expected version of " + key + " must not be negative, but is " + expectedVersion);
         }
-        return change(key, null, expectedVersion);
+        return change(key, null, KeyCondition.of(expectedVersion));
     }
 
-    private ConfigRelease change(String key, @Nullable String value, int expectedVersion) {
+    private ConfigRelease change(String key, @Nullable String value, KeyCondition condition) {
         if (key.indexOf('/') < 0) {
             throw new IllegalArgumentException("key '" + key + "' must include a namespace, for example orders/" + key);
         }
         KeyPath path = new KeyPath(core.options().configRoot(), key);
         byte[] data = value == null ? null : value.getBytes(StandardCharsets.UTF_8);
-        if (changes.putIfAbsent(key, new Change(path, data, expectedVersion)) != null) {
+        if (changes.putIfAbsent(key, new KeyEdit(path, data, condition)) != null) {
             throw new IllegalArgumentException("key " + key + " is already part of this release");
         }
         return this;
@@ -118,7 +118,7 @@ public final class ConfigRelease {
             throw new IllegalArgumentException("a release must change at least one key");
         }
         long bytes = 0;
-        for (Change change : changes.values()) {
+        for (KeyEdit change : changes.values()) {
             byte[] data = change.data();
             bytes += BYTES_OF_CHANGE + 2L * change.key().path().length() + (data == null ? 0 : data.length);
         }
@@ -126,7 +126,7 @@ public final class ConfigRelease {
             throw new IllegalArgumentException("the release of " + changes.size() + " keys has " + bytes
                     + " bytes, which exceeds the limit of " + BYTES_MAX + "; split it into several releases");
         }
-        PublishOptions options = new PublishOptions(ANY, guard, author, comment);
-        return core.callbacks().publish(ReleaseAttempt.start(core, changes.values(), options));
+        PublishOptions options = new PublishOptions(PublishOptions.always().expectedVersion(), guard, author, comment);
+        return core.callbacks().publish(PublishOperation.release(core, changes.values(), options));
     }
 }

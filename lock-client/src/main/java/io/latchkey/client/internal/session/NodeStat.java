@@ -11,10 +11,11 @@ import io.latchkey.protocol.FieldReader;
  * @param mtimeMillis the time of the last data change
  * @param version the number of data changes
  * @param ephemeralOwner the owning session, or 0 for none
+ * @param dataLength the length of the data in bytes, or 0 if there is none
  * @param children the number of children
  */
 public record NodeStat(
-        long czxid, long mzxid, long ctimeMillis, long mtimeMillis, int version, long ephemeralOwner, int children) {
+        long czxid, long mzxid, long ctimeMillis, long mtimeMillis, int version, long ephemeralOwner, int dataLength, int children) {
     static NodeStat read(FieldReader in) {
         long czxid = in.readLong();
         long mzxid = in.readLong();
@@ -24,9 +25,9 @@ public record NodeStat(
         in.readInt(); // cversion
         in.readInt(); // aversion
         long ephemeralOwner = in.readLong();
-        in.readInt(); // data length
+        int dataLength = in.readInt();
         int children = in.readInt();
         in.readLong(); // pzxid
-        return new NodeStat(czxid, mzxid, ctimeMillis, mtimeMillis, version, ephemeralOwner, children);
+        return new NodeStat(czxid, mzxid, ctimeMillis, mtimeMillis, version, ephemeralOwner, dataLength, children);
     }
 }

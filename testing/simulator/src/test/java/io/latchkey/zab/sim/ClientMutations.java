@@ -77,7 +77,7 @@ enum ClientMutations implements SourceMutation {
     WRITTEN_UNGUARDED(
             2,
             "a value is published after a local lease check, without the guard",
-            edit("config/PublishOperation", "if (options.guard() != null)", "if (false)")),
+            edit("config/EditSender", "if (options.guard() != null)", "if (false)")),
     EVENT_COUNTED(
             7,
             "an event is treated as a response, so a disconnect loses the second event of a transaction",
