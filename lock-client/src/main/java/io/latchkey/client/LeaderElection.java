@@ -62,7 +62,7 @@ public interface LeaderElection extends AutoCloseable {
      */
     void join(LeadershipListener listener, Executor executor);
 
-    /** Returns why the last attempt to join the queue failed, or empty once the next attempt has started. */
+    /** Returns why the last attempt to join the queue failed, or empty once the candidate has rejoined or campaigns again. */
     Optional<Throwable> failure();
 
     /** Reads the current leader and its proclaimed value with a linearizable read. The caller need not campaign. */

@@ -189,7 +189,7 @@ public final class QueueElection implements LeaderElection {
 
     private CompletableFuture<LockLease> enqueue() {
         CompletableFuture<LockLease> lease =
-                lock.acquireAsync(options, joinFailureLogger::end).toCompletableFuture();
+                lock.acquireAsync(options, this::onQueued).toCompletableFuture();
         core.onLoop(() -> {
             waiting = lease;
             if (state.get() == State.CLOSED) {
@@ -280,16 +280,16 @@ public final class QueueElection implements LeaderElection {
                 if (core.session().state() != ConnectionState.CLOSED) {
                     joinFailureLogger.report(String.valueOf(failure.getMessage()));
                     long pauseMillis = core.random().nextLong(REJOIN_MILLIS_MIN, REJOIN_MILLIS_MAX);
-                    core.onLoop(() -> core.session().retryAfter(pauseMillis, () -> scheduleRejoin(membership)));
+                    core.onLoop(() -> core.session().retryAfter(pauseMillis, () -> run(membership)));
                 }
             }
         });
     }
 
-    private void scheduleRejoin(Membership membership) {
+    private void onQueued() {
         failure.set(null);
         state.compareAndSet(State.FAILED, State.CANDIDATE);
-        run(membership);
+        joinFailureLogger.end();
     }
 
     @Override
