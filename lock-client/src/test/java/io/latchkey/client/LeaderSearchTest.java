@@ -3,8 +3,12 @@ package io.latchkey.client;
 import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.testing.ShiftedClock;
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.OpCode;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -19,10 +23,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A lock client prefers to connect to the leader, as long as its session has enough time left. */
+/** A lock client prefers to connect to the leader, as long as its session has enough time left and the leader is writable. */
 class LeaderSearchTest {
     private static final int TIMEOUT_MS = 600_000;
     private static final int MAGIC = 0x4c4b4559;
@@ -50,6 +55,7 @@ class LeaderSearchTest {
         final List<Integer> preferences = new CopyOnWriteArrayList<>();
         final AtomicInteger requestCount = new AtomicInteger();
         volatile boolean unresponsive;
+        volatile boolean readOnly;
 
         Server(boolean leads) {
             this.leads = leads;
@@ -119,7 +125,8 @@ class LeaderSearchTest {
                     out.writeInt(16);
                     out.writeInt(frame.readInt());
                     out.writeLong(1);
-                    out.writeInt(0);
+                    boolean rejects = readOnly && frame.readInt() == OpCode.DELETE.type();
+                    out.writeInt(rejects ? ErrorCode.NOT_READ_ONLY.code() : 0);
                 }
             }
         }
@@ -172,5 +179,58 @@ class LeaderSearchTest {
         until("the client tries the other server", () -> other.preferences.contains(0));
         until("the client is connected", () -> client.state() == ConnectionState.CONNECTED);
         assertThat(leader.preferences).hasSize(1);
+    }
+
+    @Test
+    void rejected_writes_follow_the_session_to_a_writable_server_in_order() throws Exception {
+        connect(true, false, false);
+        ServerSession session = client.core.session().serverSession();
+        servers.get(0).readOnly = true;
+        servers.get(1).readOnly = true;
+
+        assertThat(write(3)).containsExactly("0 OK", "1 OK", "2 OK");
+        assertThat(client.core.session().serverSession()).isSameAs(session);
+    }
+
+    @Test
+    void client_tries_each_server_once_per_search_if_all_are_read_only() throws Exception {
+        connect(true, false, false);
+        servers.forEach(server -> server.readOnly = true);
+        int before = connectionCount();
+        for (int i = 0; i < 10; i++) {
+            assertThat(write(1)).containsExactly("0 READ_ONLY");
+        }
+        assertThat(connectionCount()).isEqualTo(before + 2);
+
+        servers.get(0).readOnly = false;
+        clock.jump(Duration.ofSeconds(30));
+        assertThat(write(1)).containsExactly("0 OK");
+    }
+
+    @Test
+    void client_stays_on_its_only_server_if_that_is_read_only() throws Exception {
+        connect(true);
+        servers.get(0).readOnly = true;
+
+        assertThat(write(1)).containsExactly("0 READ_ONLY");
+        assertThat(connectionCount()).isOne();
+    }
+
+    private int connectionCount() {
+        return servers.stream().mapToInt(server -> server.preferences.size()).sum();
+    }
+
+    /** Pipelines writes whose responses have no body, and returns their numbers and results in completion order. */
+    private List<String> write(int count) throws Exception {
+        List<String> results = new CopyOnWriteArrayList<>();
+        client.core.onLoop(() -> IntStream.range(0, count)
+                .forEach(i -> client.core
+                        .session()
+                        .submit(
+                                ZkRequest.deleteNode("/a", -1),
+                                null,
+                                outcome -> results.add(i + " " + outcome.code()))));
+        until("all writes have completed", () -> results.size() == count);
+        return results;
     }
 }

@@ -9,8 +9,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ final class Dialer {
      */
     private static final int ROUNDS_TO_LEADER = 2;
 
+    /** The minimum interval between searches for a writable server, which are futile if all servers are read-only. */
+    private static final long WRITABLE_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final Loop loop;
     private final Network network;
     private final List<ConnectString.HostPort> servers;
@@ -36,6 +41,12 @@ final class Dialer {
     /** The untried addresses of the last resolved server. */
     private final Deque<InetSocketAddress> addresses = new ArrayDeque<>();
 
+    /** The servers that the latest search for a writable server has left, one per move. */
+    private final List<InetSocketAddress> readOnly = new ArrayList<>();
+
+    private long searchStartNanos;
+    private boolean seeksWritable;
+    private @Nullable InetSocketAddress current;
     private int next;
     /** The number of addresses found in this round, and in the previous one. */
     private int found;
@@ -102,7 +113,10 @@ final class Dialer {
             }
             List<InetAddress> shuffled = new ArrayList<>(all);
             Collections.shuffle(shuffled, network.random());
-            shuffled.forEach(address -> addresses.add(new InetSocketAddress(address, server.port())));
+            shuffled.stream()
+                    .map(address -> new InetSocketAddress(address, server.port()))
+                    .sorted(Comparator.comparing(readOnly::contains))
+                    .forEachOrdered(addresses::add);
             found += shuffled.size();
             connect(caller);
         });
@@ -116,6 +130,7 @@ final class Dialer {
 
     private void connect(DialRequest caller) {
         InetSocketAddress address = addresses.remove();
+        current = address;
         network.connect(
                 address,
                 connectTimeoutMillis,
@@ -134,6 +149,7 @@ final class Dialer {
         lookedUp = 0;
         addresses.clear(); // They may have changed by the next connection.
         onRedirected = 0;
+        seeksWritable = false;
         backoff.reset();
     }
 
@@ -144,7 +160,25 @@ final class Dialer {
 
     /** Returns whether another redirect is acceptable. Redirects are limited because the leader may be unreachable. */
     boolean mayAcceptRedirect() {
-        return onRedirected < ROUNDS_TO_LEADER * (Math.max(servers.size(), Math.max(found, foundBefore)) - 1);
+        return !seeksWritable && onRedirected < ROUNDS_TO_LEADER * otherServerCount();
+    }
+
+    private int otherServerCount() {
+        return Math.max(servers.size(), Math.max(found, foundBefore)) - 1;
+    }
+
+    /** Returns whether the session may leave its read-only server. One search tries each other server once. */
+    boolean tryLeaveReadOnlyServer(long nowNanos) {
+        if (readOnly.isEmpty() || nowNanos - searchStartNanos >= WRITABLE_SEARCH_NANOS) {
+            readOnly.clear();
+            searchStartNanos = nowNanos;
+        }
+        if (current == null || readOnly.size() >= otherServerCount()) {
+            return false;
+        }
+        readOnly.add(current);
+        seeksWritable = true; // The leader may be the read-only server.
+        return true;
     }
 
     void stop() {

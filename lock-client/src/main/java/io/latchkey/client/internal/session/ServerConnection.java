@@ -57,6 +57,9 @@ final class ServerConnection {
         /** Reports whether the server accepted the credentials from {@link #sendAuth}. */
         void onAuthResult(ServerConnection link, boolean known);
 
+        /** Called when the server rejects a write as read-only. Returns whether to move to another server. */
+        boolean onReadOnly();
+
         void onBroken(ServerConnection link, String reason);
     }
 
@@ -69,6 +72,10 @@ final class ServerConnection {
     private final FieldWriter out = new FieldWriter();
     private final Deque<PendingRequest<?>> inFlight = new ArrayDeque<>();
     private final SessionWatches watches;
+    /** The writes that this read-only server has rejected, and that the next server will receive. */
+    private final Deque<PendingRequest<?>> rejected = new ArrayDeque<>();
+
+    private boolean draining;
     private boolean attached;
     private boolean authenticating;
     private int extension;
@@ -322,10 +329,36 @@ final class ServerConnection {
             return;
         }
         inFlight.remove();
-        pending.complete(error, zxid, in, chroot, watches);
-        if (!discarded) {
+        if (error == ErrorCode.NOT_READ_ONLY.code() && !closing && (draining || listener.onReadOnly())) {
+            draining = true;
+            rejected.add(pending);
+        } else {
+            // Resending them after a later request has completed would reorder the session's requests.
+            while (!rejected.isEmpty()) {
+                rejected.remove().failed(ResultCode.READ_ONLY);
+            }
+            pending.complete(error, zxid, in, chroot, watches);
+        }
+        if (draining && !closing && inFlight.isEmpty()) {
+            broken("the server is read-only");
+        } else if (!discarded) {
             listener.onCapacityAvailable(this);
         }
+    }
+
+    /** Returns whether the connection only awaits its responses before the session moves to another server. */
+    boolean isDraining() {
+        return draining;
+    }
+
+    /** Removes and returns the rejected writes, unless a later request may have been applied. */
+    List<PendingRequest<?>> takeResendable() {
+        if (!inFlight.isEmpty()) {
+            return List.of();
+        }
+        List<PendingRequest<?>> resendable = List.copyOf(rejected);
+        rejected.clear();
+        return resendable;
     }
 
     private void broken(String reason) {
@@ -338,7 +371,9 @@ final class ServerConnection {
     List<PendingRequest<?>> discard() {
         discarded = true;
         connection.close();
-        List<PendingRequest<?>> lost = List.copyOf(inFlight);
+        List<PendingRequest<?>> lost = new ArrayList<>(rejected);
+        lost.addAll(inFlight);
+        rejected.clear();
         inFlight.clear();
         return lost;
     }

@@ -243,7 +243,10 @@ public final class ZkSession {
 
     /** Sends queued requests up to the in-flight limit. Called again after each response. */
     private void sendQueued() {
-        while (state == ConnectionState.CONNECTED && link != null && link.inFlightCount() < IN_FLIGHT_MAX) {
+        while (state == ConnectionState.CONNECTED
+                && link != null
+                && !link.isDraining()
+                && link.inFlightCount() < IN_FLIGHT_MAX) {
             PendingRequest<?> next = queue.poll();
             if (next == null) {
                 return;
@@ -497,6 +500,11 @@ public final class ZkSession {
         }
 
         @Override
+        public boolean onReadOnly() {
+            return dialer.tryLeaveReadOnlyServer(clock.nanos());
+        }
+
+        @Override
         public void onBroken(ServerConnection from, String reason) {
             broken(reason);
         }
@@ -522,6 +530,7 @@ public final class ZkSession {
             return;
         }
         LOG.debug("connection lost: {}", lastError);
+        List<PendingRequest<?>> unsent = new ArrayList<>(link == null ? List.of() : link.takeResendable());
         List<PendingRequest<?>> lost = discardLink();
         if (reason.equals(ServerConnection.SESSION_CLOSED)) {
             sessionToClose = null;
@@ -532,7 +541,7 @@ public final class ZkSession {
             transitionTo(ConnectionState.SUSPENDED, current);
         }
         // Retries of sent requests go before the unsent ones.
-        List<PendingRequest<?>> unsent = queue.takeAll();
+        unsent.addAll(queue.takeAll());
         lost.forEach(pending -> pending.failed(ResultCode.CONNECTION_LOST));
         if (state == ConnectionState.CLOSED) { // A callback closed the client.
             unsent.forEach(pending -> pending.failed(ResultCode.CLOSED));
