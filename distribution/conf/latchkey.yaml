@@ -11,7 +11,7 @@ data:
   dir: data
   # Separate directory for the journal, for example on a dedicated disk.
   #logDir: data
-  # The server becomes read-only when free disk space drops below this many bytes; 0 disables the check. Defaults to a
+  # With fewer free bytes on disk, the server is read-only unless another voter has space; 0 disables the check. Defaults to a
   # tenth of the disk, at most 256 MiB.
   #freeBytesMin: 268435456
   # Start with empty data even if the directory contains Apache ZooKeeper data.

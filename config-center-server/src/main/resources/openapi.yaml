@@ -3656,7 +3656,7 @@ components:
       required: [ready]
       properties:
         ready: {type: boolean}
-        readOnly: {type: boolean, description: "The disk is nearly full, and the server rejects writes from its clients"}
+        readOnly: {type: boolean, description: "The disk is nearly full, and the server rejects writes unless another voter has space"}
         diskFreeBytes: {type: integer, format: int64}
         diskHangs: {type: boolean, description: A journal write has stalled}
         serverId: {type: integer}
@@ -4518,7 +4518,7 @@ components:
         lastSnapshotZxid: {$ref: "#/components/schemas/Zxid"}
         journalBytes: {type: integer, format: int64}
         diskFreeBytes: {type: integer, format: int64, description: Free space on the fullest disk}
-        readOnly: {type: boolean, description: "The disk is nearly full, and the server rejects writes from its clients"}
+        readOnly: {type: boolean, description: "The disk is nearly full, and the server rejects writes unless another voter has space"}
         diskHangs: {type: boolean, description: "A journal write has stalled, so this server is not acknowledging writes"}
         pending: {type: integer, description: Writes in flight}
         featureLevel: {type: integer, description: The lowest feature level of all members}

@@ -158,8 +158,23 @@ tests:
           - exp_labels: {severity: critical, instance: b}
             exp_annotations:
               runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydisknearlyfull"
-              summary: "b is read-only because its disk is nearly full"
-              description: "Free disk space. The server then accepts writes again automatically."
+              summary: "b has a nearly full disk"
+              description: "Free disk space. The server rejects writes unless another voter has space, and exits when its disk is full."
+
+  - name: the disk of b is filling up; a only writes a snapshot
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_disk_usage_ratio{instance="a"}', values: "0.7x27 0.9x3 0.7x28"}
+      - {series: 'latchkey_disk_usage_ratio{instance="b"}', values: "0.7x20 0.85x39"}
+    alert_rule_test:
+      - alertname: LatchkeyDiskFillingUp
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydiskfillingup"
+              summary: "Disk usage is 85% on b"
+              description: "Enlarge the volume or delete other files before free space drops below data.freeBytesMin."
 
   - name: the disk of a hangs, and with it a has no leader; b is slow
     interval: 1m

@@ -77,14 +77,22 @@ groups:
           description: >-
             No acknowledged write is lost, but clients received no result for these writes. Investigate the leader
             changes.
+      - alert: LatchkeyDiskFillingUp
+        expr: latchkey_disk_usage_ratio > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydiskfillingup
+          summary: Disk usage is {{ $value | humanizePercentage }} on {{ $labels.instance }}
+          description: Enlarge the volume or delete other files before free space drops below data.freeBytesMin.
       - alert: LatchkeyDiskNearlyFull
         expr: latchkey_read_only == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydisknearlyfull
-          summary: "{{ $labels.instance }} is read-only because its disk is nearly full"
-          description: Free disk space. The server then accepts writes again automatically.
+          summary: "{{ $labels.instance }} has a nearly full disk"
+          description: Free disk space. The server rejects writes unless another voter has space, and exits when its disk is full.
       - alert: LatchkeyCorruptData
         # fires for a day after a repair, and until quarantined data is deleted; older servers export only the second name
         expr: |

@@ -51,6 +51,7 @@ import io.latchkey.server.webhook.WebhookDispatcher;
 import io.latchkey.server.webhook.WebhookNetwork;
 import io.latchkey.server.zk.TlsPort;
 import io.latchkey.server.zk.ZkServer;
+import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer;
@@ -108,7 +109,7 @@ public final class NodeVerticle extends VerticleBase {
     private final RemotePresenceTable sessions = new RemotePresenceTable();
     private final EditPresenceTracker editors = new EditPresenceTracker(System::nanoTime);
     private final ClusterEvents events = new ClusterEvents();
-    private @Nullable ClusterStatus statuses;
+    private volatile @Nullable ClusterStatus statuses;
     private final LocalSessionPresence present = new LocalSessionPresence();
     private @Nullable ZkServer clients;
     private @Nullable LockMonitor locks;
@@ -259,6 +260,7 @@ public final class NodeVerticle extends VerticleBase {
                 machine.engineEnvironment(engineConfig, storage, peers)
                         .withDivergences(run.past())
                         .withDiskIo(disk)
+                        .withPeerDiskSpace(this::peerHasDiskSpace)
                         .withDataLimit(capacity::bytesMax, new WritePriorities(components.pending))
                         .withRaisedTxnBytes(members -> components.raisedTxnBytes(capacity, features, members)),
                 components.writeRules(capacity, features),
@@ -269,6 +271,11 @@ public final class NodeVerticle extends VerticleBase {
             created.start();
             return created;
         });
+    }
+
+    private boolean peerHasDiskSpace(QuorumConfig members) {
+        ClusterStatus peers = statuses;
+        return peers != null && peers.anyVoterHasDiskSpace(members);
     }
 
     private void onEngineFailure(Throwable problem) {

@@ -127,7 +127,6 @@ class NearlyFullDiskTest {
         awaitReadOnly(follower, true);
         try (ZooKeeper onFollower = nodes.connect(follower);
                 ZooKeeper elsewhere = nodes.connect(other)) {
-            assertThatThrownBy(() -> create(onFollower, "/x")).isInstanceOf(KeeperException.NotReadOnlyException.class);
             create(elsewhere, "/x");
             onFollower.sync("/", (code, path, context) -> {}, null);
             assertThat(onFollower.exists("/x", false)).isNotNull();

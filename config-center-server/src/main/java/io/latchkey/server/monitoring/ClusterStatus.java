@@ -5,6 +5,7 @@ import io.latchkey.server.common.WallClock;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.FeatureLevels;
 import io.latchkey.server.peer.PeerStatus;
+import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.EngineStatus;
 import java.time.Duration;
 import java.util.List;
@@ -112,6 +113,14 @@ public final class ClusterStatus implements PeerStatus {
         return lags == null
                 ? ReplicationLag.NONE
                 : lags.getOrDefault(own.state().serverId(), ReplicationLag.NONE);
+    }
+
+    /** Returns whether a linked voter reports that it is serving and that its disk is not nearly full. */
+    public boolean anyVoterHasDiskSpace(QuorumConfig members) {
+        return received.entrySet().stream()
+                .anyMatch(peer -> members.isVoter(peer.getKey())
+                        && peer.getValue().serving()
+                        && !peer.getValue().readOnly());
     }
 
     public FeatureLevels features() {

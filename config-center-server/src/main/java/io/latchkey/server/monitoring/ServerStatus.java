@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param serving whether it serves clients
  * @param lastZxid the last zxid in its history
  * @param featureLevel the highest {@link Feature} level that its release supports
- * @param readOnly whether it rejects writes because its disk is nearly full
+ * @param readOnly whether its disk is nearly full
  * @param clockMs its wall clock in epoch milliseconds, or 0 from earlier releases
  * @param diskHangs whether a journal write is stalled
  * @param behind the lagging servers if it is the leader; null from followers and earlier releases

@@ -171,12 +171,12 @@ public final class LocalTreeView implements Subscriber {
     }
 
     /**
-     * Returns whether the request is rejected because the disk is nearly full. This applies to requests that add data.
+     * Returns whether the request is rejected for lack of disk space. This applies to requests that add data.
      * Requests that close a session, delete data or only order a read are accepted for as long as possible, so that
      * locks can be released.
      */
     public boolean rejectsForLowDisk(Request request) {
-        return engine.status().disk().low() && addsData(request);
+        return engine.isOutOfDiskSpace() && addsData(request);
     }
 
     private static boolean addsData(Request request) {

@@ -42,7 +42,7 @@ public final class Settings {
     public static final Setting<Long> FREE_BYTES_MIN = setting(
             "data.freeBytesMin",
             SettingType.longRange(0, 1L << 50),
-            "minimum free disk space in bytes, below which the server is read-only; 0 disables the check."
+            "minimum free disk space in bytes, below which the server is read-only unless another voter has space; 0 disables the check."
                     + " Defaults to a tenth of the disk, at most 256 MiB");
     public static final Setting<Boolean> IGNORE_ZOOKEEPER = flag(
             "data.ignoreZooKeeper",

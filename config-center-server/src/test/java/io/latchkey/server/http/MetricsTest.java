@@ -182,9 +182,10 @@ class MetricsTest {
     void stalled_disk_is_reported_in_metrics_readyz_and_cluster_status() {
         server.close();
         ScriptedEngine engine = new ScriptedEngine();
-        engine.setDisk(new DiskStatus(5_000, false, 17_000, true));
+        engine.setDisk(new DiskStatus(5_000, 0.5, false, 17_000, true));
         server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine);
         assertThat(metrics())
+                .containsEntry("latchkey_disk_usage_ratio", 0.5)
                 .containsEntry("latchkey_disk_write_seconds", 17.0)
                 .containsEntry("latchkey_disk_hangs", 1.0);
         for (String path : List.of("/readyz?verbose", "/api/v1/cluster")) {

@@ -113,23 +113,24 @@ public record EngineStatus(
      * The state of a server's disks.
      *
      * @param freeBytes the free space on the fullest disk
-     * @param low whether client writes should be rejected; see {@link io.latchkey.zab.storage.DiskConfig#freeBytesMin}
+     * @param usage see {@link io.latchkey.zab.storage.DiskSpace#usage}
+     * @param low whether the disk is nearly full; see {@link io.latchkey.zab.storage.DiskConfig#freeBytesMin}
      * @param writingMs how long the current journal write has been in progress, or 0 if there is none
      * @param hangs whether that exceeds the peer timeout; the server cannot acknowledge anything until the write
      *     completes
      */
-    public record DiskStatus(long freeBytes, boolean low, long writingMs, boolean hangs) {
+    public record DiskStatus(long freeBytes, double usage, boolean low, long writingMs, boolean hangs) {
         /** The status before the first measurement. */
         public static final DiskStatus UNKNOWN = new DiskStatus(Long.MAX_VALUE, false);
 
         /** Creates the status of an idle disk. */
         public DiskStatus(long freeBytes, boolean low) {
-            this(freeBytes, low, 0, false);
+            this(freeBytes, low ? 1 : 0, low, 0, false);
         }
 
         /** Returns a copy with a write in progress. */
         public DiskStatus writing(long ms, boolean tooLong) {
-            return new DiskStatus(freeBytes, low, ms, tooLong);
+            return new DiskStatus(freeBytes, usage, low, ms, tooLong);
         }
     }
 

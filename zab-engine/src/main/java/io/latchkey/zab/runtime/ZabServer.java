@@ -49,6 +49,11 @@ public interface ZabServer extends AutoCloseable {
     /** Returns the status for monitoring, at most one batch old. */
     EngineStatus status();
 
+    /** Returns whether client writes that add data must be rejected for lack of disk space. */
+    default boolean isOutOfDiskSpace() {
+        return status().disk().low();
+    }
+
     @Override
     void close();
 

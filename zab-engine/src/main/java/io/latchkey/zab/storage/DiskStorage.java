@@ -245,10 +245,14 @@ public final class DiskStorage implements Storage {
     @Override
     public DiskSpace space() throws IOException {
         long free = Long.MAX_VALUE;
+        double usage = 0;
         for (Path directory : List.of(config.dataDir(), config.logDir())) {
-            free = Math.min(free, freeBytes(directory));
+            long freeHere = freeBytes(directory);
+            long total = directory.toFile().getTotalSpace();
+            free = Math.min(free, freeHere);
+            usage = Math.max(usage, DiskSpace.usageOf(freeHere, config.freeBytesMin(), total));
         }
-        return new DiskSpace(free, config.freeBytesMin());
+        return new DiskSpace(free, config.freeBytesMin(), usage);
     }
 
     /**

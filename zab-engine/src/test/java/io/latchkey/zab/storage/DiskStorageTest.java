@@ -138,4 +138,12 @@ class DiskStorageTest {
     private Path snapshot(int counter) {
         return dir.resolve("snapshots").resolve(String.format("snapshot-%016x", z(counter)));
     }
+
+    @Test
+    void usage_reaches_one_at_the_minimum_free_space() {
+        assertThat(DiskSpace.usageOf(400, 200, 1_200)).isEqualTo(0.8);
+        assertThat(DiskSpace.usageOf(200, 200, 1_200)).isOne();
+        assertThat(DiskSpace.usageOf(400, 5_000, 1_200)).isOne();
+        assertThat(DiskSpace.usageOf(Long.MAX_VALUE, 200, 0)).isZero();
+    }
 }

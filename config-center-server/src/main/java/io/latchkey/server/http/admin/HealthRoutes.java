@@ -55,7 +55,7 @@ public record HealthRoutes(HttpLoopContext loop) {
                         status.waitsFor(),
                         status.trouble(),
                         status.disk().low()
-                                ? "the disk is nearly full, so this server is read-only; free disk space"
+                                ? "the disk is nearly full, so this server is read-only unless another voter has space; free disk space"
                                 : null,
                         hungDisk(status),
                         cluster.status()

@@ -70,7 +70,7 @@ public final class MetricsRoutes {
                 .gauge("latchkey_leading", "1 if this server is the leader.", state.role() == Role.LEADING)
                 .gauge(
                         "latchkey_read_only",
-                        "1 if this server rejects writes because its disk is nearly full.",
+                        "1 if this server's disk is nearly full. It rejects writes unless another voter has space.",
                         disk.low())
                 .gauge(
                         "latchkey_disk_write_seconds",
@@ -117,6 +117,10 @@ public final class MetricsRoutes {
         if (disk.freeBytes() < Long.MAX_VALUE) {
             text.gauge(
                     "latchkey_disk_free_bytes", "Free space on the journal's file system, in bytes.", disk.freeBytes());
+            text.gauges(
+                            "latchkey_disk_usage_ratio",
+                            "Used fraction of the fullest data disk, where 1 means that only data.freeBytesMin is left.")
+                    .add(Map.of(), disk.usage());
         }
         ReplicationLag own = cluster.status().lag(status);
         text.gauge(

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param classifier decides which writes may exceed that limit
  * @param raisedTxnBytes the transaction size that the given members accept if it exceeds the journal's default, or 0.
  *     It must stay below {@link PeerTransport#RAISED_FRAME_BYTES_MAX}
+ * @param peerHasDiskSpace whether another voter among the given members is serving and has free disk space
  */
 public record EngineEnvironment(
         Storage storage,
@@ -38,7 +40,8 @@ public record EngineEnvironment(
         AsyncDiskIo loop,
         ToLongFunction<QuorumConfig> dataBytesMax,
         WriteClassifier classifier,
-        ToIntFunction<QuorumConfig> raisedTxnBytes) {
+        ToIntFunction<QuorumConfig> raisedTxnBytes,
+        Predicate<QuorumConfig> peerHasDiskSpace) {
     public EngineEnvironment(Storage storage, PeerTransport peers, Ticker ticker, LongSupplier wallClockMs) {
         this(
                 storage,
@@ -49,7 +52,8 @@ public record EngineEnvironment(
                 AsyncDiskIo.NONE,
                 members -> Long.MAX_VALUE,
                 WriteClassifier.NO_RESERVE,
-                members -> 0);
+                members -> 0,
+                members -> false);
     }
 
     /** Creates an environment with the system clocks. */
@@ -60,21 +64,46 @@ public record EngineEnvironment(
 
     public EngineEnvironment withDivergences(PastDivergences earlier) {
         return new EngineEnvironment(
-                storage, peers, ticker, wallClockMs, earlier, loop, dataBytesMax, classifier, raisedTxnBytes);
+                storage,
+                peers,
+                ticker,
+                wallClockMs,
+                earlier,
+                loop,
+                dataBytesMax,
+                classifier,
+                raisedTxnBytes,
+                peerHasDiskSpace);
     }
 
     /** Returns a copy that delegates small journal writes to the given loop. */
     public EngineEnvironment withDiskIo(AsyncDiskIo writing) {
         return new EngineEnvironment(
-                storage, peers, ticker, wallClockMs, past, writing, dataBytesMax, classifier, raisedTxnBytes);
+                storage,
+                peers,
+                ticker,
+                wallClockMs,
+                past,
+                writing,
+                dataBytesMax,
+                classifier,
+                raisedTxnBytes,
+                peerHasDiskSpace);
     }
 
     public EngineEnvironment withDataLimit(ToLongFunction<QuorumConfig> bytes, WriteClassifier reserve) {
-        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, loop, bytes, reserve, raisedTxnBytes);
+        return new EngineEnvironment(
+                storage, peers, ticker, wallClockMs, past, loop, bytes, reserve, raisedTxnBytes, peerHasDiskSpace);
     }
 
     public EngineEnvironment withRaisedTxnBytes(ToIntFunction<QuorumConfig> bytes) {
-        return new EngineEnvironment(storage, peers, ticker, wallClockMs, past, loop, dataBytesMax, classifier, bytes);
+        return new EngineEnvironment(
+                storage, peers, ticker, wallClockMs, past, loop, dataBytesMax, classifier, bytes, peerHasDiskSpace);
+    }
+
+    public EngineEnvironment withPeerDiskSpace(Predicate<QuorumConfig> hasSpace) {
+        return new EngineEnvironment(
+                storage, peers, ticker, wallClockMs, past, loop, dataBytesMax, classifier, raisedTxnBytes, hasSpace);
     }
 
     /**

@@ -305,9 +305,7 @@ public final class ReplicatedServer implements ZabServer {
 
     /** Checked before forwarding, because a leader of an earlier release would close the link on a large frame. */
     private boolean canForward(long bytes) {
-        EngineLoop engine = loop;
-        QuorumConfig stored = engine == null ? null : QuorumNode.of(engine.replica.publisher.tree());
-        QuorumConfig members = stored == null ? config.zab().quorum() : stored;
+        QuorumConfig members = members();
         TxnSizeLimit limit = new TxnSizeLimit(FORWARDED_BYTES_MAX, environment.raisedTxnBytes());
         if (limit.admits(bytes, members)) {
             return true;
@@ -318,6 +316,21 @@ public final class ReplicatedServer implements ZabServer {
             log.warn("{}", limit.describeRejection(bytes, members));
         }
         return false;
+    }
+
+    private QuorumConfig members() {
+        EngineLoop engine = loop;
+        QuorumConfig stored = engine == null ? null : QuorumNode.of(engine.replica.publisher.tree());
+        return stored == null ? config.zab().quorum() : stored;
+    }
+
+    /**
+     * Every server journals every write. While another voter accepts writes, a rejection would therefore save no space:
+     * it would only fail the clients that cannot choose their server.
+     */
+    @Override
+    public boolean isOutOfDiskSpace() {
+        return status().disk().low() && !environment.peerHasDiskSpace().test(members());
     }
 
     @Override

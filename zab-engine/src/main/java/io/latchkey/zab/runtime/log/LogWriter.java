@@ -394,15 +394,15 @@ public final class LogWriter implements TurnRunner {
             DiskSpace space = storage.space();
             boolean was = status.low();
             boolean low = space.isLow() || (was && !space.isAmple());
-            status = new DiskStatus(space.freeBytes(), low);
+            status = new DiskStatus(space.freeBytes(), space.usage(), low, 0, false);
             if (low && !was) {
                 log.warn(
-                        "the disk is nearly full ({} MiB free), so this server is read-only. Writes resume when {} MiB are"
-                                + " free",
+                        "the disk is nearly full ({} MiB free), so this server is read-only unless another voter has"
+                                + " space. It recovers when {} MiB are free",
                         space.freeBytes() / MIB,
                         (space.freeBytesMin() + space.freeBytesMin() / 4 + MIB - 1) / MIB);
             } else if (was && !low) {
-                log.info("{} MiB of disk space are free; this server accepts writes again", space.freeBytes() / MIB);
+                log.info("{} MiB of disk space are free; the disk is no longer nearly full", space.freeBytes() / MIB);
             }
         }
     }
