@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>While the client is disconnected, the view returns the last known values and {@link #state} is {@link
  * State#STALE}. After reconnecting it catches up and notifies listeners of the changes that it missed.
  *
+ * <p>Only a deletion or a restored backup removes a key. If the client may no longer read one of the view's keys, or
+ * the cluster has lost it, the view keeps all values and is stale; see {@link #staleCause}.
+ *
  * <p>Key names are relative to the prefix. A getter with a {@code fallback} returns it if the key does not exist.
  * Thread-safe.
  */
@@ -28,7 +31,7 @@ public interface ConfigView extends AutoCloseable {
         LOADING,
         /** Values are up to date, apart from propagation delay. */
         LIVE,
-        /** The client is disconnected; the view returns the last known values. */
+        /** The view returns the last known values; {@link ConfigView#staleCause} has the reason. */
         STALE,
         /** The view is closed; values no longer change. */
         CLOSED
@@ -40,9 +43,14 @@ public interface ConfigView extends AutoCloseable {
     /** Returns the current freshness of the values. */
     State state();
 
+    /** Returns why the view is {@link State#STALE} or cannot complete its initial load, and otherwise empty. */
+    default Optional<StaleCause> staleCause() {
+        return Optional.empty();
+    }
+
     /**
-     * Returns the time of the local snapshot in use, or empty once a server has responded. While a snapshot is in use,
-     * {@link #state} is {@link State#STALE}. See {@link ClientOptions.Builder#snapshotDir}.
+     * Returns the time of the local snapshot in use, or empty once a server has sent values. While a snapshot is in
+     * use, {@link #state} is {@link State#STALE}. See {@link ClientOptions.Builder#snapshotDir}.
      */
     default Optional<Instant> snapshotTime() {
         return Optional.empty();
@@ -55,11 +63,13 @@ public interface ConfigView extends AutoCloseable {
 
     /**
      * Blocks until the initial load completes. If no server responds in time and the client has a {@link
-     * ClientOptions.Builder#snapshotDir}, the view loads the local snapshot instead.
+     * ClientOptions.Builder#snapshotDir}, the view loads the local snapshot instead. It also does so if the keys of
+     * the snapshot are denied or lost.
      *
      * @param atMost the maximum time to wait
      * @return this view
-     * @throws ServiceUnavailableException if the wait times out or the client is closed
+     * @throws ServiceUnavailableException if the wait times out, also because the client lacks read permission, or the
+     *     client is closed
      * @throws InterruptedException if the thread is interrupted
      */
     ConfigView ready(Duration atMost) throws InterruptedException;

@@ -31,5 +31,17 @@ public final class ProtocolExtension {
     /** Push flag: the full set is sent because the cluster's data was replaced, as after a restore. */
     public static final int REPLACED = 4;
 
+    /** Push flag, with {@link #FIRST}: the keys that the subscription named as held are in the set or were deleted. */
+    public static final int CHECKED = 8;
+
+    /** Push flag: nothing follows until the client may read its path and the keys that it holds. */
+    public static final int DENIED = 16;
+
+    /** Push flag: nothing follows until the cluster has the keys that the client holds. */
+    public static final int DATA_LOST = 32;
+
+    /** The maximum number of held keys that a subscription names. */
+    public static final int HELD_KEYS_MAX = 1_000;
+
     private ProtocolExtension() {}
 }

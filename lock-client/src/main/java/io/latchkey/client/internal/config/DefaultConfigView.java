@@ -11,6 +11,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.Registration;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.StaleCause;
 import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.client.internal.binding.ListParser;
@@ -64,6 +65,7 @@ public final class DefaultConfigView implements ConfigView {
     private final @Nullable ConfigCipher cipher;
     private final @Nullable SnapshotPersister snapshots;
     private final KeyCache cache;
+    private final Staleness staleness;
     private final LocalKeyTable store;
     private final ValueResolver layers;
     /** The values rejected by each part of the application. */
@@ -107,8 +109,9 @@ public final class DefaultConfigView implements ConfigView {
         this.store = new LocalKeyTable(layers, this::notifyListeners, this::persistSnapshot);
         Path dir = core.options().snapshotDir();
         this.snapshots = dir == null ? null : new SnapshotPersister(core, dir, prefix, store);
+        this.staleness = new Staleness(core.session(), prefix, store, snapshots);
         this.cache = new KeyCache(
-                core, trees, prefix, store, this::currentRejections, this::complete, this::reportUnhealthy);
+                core, trees, prefix, store, staleness, this::currentRejections, this::complete, this::reportUnhealthy);
         this.turns = new SerialExecutor(core.callbacks());
     }
 
@@ -209,20 +212,25 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     @Override
+    public Optional<StaleCause> staleCause() {
+        return staleness.cause();
+    }
+
+    @Override
     public ConfigView ready(Duration atMost) throws InterruptedException {
         core.checkMayBlock();
         CompletableFuture<Void> waited = store.ready.copy();
         try {
             core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
         } catch (RuntimeException e) {
-            if (e.getCause() instanceof TimeoutException && loadSnapshot()) {
+            if (e.getCause() instanceof TimeoutException && !staleness.isWithheld() && loadSnapshot()) {
                 core.await(store.ready.copy());
                 return this;
             }
             if (e.getCause() instanceof TimeoutException) {
                 throw new ServiceUnavailableException(
                         "configuration " + prefix() + " could not be read within " + atMost.toMillis()
-                                + " ms; last error: " + core.session().lastError());
+                                + " ms; last error: " + staleCause().map(StaleCause::message).orElseGet(core.session()::lastError));
             }
             throw e;
         }

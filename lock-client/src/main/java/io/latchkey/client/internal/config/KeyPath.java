@@ -21,6 +21,11 @@ public record KeyPath(String root, String key) {
         return root + "/" + key;
     }
 
+    /** Returns the znode path of a key under this prefix. The empty key is the prefix itself. */
+    String pathOf(String relativeKey) {
+        return relativeKey.isEmpty() ? path() : path() + "/" + relativeKey;
+    }
+
     /** Returns the ancestor paths, top down. */
     List<String> parents() {
         List<String> parents = new ArrayList<>();

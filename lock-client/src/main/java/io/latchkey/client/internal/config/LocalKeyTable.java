@@ -7,10 +7,13 @@ import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.SnapshotEntry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +43,9 @@ final class LocalKeyTable {
     private volatile long zxid;
     private volatile @Nullable Instant snapshotTime;
     private boolean updated;
+    /** The keys of the snapshot file with their zxids, until the initial load. */
+    private final Map<String, Long> savedKeys = new HashMap<>();
+
     private volatile ConfigView.State state = ConfigView.State.LOADING;
 
     /**
@@ -75,6 +81,19 @@ final class LocalKeyTable {
         Set<String> keys = new LinkedHashSet<>(entries.keySet());
         keys.addAll(grayVersions.keySet());
         return keys;
+    }
+
+    /** Records the keys of the snapshot file, which count as held even if the copy does not serve them. */
+    void expect(List<SnapshotEntry> saved) {
+        saved.stream().filter(key -> !isGray(key.version())).forEach(key -> savedKeys.put(key.name(), key.zxid()));
+    }
+
+    /** Returns the keys of the copy and of its snapshot file, except the given ones, with the zxids of their values. */
+    NavigableMap<String, Long> heldExcept(Set<String> keys) {
+        NavigableMap<String, Long> held = new TreeMap<>(savedKeys);
+        layers.published(entries).forEach((key, value) -> held.put(key, value.zxid));
+        keys.forEach(held::remove);
+        return held;
     }
 
     /** Returns a stamp that changes whenever values change. */
@@ -116,6 +135,8 @@ final class LocalKeyTable {
     void markLive() {
         state = ConfigView.State.LIVE;
         snapshotTime = null;
+        updated |= !savedKeys.isEmpty(); // All of them may have been deleted.
+        savedKeys.clear();
         ready.complete(null);
         notifyUpdated();
     }
@@ -187,6 +208,7 @@ final class LocalKeyTable {
 
     void apply(List<Update> published) {
         for (Update update : published) {
+            savedKeys.remove(update.key());
             if (isGray(update.version())) {
                 grayVersions.put(update.key(), update.version());
             } else {

@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.config;
 
+import io.latchkey.client.ConfigView;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.session.SharedClientState;
@@ -38,6 +39,10 @@ final class SnapshotPersister {
         this.store = store;
     }
 
+    Path file() {
+        return file.file();
+    }
+
     /** Signals that the keys differ from those last written. */
     void changed() {
         due = true;
@@ -54,11 +59,12 @@ final class SnapshotPersister {
                 .map(key -> readPublished(key, published))
                 .toArray(CompletableFuture[]::new);
         var unused = CompletableFuture.allOf(reads).whenComplete((nothing, failure) -> {
-            if (failure == null) {
+            // A key that a stale view fails to find may be lost rather than unpublished.
+            if (failure == null && (reads.length == 0 || store.state() != ConfigView.State.STALE)) {
                 write(published);
             } else {
                 LOG.debug("keeping the previous snapshot of {}", prefix.key(), failure);
-                due = true;
+                due = !store.isClosed();
                 pause();
             }
         });
@@ -67,14 +73,14 @@ final class SnapshotPersister {
     /** Reads the value that a gray release hides, which the servers do not push to this instance. */
     private CompletableFuture<Void> readPublished(String key, List<SnapshotEntry> into) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        new KeyReader(core).read(key.isEmpty() ? prefix.path() : prefix.path() + "/" + key, null, read -> {
+        new KeyReader(core).read(prefix.pathOf(key), null, read -> {
             ZkRequest.NodeData node = read.node();
             byte[] value = node == null ? null : node.data();
             if (node != null && value != null) {
                 into.add(new SnapshotEntry(key, read.version(), node.stat().mzxid(), value));
             }
             switch (read.code()) {
-                case OK, NO_NODE, NO_AUTH -> done.complete(null);
+                case OK, NO_NODE -> done.complete(null);
                 default -> done.completeExceptionally(ClientExceptions.unavailable(core, key, read.code()));
             }
         });

@@ -12,9 +12,12 @@ import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.internal.watch.TreeWatches;
 import io.latchkey.client.session.Loop;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,22 +29,30 @@ import org.slf4j.LoggerFactory;
  *
  * <p>No change is missed: the watch is set before the first read, and a connection reports a change before any response
  * that reflects it, so responses and events are simply applied in arrival order. Events are lost during a reconnect, so
- * everything is then reread, and keys that are no longer found are removed.
+ * everything is then reread, and keys that are no longer found are removed if they were deleted. No event reports a
+ * change of permissions, so a few keys are also read periodically.
  */
 final class WatchBasedKeyCache {
     private static final Logger LOG = LoggerFactory.getLogger(WatchBasedKeyCache.class);
     private static final int MAX_CONCURRENT_READS = 256;
     private static final long RELOAD_MILLIS = 200;
+    private static final long PERMISSION_CHECK_MILLIS = 5_000;
+    private static final int PERMISSION_CHECK_KEYS = 16;
     private final Loop loop;
     private final ZkSession session;
     private final TreeWatches trees;
     private final String root;
+    private final KeyPath prefix;
+    private final Staleness staleness;
+    private final DeletionProbe probe;
     private final LocalKeyTable store;
     private final KeyReader reader;
     private final Consumer<@Nullable WatchEvent> watcher = this::onEvent;
     private final SessionListener listener = this::onState;
     private boolean stopped = true;
     private @Nullable LoadRound round;
+    private Loop.@Nullable Timer timer;
+    private Iterator<String> uncheckedKeys = Collections.emptyIterator();
 
     /** One full read of the subtree. */
     private static final class LoadRound {
@@ -49,18 +60,22 @@ final class WatchBasedKeyCache {
         private final Deque<String> pendingPaths = new ArrayDeque<>();
         private final Set<String> seenKeys = new HashSet<>();
         private int inFlight;
+        private boolean denied;
 
         LoadRound(ServerSession session) {
             this.session = session;
         }
     }
 
-    WatchBasedKeyCache(SharedClientState core, TreeWatches trees, String root, LocalKeyTable store) {
+    WatchBasedKeyCache(SharedClientState core, TreeWatches trees, KeyPath prefix, LocalKeyTable store, Staleness staleness) {
         this.loop = core.loop();
         this.session = core.session();
         this.reader = new KeyReader(core);
         this.trees = trees;
-        this.root = root;
+        this.root = prefix.path();
+        this.prefix = prefix;
+        this.staleness = staleness;
+        this.probe = new DeletionProbe(session, prefix);
         this.store = store;
     }
 
@@ -74,6 +89,7 @@ final class WatchBasedKeyCache {
         stopped = true;
         session.removeListener(listener);
         trees.remove(root, watcher);
+        cancelTimer();
         round = null;
     }
 
@@ -81,6 +97,7 @@ final class WatchBasedKeyCache {
     private void onState(ConnectionState now, @Nullable ServerSession serverSession) {
         if (now != ConnectionState.CONNECTED) {
             round = null;
+            cancelTimer();
         }
     }
 
@@ -88,6 +105,10 @@ final class WatchBasedKeyCache {
     private void load() {
         ServerSession serverSession = session.serverSession();
         if (session.state() == ConnectionState.CONNECTED && serverSession != null) {
+            cancelTimer();
+            if (staleness.isWithheld()) {
+                trees.renew(root, serverSession);
+            }
             LoadRound mine = new LoadRound(serverSession);
             round = mine;
             mine.pendingPaths.add(root);
@@ -110,7 +131,11 @@ final class WatchBasedKeyCache {
         if (round != mine) {
             return;
         }
-        onRead(path, read);
+        if (read.code() == ResultCode.NO_AUTH) {
+            mine.denied = true;
+        } else if (read.node() == null ? read.code() != ResultCode.NO_NODE : read.node().data() != null) {
+            onRead(path, read); // An absent value is judged at the end of the round.
+        }
         if (read.node() != null && read.node().stat().children() > 0) {
             session.submit(ZkRequest.listChildren(path, null), mine.session, names -> onListed(mine, path, names));
         } else {
@@ -125,6 +150,8 @@ final class WatchBasedKeyCache {
         }
         if (names.ok()) {
             names.get().forEach(name -> mine.pendingPaths.add(path + "/" + name));
+        } else if (names.code() == ResultCode.NO_AUTH) {
+            mine.denied = true;
         } else if (names.code() != ResultCode.NO_NODE) {
             onReadFailed(path, names.code());
             return;
@@ -134,9 +161,64 @@ final class WatchBasedKeyCache {
     }
 
     private void complete(LoadRound mine) {
-        store.retainOnly(mine.seenKeys);
+        Map<String, Long> missing = store.heldExcept(mine.seenKeys);
+        if (!missing.isEmpty()) {
+            probe.check(missing, mine.session, result -> finish(mine, result));
+        } else if (mine.denied && mine.seenKeys.stream().allMatch(String::isEmpty)) {
+            finish(mine, DeletionProbe.Result.DENIED);
+        } else {
+            finish(mine, DeletionProbe.Result.DELETED);
+        }
+    }
+
+    private void finish(LoadRound mine, DeletionProbe.Result missingKeys) {
+        if (round != mine) {
+            return;
+        }
         round = null;
-        store.markLive();
+        if (missingKeys == DeletionProbe.Result.DELETED) {
+            schedule(PERMISSION_CHECK_MILLIS, this::checkPermissions);
+            probe.reset();
+            store.retainOnly(mine.seenKeys);
+            staleness.end();
+        } else {
+            schedule(DeletionProbe.RETRY_MILLIS, this::load);
+            staleness.probed(missingKeys);
+        }
+    }
+
+    private void checkPermissions() {
+        schedule(PERMISSION_CHECK_MILLIS, this::checkPermissions);
+        if (!uncheckedKeys.hasNext()) {
+            uncheckedKeys = store.heldExcept(Set.of()).keySet().iterator();
+        }
+        for (int i = 0; i < PERMISSION_CHECK_KEYS && uncheckedKeys.hasNext(); i++) {
+            String key = uncheckedKeys.next();
+            session.submit(ZkRequest.readNode(prefix.pathOf(key), null), session.serverSession(), read -> {
+                if (read.code() == ResultCode.NO_AUTH) {
+                    onDenied(key);
+                }
+            });
+        }
+    }
+
+    private void onDenied(String key) {
+        if (!stopped && round == null && store.entries.containsKey(key)) {
+            load();
+        }
+    }
+
+    /** Replaces the pending reload or permission check. */
+    private void schedule(long millis, Runnable task) {
+        cancelTimer();
+        timer = loop.after(millis, task);
+    }
+
+    private void cancelTimer() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
     }
 
     private void onEvent(@Nullable WatchEvent event) {
@@ -169,7 +251,7 @@ final class WatchBasedKeyCache {
         } else if (read.code() == ResultCode.NO_NODE) {
             remove(key, read.zxid());
         } else if (read.code() == ResultCode.NO_AUTH) {
-            LOG.warn("permission denied to read {}", path);
+            onDenied(key);
         } else {
             onReadFailed(path, read.code());
         }
@@ -183,11 +265,7 @@ final class WatchBasedKeyCache {
         }
         LOG.warn("cannot read {}: {}; reloading all keys", path, code);
         store.markStale();
-        var unused = loop.after(RELOAD_MILLIS, () -> {
-            if (round == null && !stopped) {
-                load();
-            }
-        });
+        schedule(RELOAD_MILLIS, this::load);
     }
 
     private void put(String key, StoredValue value) {

@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A batch of keys and values pushed by a server.
  *
  * @param id the subscription id
- * @param first whether a full set of values starts here, so that keys not in it are deleted
- * @param replaced whether the full set is sent because the cluster's data was replaced
- * @param last whether this batch completes the client's state up to the zxid
+ * @param flags the push flags of {@link ProtocolExtension}
  */
-public record PushedKeys(int id, boolean first, boolean replaced, boolean last, long zxid, List<PushedKey> keys) {
+public record PushedKeys(int id, int flags, long zxid, List<PushedKey> keys) {
     private static final int KEY_BYTES_MIN = 20;
 
     /**
@@ -37,12 +35,10 @@ public record PushedKeys(int id, boolean first, boolean replaced, boolean last, 
         for (int i = 0; i < count; i++) {
             keys.add(new PushedKey(in.readString(), in.readInt(), in.readLong(), in.readBuffer()));
         }
-        return new PushedKeys(
-                id,
-                (flags & ProtocolExtension.FIRST) != 0,
-                (flags & ProtocolExtension.REPLACED) != 0,
-                (flags & ProtocolExtension.LAST) != 0,
-                zxid,
-                keys);
+        return new PushedKeys(id, flags, zxid, keys);
+    }
+
+    public boolean has(int flag) {
+        return (flags & flag) != 0;
     }
 }

@@ -27,8 +27,11 @@ public final class SubscribeRequest {
      * Subscribes to the keys under a path.
      *
      * @param held the zxid up to which the client has everything, or -1 if it has nothing
+     * @param reload whether the server must send all values, whatever the zxid
+     * @param heldKeys keys of the namespace that the server may omit only if they were deleted
      */
-    public static ZkRequest<Boolean> subscribe(int id, String path, long held, SubscriberIdentity identity) {
+    public static ZkRequest<Boolean> subscribe(
+            int id, String path, long held, SubscriberIdentity identity, boolean reload, List<String> heldKeys) {
         return of(OpCode.FOLLOW, (out, chroot) -> {
             out.writeInt(id);
             out.writeString(chroot.toServer(path));
@@ -41,6 +44,10 @@ public final class SubscribeRequest {
                 out.writeString(name);
                 out.writeString(value);
             });
+            // Earlier servers ignore the rest.
+            out.writeBool(reload);
+            out.writeInt(heldKeys.size());
+            heldKeys.forEach(out::writeString);
         });
     }
 

@@ -136,6 +136,9 @@ public final class ConfigSnapshotFile {
      * @throws IOException if it is unusable
      */
     public @Nullable Contents read() throws IOException {
+        if (!Files.isDirectory(dir)) {
+            return null;
+        }
         byte[] bytes;
         Instant written;
         try {

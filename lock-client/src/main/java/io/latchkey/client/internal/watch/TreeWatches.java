@@ -50,6 +50,15 @@ public final class TreeWatches {
         }
     }
 
+    /** Sets the watch of a path again, because the server may have denied it. */
+    public void renew(String path, ServerSession serverSession) {
+        Tree tree = trees.get(path);
+        if (tree != null) {
+            tree.watchedIn = null;
+            tree.watch(serverSession);
+        }
+    }
+
     /** Removes the listener. */
     public void remove(String path, Consumer<@Nullable WatchEvent> listener) {
         Tree tree = trees.get(path);
@@ -65,6 +74,7 @@ public final class TreeWatches {
         private final Watcher watcher = this::notifyListeners;
         private @Nullable ServerSession watchedIn;
         private int inFlight;
+        private ResultCode lastResult = ResultCode.OK;
 
         Tree(String path) {
             this.path = path;
@@ -90,7 +100,10 @@ public final class TreeWatches {
                 if (!outcome.ok() && watchedIn == serverSession) {
                     watchedIn = null; // The next connection sets it again.
                 }
+                boolean repeated = outcome.code() == lastResult;
+                lastResult = outcome.code();
                 if (!outcome.ok()
+                        && !repeated
                         && outcome.code() != ResultCode.CONNECTION_LOST
                         && outcome.code() != ResultCode.CLOSED) {
                     LOG.warn("cannot watch {}: {}", path, outcome.code());
