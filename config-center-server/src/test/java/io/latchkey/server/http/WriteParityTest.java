@@ -194,6 +194,15 @@ class WriteParityTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void declared_author_cannot_replace_the_authenticated_identity() {
+        for (String author : List.of("ann", "ann" + " ".repeat(300))) {
+            join(owner.publish("signed/key", author, PublishOptions.always().withAuthor(author)));
+            assertThat(HttpTestServer.json(get("/api/v1/namespaces/signed/keys/key", admin)).getString("author"))
+                    .matches("ann +\\(token .+\\)");
+        }
+    }
+
+    @Test
     void guard_is_checked_even_if_a_release_changes_nothing() {
         LockGuard lost = new LockGuard("door", "/locks/door/gone");
         assertThatThrownBy(() -> join(owner.release().remove("orders/none").guard(lost).publish()))

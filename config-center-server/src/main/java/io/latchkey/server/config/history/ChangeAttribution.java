@@ -19,16 +19,19 @@ public final class ChangeAttribution {
     private ChangeAttribution() {}
 
     /**
-     * Returns the declared author, or else the authenticated identity, or else the session.
+     * Returns the declared author and the authenticated identity, or the session if there is neither.
      *
      * @param endedOwner the session whose end causes the change, or 0
      */
     public static String author(Context context, long endedOwner) {
         Note note = context.note();
-        if (note != null) {
+        String identity = authenticatedName(context.caller());
+        if (note != null && identity != null && context.sessionId() != 0) {
+            return signed(note.author(), identity); // The HTTP API has already added the identity to its notes.
+        } else if (note != null) {
             return note.author().isBlank() ? "anonymous" : truncate(note.author(), AUTHOR_MAX);
         }
-        String proved = authenticatedName(context.caller());
+        String proved = identity != null ? identity : digestName(context.caller());
         if (proved != null) {
             return truncate(proved, AUTHOR_MAX);
         }
@@ -36,20 +39,34 @@ public final class ChangeAttribution {
         return session == 0 ? "server" : "session 0x" + Long.toHexString(session);
     }
 
-    /** Returns the authenticated identity or, if there is none, the name that the client claims for ACLs. */
+    /** Appends the identity, so that a client cannot publish under another user's name. */
+    private static String signed(String declared, String identity) {
+        String suffix = " (" + identity + ")";
+        return declared.isBlank() || declared.equals(identity) || suffix.length() >= AUTHOR_MAX
+                ? truncate(identity, AUTHOR_MAX)
+                : truncate(declared, AUTHOR_MAX - suffix.length()) + suffix;
+    }
+
     private static @Nullable String authenticatedName(Caller caller) {
-        String claimed = null;
         for (Id id : caller.ids()) {
             if (id.scheme().equals(RequestAttribution.USER)) {
                 return id.id();
             } else if (id.scheme().equals(RequestAttribution.TOKEN)) {
                 return "token " + id.id();
-            } else if (claimed == null && id.scheme().equals("digest")) {
-                int colon = id.id().indexOf(':');
-                claimed = colon < 0 ? id.id() : id.id().substring(0, colon);
             }
         }
-        return claimed;
+        return null;
+    }
+
+    /** Returns the name that the client claims for ACLs. */
+    private static @Nullable String digestName(Caller caller) {
+        for (Id id : caller.ids()) {
+            if (id.scheme().equals("digest")) {
+                int colon = id.id().indexOf(':');
+                return colon < 0 ? id.id() : id.id().substring(0, colon);
+            }
+        }
+        return null;
     }
 
     /** Returns the comment, or an empty string. */
