@@ -12,6 +12,7 @@ final class Operations {
     private static final List<Operation> ALL = Stream.of(
                     KeyOperations.ALL,
                     RawWriteOperations.ALL,
+JavaWriteOperations.ALL,
                     DraftOperations.ALL,
                     GrayOperations.ALL,
                     RolloutOperations.ALL,

@@ -40,15 +40,19 @@ final class RawWriteOperations {
         return Collections.singletonMap(key, deletes ? null : run.values.next(random, namespace, key));
     }
 
+    static Origin clientPortOrigin(Namespace namespace) {
+        // Only the level "everywhere" applies to the client port.
+        boolean validated = namespace.policy().check().equals("everywhere");
+        return new Origin("", Set.of(), Set.of(), false, false, false, validated ? null : "warn");
+    }
+
     private static void clientPort(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = Run.pick(random, namespace.keys);
         Map<String, String> changes = change(run, random, namespace, key);
-        // Only the level "everywhere" applies to the client port.
-        boolean validated = namespace.policy().check().equals("everywhere");
         creates(attempt, key)
-                .delivers(changes, new Origin("", Set.of(), Set.of(), false, false, false, validated ? null : "warn"));
+                .delivers(changes, clientPortOrigin(namespace));
         String path = namespace.znode(key);
         byte[] data = changes.get(key) == null ? null : changes.get(key).getBytes(StandardCharsets.UTF_8);
         Op op = data == null
