@@ -2408,7 +2408,7 @@ paths:
     post:
       tags: [locks]
       operationId: releaseLock
-      x-permission: lock NAME
+      x-permission: authenticated
       summary: Release a lock
       description: Releases the lock only if this lease holds it with this fencing token. Idempotent.
       parameters:
@@ -2457,7 +2457,7 @@ paths:
     post:
       tags: [locks]
       operationId: releaseLockByQuery
-      x-permission: lock NAME
+      x-permission: authenticated
       summary: Same as releaseLock, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
@@ -2491,7 +2491,7 @@ paths:
     post:
       tags: [locks]
       operationId: resign
-      x-permission: "lock election:NAME"
+      x-permission: authenticated
       summary: Resign leadership or leave the election
       description: Works like releaseLock.
       parameters:
@@ -2524,7 +2524,7 @@ paths:
     post:
       tags: [locks]
       operationId: resignByQuery
-      x-permission: "lock election:NAME"
+      x-permission: authenticated
       summary: Same as resign, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"

@@ -49,7 +49,7 @@ final class ReadRequestHandler {
 
     /** Returns the handler of watch requests. */
     WatchRequestHandler watches() {
-        return new WatchRequestHandler(processor, replies, loop.view(), loop.watches);
+        return new WatchRequestHandler(processor, replies, loop);
     }
 
     /** Returns the handler of lock requests. */

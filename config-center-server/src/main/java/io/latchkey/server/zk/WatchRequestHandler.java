@@ -2,8 +2,10 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.replica.LocalTreeView;
+import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.ZNode;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +18,14 @@ final class WatchRequestHandler {
     private final ReplyStream replies;
     private final LocalTreeView view;
     private final WatchTable watches;
+    private final UnrestoredWatches unrestored;
 
-    WatchRequestHandler(RequestProcessor processor, ReplyStream replies, LocalTreeView view, WatchTable watches) {
+    WatchRequestHandler(RequestProcessor processor, ReplyStream replies, ZkLoop loop) {
         this.processor = processor;
         this.replies = replies;
-        this.view = view;
-        this.watches = watches;
+        this.view = loop.view();
+        this.watches = loop.watches;
+        this.unrestored = loop.server.unrestoredWatches;
     }
 
     void addWatch(int xid, ClientRequest.AddWatch r) {
@@ -56,10 +60,22 @@ final class WatchRequestHandler {
         long count = lists.stream().mapToLong(List::size).sum();
         long pathLengths =
                 lists.stream().flatMap(List::stream).mapToLong(String::length).sum();
-        boolean forLocks = lists.stream()
-                .flatMap(List::stream)
-                .allMatch(path -> WatchTable.isLockNode(view.tree().node(path)));
+        // Watches are restored together, so a lock holder or waiter needs all of them to continue.
+        boolean forLocks = SessionBinding.clientEphemeralCount(view.tree(), processor.sessionId()) > 0
+                || lists.stream()
+                        .flatMap(List::stream)
+                        .allMatch(path -> WatchTable.isLockNode(view.tree().node(path)));
         if (!watches.hasCapacity(processor, count, pathLengths, forLocks)) {
+            // Clients split a long list into several requests.
+            IntSummaryStatistics restored =
+                    watches.pathsOf(processor).mapToInt(String::length).summaryStatistics();
+            unrestored.add(
+                    processor.sessionId(),
+                    new UnrestoredWatches.Demand(
+                            restored.getCount() + count,
+                            restored.getSum() + pathLengths,
+                            forLocks,
+                            view.tree().zxid()));
             processor.logWatchLimit();
             answer(xid, ErrorCode.THROTTLED);
             processor.closeAfterReplies("the watches exceed the limit of the connection or the server");
@@ -84,7 +100,9 @@ final class WatchRequestHandler {
 
     private void setNodeWatch(String path, long seenZxid) {
         ZNode node = view.tree().node(path);
-        if (node != null && (node.stat().mzxid() <= seenZxid || !processor.canSeeEvent(EventType.DATA, path))) {
+        if (isHidden(path)
+                || (node != null
+                        && (node.stat().mzxid() <= seenZxid || !processor.canSeeEvent(EventType.DATA, path)))) {
             watches.addNodeWatch(path, processor);
         } else {
             fireMissed(node, path, EventType.DATA);
@@ -93,7 +111,7 @@ final class WatchRequestHandler {
 
     private void setExistWatch(String path) {
         ZNode node = view.tree().node(path);
-        if (node != null) {
+        if (node != null && !isHidden(path)) {
             fireMissed(node, path, EventType.CREATED);
         } else {
             watches.addNodeWatch(path, processor);
@@ -102,11 +120,16 @@ final class WatchRequestHandler {
 
     private void setChildWatch(String path, long seenZxid) {
         ZNode node = view.tree().node(path);
-        if (node != null && node.stat().pzxid() <= seenZxid) {
+        if (isHidden(path) || (node != null && node.stat().pzxid() <= seenZxid)) {
             watches.addChildWatch(path, processor);
         } else {
             fireMissed(node, path, EventType.CHILDREN);
         }
+    }
+
+    /** A watch on a hidden znode stays registered, because the client may regain its permission. */
+    private boolean isHidden(String path) {
+        return !processor.canSeeEvent(EventType.DELETED, path);
     }
 
     private void setPersistent(List<String> paths, WatchMode mode) {
@@ -117,9 +140,7 @@ final class WatchRequestHandler {
 
     private void fireMissed(@Nullable ZNode node, String path, EventType type) {
         EventType happened = node == null ? EventType.DELETED : type;
-        if (processor.canSeeEvent(happened, path)) {
-            processor.onEvent(happened, path, ReplyCodec.NO_ZXID, node == null ? null : node.acl());
-        }
+        processor.onEvent(happened, path, ReplyCodec.NO_ZXID, node == null ? null : node.acl());
     }
 
     private void answer(int xid, ErrorCode err) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,7 @@ final class WatchTable {
     /**
      * Returns whether {@code watcher} may set {@code count} more watches, whose paths have this total length.
      *
-     * @param forLocks whether all of them watch {@linkplain #isLockNode lock znodes}
+     * @param forLocks whether they may use the reserve for lock holders and waiters
      */
     boolean hasCapacity(WatchingConnection watcher, long count, long pathLengths, boolean forLocks) {
         long own = nodes.sizeOf(watcher) + children.sizeOf(watcher) + count;
@@ -106,6 +107,13 @@ final class WatchTable {
     @Nullable
     ErrorCode admissionError(String path, WatchingConnection watcher, boolean forLock) {
         return hasCapacity(watcher, 2, 2L * path.length(), forLock) ? null : ErrorCode.THROTTLED;
+    }
+
+    /** Returns the path of each data watch and each child watch of the watcher. */
+    Stream<String> pathsOf(WatchingConnection watcher) {
+        return Stream.concat(
+                nodes.byWatcher.getOrDefault(watcher, Set.of()).stream(),
+                children.byWatcher.getOrDefault(watcher, Set.of()).stream());
     }
 
     boolean isEmpty() {

@@ -283,6 +283,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             rejectRevokedSession(request);
             return;
         }
+        if (!loop.server.unrestoredWatches.admit(request.sessionId(), processor, loop.watches)) {
+            processor.logWatchLimit();
+            close("there is still no capacity for the session's watches");
+            return;
+        }
         ServerState server = loop.view().state();
         if (!server.serving()) {
             openReadOnly(request);

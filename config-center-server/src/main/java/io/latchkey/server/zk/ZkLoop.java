@@ -17,10 +17,12 @@ import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -98,6 +100,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private long ticks;
     private long departures;
     private AccessPolicy policy = AccessPolicy.OPEN;
+
+    /** The policy against which the watches were last checked. */
+    private AccessPolicy watchedPolicy = AccessPolicy.OPEN;
+
     private @Nullable DataTree rightsTree;
     private @Nullable CredentialBindings credentials;
     private @Nullable LocalTreeView view;
@@ -436,6 +442,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         if (state.serving()) {
             List.copyOf(readOnly).forEach(connection -> connection.close("a leader is available again"));
         }
+        reconnectAffectedWatchers();
         feeds().onCaughtUp(state);
         retryWaiting();
         notifyMembershipWaiters();
@@ -450,6 +457,26 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         }
         ended.clear();
         turnEnded();
+    }
+
+    /**
+     * A watch on an unreadable znode is silent, so a lock waiter would block its queue and a cache would stay outdated.
+     * The protocol has no event for a permission change, but clients read again when they reconnect.
+     */
+    private void reconnectAffectedWatchers() {
+        AccessPolicy before = watchedPolicy;
+        watchedPolicy = access.of(view().tree());
+        if (watchedPolicy == before || watches.isEmpty()) {
+            return;
+        }
+        for (ZkConnection connection : List.copyOf(bySession.values())) {
+            Caller caller = connection.processor.caller();
+            if (!caller.trusted()
+                    && watchedPolicy.changesClientVisibility(
+                            before, ClientPortAuthorizer.identity(caller), watches.pathsOf(connection.processor))) {
+                connection.closeAfterReplies("the permissions for a watched znode have changed");
+            }
+        }
     }
 
     private void retryWaiting() {
@@ -499,6 +526,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         view().catchUp();
         policy(); // Otherwise an idle loop would retain the tree of its last read.
         bindDeferredSessions();
+        server.unrestoredWatches.removeEndedSessions(view().tree());
         if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
             recordTokenUsage();
         }

@@ -61,6 +61,7 @@ public final class ZkServer {
 
     final DeliveryTable deliveries;
     final DigestLog digests = new DigestLog();
+    final UnrestoredWatches unrestoredWatches = new UnrestoredWatches();
     private final long startedNanos = System.nanoTime() | 1;
     private final AtomicLong leadingSinceNanos = new AtomicLong();
     private final List<ZkLoop> loops = new CopyOnWriteArrayList<>();

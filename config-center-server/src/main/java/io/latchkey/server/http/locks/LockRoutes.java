@@ -9,7 +9,9 @@ import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaseCredentials;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
@@ -32,10 +34,10 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         return List.of(
                 // Register these first, because Vert.x also matches /acquire against /acquire/*.
                 Endpoint.of(POST, kind.acquirePath, kind.need(), this::acquire, kind.parameter),
-                Endpoint.of(POST, kind.releasePath, kind.need(), this::release, kind.parameter)
+                Endpoint.of(POST, kind.releasePath, RequiredPermission.SIGNED_IN, this::release, kind.parameter)
                         .asEssential(),
                 Endpoint.of(POST, kind.acquirePath + rest, kind.need(), this::acquire),
-                Endpoint.of(POST, kind.releasePath + rest, kind.need(), this::release)
+                Endpoint.of(POST, kind.releasePath + rest, RequiredPermission.SIGNED_IN, this::release)
                         .asEssential());
     }
 
@@ -54,13 +56,17 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         new PendingLockRequest(loop, wanted, request).start(lease);
     }
 
+    /** Requires no lock permission, because a lease must be able to give up what it holds. */
     private void release(ApiRequest request) {
         String name = request.queue(kind.parameter);
         JsonObject body = BodyFields.of(request, RELEASE_FIELDS);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         long token = token(body);
         LeaseSessions sessions = new LeaseSessions(loop, request.caller());
-        request.respond(sessions.find(lease).compose(session -> release(sessions, session, kind.path(name), token)));
+        boolean seesOthers =
+                request.caller().isAllowed(Action.LOCK, kind.need().target().apply(request));
+        request.respond(sessions.find(lease)
+                .compose(session -> release(sessions, session, kind.path(name), token, seesOthers)));
     }
 
     /** Returns the fencing token in the request body. */
@@ -77,7 +83,8 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 "\"token\" must be the fencing token as a string, for example \"4294967298\"");
     }
 
-    private Future<ApiResponse> release(LeaseSessions sessions, Session session, String queue, long token) {
+    private Future<ApiResponse> release(
+            LeaseSessions sessions, Session session, String queue, long token, boolean seesOthers) {
         String queueEntry = queueEntry(loop.view().tree(), session, queue, token);
         if (queueEntry != null) {
             return delete(sessions, session, queueEntry);
@@ -89,7 +96,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                 return delete(sessions, session, there);
             }
             loop.reads().beforeExpose(tree.zxid());
-            if (token > tree.zxid() || isTokenMismatch(tree, session, queue, token)) {
+            if (token > tree.zxid() || isTokenMismatch(tree, session, queue, token, seesOthers)) {
                 throw ProblemException.wrongToken("this lease does not hold the lock with fencing token " + token
                         + "; nothing was changed. GET /api/v1/leases/{lease} lists the locks that it holds");
             }
@@ -123,12 +130,13 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     }
 
     /** Returns whether the lease holds the lock with a different token, or a different lease holds it with this one. */
-    private static boolean isTokenMismatch(DataTree tree, Session session, String queue, long token) {
+    private static boolean isTokenMismatch(
+            DataTree tree, Session session, String queue, long token, boolean seesOthers) {
         ZNode parent = tree.node(queue);
         Collection<String> names = parent == null ? List.of() : parent.childNames();
         for (String name : names) {
             ZNode node = parent == null ? null : parent.child(name);
-            if (node != null && (node.owner() == session.id() || node.czxid() == token)) {
+            if (node != null && (node.owner() == session.id() || (seesOthers && node.czxid() == token))) {
                 return true;
             }
         }

@@ -273,6 +273,22 @@ public final class AccessPolicy {
                 : new ReadScope(rules(rolesOfClient(identity)).toList());
     }
 
+    /**
+     * Returns whether any of the paths has become readable or unreadable for a client since an earlier policy. Ignores
+     * configuration, whose subscriptions handle permission changes themselves.
+     */
+    public boolean changesClientVisibility(AccessPolicy earlier, Identity identity, Stream<String> paths) {
+        if (freeForClients == earlier.freeForClients
+                && rolesOfClient(identity).equals(earlier.rolesOfClient(identity))) {
+            return false;
+        }
+        ReadScope before = earlier.clientReadScope(identity);
+        ReadScope now = clientReadScope(identity);
+        return paths.filter(path -> path.startsWith("/") && !ReadScope.isCommonAncestor(path))
+                .filter(path -> (before.of(path) == Visibility.NOTHING) != (now.of(path) == Visibility.NOTHING))
+                .anyMatch(path -> Resource.path(path).kind() != Resource.ResourceType.CONFIG);
+    }
+
     /** Returns the scope that roles allow the identity to write on the client port. */
     ActionScope clientWriteScope(Identity identity) {
         return new ActionScope(

@@ -146,6 +146,10 @@ public final class ClientPortAuthorizer implements WriteRule {
         } else if (op instanceof Request.Create create) {
             boolean administered = isNamespace(path) && policy.allowsClient(identity, Action.ADMINISTER, target);
             return isFolder(create) && (administered || written == Visibility.WAY);
+        } else if (deletes
+                && target.kind() != Resource.ResourceType.CONFIG
+                && ElectionWritePolicy.isOwn(before, path, context.sessionId())) {
+            return true; // A session can always give up what it holds, as it could by closing.
         } else if (deletes && (isNamespace(path) || isForeignQueueEntry(before, target, path, context.sessionId()))) {
             return policy.allowsClient(identity, Action.ADMINISTER, target);
         }

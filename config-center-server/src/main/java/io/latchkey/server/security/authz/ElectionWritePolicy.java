@@ -28,8 +28,7 @@ final class ElectionWritePolicy {
             return create.mode().kind() == NodeKind.EPHEMERAL
                     ? mayJoin(policy, identity, ZPath.parent(path)) && isLast(before, create)
                     : mayCreateQueue(policy, identity, path);
-        } else if (op instanceof Request.Delete) {
-            return mayJoin(policy, identity, ZPath.parent(path)) && isOwn(before, path, sessionId);
+
         } else if (op instanceof Request.SetData) {
             return (mayJoin(policy, identity, path) && leads(before, path, sessionId))
                     || (mayJoin(policy, identity, ZPath.parent(path)) && isOwn(before, path, sessionId));
@@ -57,7 +56,8 @@ final class ElectionWritePolicy {
                         && entry.path().endsWith(String.format(Locale.ROOT, "%010d", (int) queue.createCount())));
     }
 
-    private static boolean isOwn(DataTree before, String path, long sessionId) {
+    /** Returns whether the znode is an ephemeral of the session. */
+    static boolean isOwn(DataTree before, String path, long sessionId) {
         ZNode node = before.node(path);
         return node != null && sessionId != 0 && node.owner() == sessionId;
     }

@@ -4,6 +4,7 @@ import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.Membership;
 import io.latchkey.client.internal.recipe.ClientExceptions;
+import io.latchkey.client.internal.recipe.NodeRemoval;
 import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.recipe.RecipePath;
 import io.latchkey.client.internal.session.ResultCode;
@@ -47,6 +48,9 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     private @Nullable ServerSession ownerSession;
     private boolean leaving;
     private boolean busy;
+
+    /** The session in which a create lost its response, so that the node may exist there. */
+    private @Nullable ServerSession unconfirmedIn;
 
     GroupMember(SharedClientState core, RecipePath recipePath, byte[] data, boolean rejoins) {
         super(core);
@@ -109,7 +113,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
             finish();
         } else if (leaving) {
             busy = true;
-            core.session().submit(ZkRequest.deleteNode(path(), -1), session, outcome -> onResponse(outcome.code()));
+            NodeRemoval.tryOnce(core, path(), session, this::onResponse);
         } else if (session == null) {
             create();
         } else if (written != desiredData) {
@@ -134,6 +138,9 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         byte[] data = desiredData;
         busy = true;
         core.session().submit(ZkRequest.createNode(path(), data, ZkRequest.NodeMode.EPHEMERAL), null, outcome -> {
+            if (outcome.code() == ResultCode.CONNECTION_LOST) {
+                unconfirmedIn = outcome.serverSession();
+            }
             if (outcome.ok()) {
                 enter(outcome.serverSession(), data);
             } else if (outcome.code() == ResultCode.NODE_EXISTS) {
@@ -163,6 +170,7 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
     private void enter(@Nullable ServerSession session, byte @Nullable [] data) {
         if (session != null && session == core.session().serverSession()) {
             ownerSession = session;
+            unconfirmedIn = null;
             written = data;
         }
         busy = false;
@@ -210,6 +218,9 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         }
         transitionTo(State.LEFT); // First, so that callers waiting on the futures below see this state.
         core.session().removeListener(sessionListener);
+        if (unconfirmedIn != null) {
+            var unused = NodeRemoval.of(core, path(), unconfirmedIn);
+        }
         LatchkeyException over = ended();
         writes.forEach(write -> write.completeExceptionally(over));
         writes.clear();

@@ -26,6 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A group stored as a znode whose children are the members. */
 public final class NodeGroup implements DGroup {
@@ -91,6 +93,7 @@ public final class NodeGroup implements DGroup {
      * rereads everything, and members that are no longer found have left.
      */
     private static final class MemberCache implements GroupView {
+        private static final Logger LOG = LoggerFactory.getLogger(NodeGroup.class);
         private static final long RETRY_MILLIS = 200;
         private static final byte[] NO_DATA = {};
 
@@ -114,6 +117,7 @@ public final class NodeGroup implements DGroup {
         // The following fields are confined to the event loop.
         private int round;
         private int awaited;
+        private boolean denied;
 
         MemberCache(
                 SharedClientState core, TreeWatches trees, RecipePath recipePath, @Nullable MemberNotifier notifier) {
@@ -201,6 +205,7 @@ public final class NodeGroup implements DGroup {
         private void completeIf(int mine) {
             if (mine == round && awaited == 0 && !closed) {
                 live = true;
+                denied = false;
                 ready.complete(null);
                 publish();
             }
@@ -230,6 +235,10 @@ public final class NodeGroup implements DGroup {
         /** Reloads after a pause, or on the next connection if this one is lost. */
         private void retryLoad(ResultCode code) {
             pause();
+            if (code == ResultCode.NO_AUTH && !denied) {
+                denied = true;
+                LOG.warn("cannot read group {}: {}; keeping the last members and retrying", path, code.description());
+            }
             if (code != ResultCode.CONNECTION_LOST && code != ResultCode.SESSION_EXPIRED && code != ResultCode.CLOSED) {
                 int mine = round;
                 core.loop().after(RETRY_MILLIS, () -> {

@@ -322,7 +322,8 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
             delayed = true;
             ownerSession.adjustDelayedLocks(1);
         }
-        if (followed) {
+        if (followed || queues.mayUseExtension()) {
+            // Pushes start with the next connection at the latest. Unlike a watch, they survive a loss of permission.
             entries.forEach(entry -> queues.session().subscribeEntry(entry, this));
         }
         if (!followed || options.revocable()) {

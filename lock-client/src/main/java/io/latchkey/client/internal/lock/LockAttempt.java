@@ -2,6 +2,7 @@ package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.internal.recipe.NodeRemoval;
 import io.latchkey.client.internal.recipe.PendingOperation;
 import io.latchkey.client.internal.session.EntryListener;
 import io.latchkey.client.internal.session.EntryStatus;
@@ -279,6 +280,22 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     }
 
     @Override
+    public void onConnected() {
+        protocol.onConnected();
+        if (grantDeferred && entryName != null) {
+            onEntered.run(); // The candidate may be watching a Curator latch.
+        }
+    }
+
+    /** Fails an attempt that cannot read its queue after a lost response, and removes the entry if there is one. */
+    void failUnrecovered(ResultCode code) {
+        fail(code);
+        if (ownerSession != null) {
+            NodeRemoval.ofPrefix(core, path.entry(prefix), ownerSession);
+        }
+    }
+
+    @Override
     public void onClosed() {
         fail(ResultCode.CLOSED);
     }
@@ -334,6 +351,9 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     /** How a {@link LockAttempt} joins its queue and learns that it is granted. Confined to the event loop. */
     interface QueueProtocol {
         void start();
+
+        /** See {@link LockQueues.SessionMember#onConnected}. */
+        default void onConnected() {}
 
         /** Stops monitoring the entry because the attempt has ended. */
         void end();

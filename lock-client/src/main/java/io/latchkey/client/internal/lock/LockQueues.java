@@ -50,6 +50,9 @@ final class LockQueues {
         void onExpired(ServerSession ended);
 
         void onClosed();
+
+        /** Called on each new connection. A wait that relies on a watch must read again, in case it is now denied. */
+        default void onConnected() {}
     }
 
     final SharedClientState core;
@@ -159,6 +162,8 @@ final class LockQueues {
             members().forEach(member -> member.onExpired(serverSession));
         } else if (state == ConnectionState.CLOSED) {
             members().forEach(SessionMember::onClosed);
+        } else if (state == ConnectionState.CONNECTED) {
+            List.copyOf(waiting).forEach(SessionMember::onConnected);
         }
     }
 

@@ -200,7 +200,10 @@ final class MultiLockAttempt extends AcquireAttempt<MultiLease> implements Entry
         if (error == ResultCode.OK) {
             then.on(snapshots);
         } else if (ownerSession != null) { // Continues at most as long as the session lives.
-            queues.core.retryIfTransient(error, () -> list(then), this::fail);
+            queues.core.retryIfTransient(error, () -> list(then), code -> {
+                fail(code);
+                parts.forEach(part -> part.failUnrecovered(code));
+            });
         } else if (error != ResultCode.CONNECTION_LOST) {
             fail(error);
         } else if (countRetry()) {

@@ -1,14 +1,16 @@
 package io.latchkey.client.internal.lock;
 
 import io.latchkey.client.AcquireOptions;
+import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.internal.recipe.NodeRemoval;
 import io.latchkey.client.internal.session.EntryStatus;
 import io.latchkey.client.internal.session.LockRequest;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SessionListener;
 import io.latchkey.client.internal.session.Transaction;
-import io.latchkey.client.internal.session.WatchEvent;
 import io.latchkey.client.internal.session.Watcher;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.EntryKind;
@@ -201,7 +203,11 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
 
     /** Retries for as long as the session lives. Giving up earlier could leak permits. */
     private void recoverAfter(ResultCode code, ServerSession session) {
-        queues.core.retryIfTransient(code, () -> recover(session), this::failed);
+        queues.core.retryIfTransient(code, () -> recover(session), rejection -> {
+            failed(rejection);
+            NodeRemoval.ofPrefix(core, path.leases().entry(prefix), session);
+            NodeRemoval.ofPrefix(core, path.queue().entry(queueLock.prefix), session);
+        });
     }
 
     private void onListed(ServerSession session, List<String> children) {
@@ -326,7 +332,8 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         private final int permits;
         private final AcquireAttempt<?> wait;
         private final Consumer<Boolean> callback;
-        private final Watcher watcher = this::onChange;
+        private final Watcher watcher = event -> recheck();
+        private final SessionListener sessionListener = this::onSession;
         /** The session that holds the watches, or null if nothing is watched. */
         private @Nullable ServerSession session;
 
@@ -386,6 +393,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
         /** Checks now and on every change, with watches in the given session. Used at the head of the queue. */
         void watch(ServerSession in) {
             session = in;
+            queues.session().addListener(sessionListener);
             check();
         }
 
@@ -406,7 +414,14 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
             }
         }
 
-        private void onChange(WatchEvent event) {
+        /** See {@link LockQueues.SessionMember#onConnected}. */
+        private void onSession(ConnectionState state, @Nullable ServerSession current) {
+            if (state == ConnectionState.CONNECTED && current == session) {
+                recheck();
+            }
+        }
+
+        private void recheck() {
             if (!found) {
                 check();
             }
@@ -414,6 +429,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
 
         /** Removes the watches, after any read in flight has completed. */
         void end() {
+            queues.session().removeListener(sessionListener);
             queues.session().unwatch(path.max(), watcher);
             queues.session().unwatch(path.leases().path(), watcher);
             if (watching && !checking) {

@@ -122,7 +122,7 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
 
     /** Retries for as long as the session lives. Giving up earlier could leak an entry. */
     private void recoverAfter(ResultCode code) {
-        queues.core.retryIfTransient(code, this::recover, attempt::fail);
+        queues.core.retryIfTransient(code, this::recover, attempt::failUnrecovered);
     }
 
     private void onRecovered(ServerSession session, @Nullable EntryName found) {
@@ -245,6 +245,13 @@ final class ZooKeeperProtocol implements LockAttempt.QueueProtocol {
     private void onPredecessor(WatchEvent event) {
         watched = null;
         list();
+    }
+
+    @Override
+    public void onConnected() {
+        if (watched != null) {
+            list();
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.latchkey.client.internal.recipe;
 
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.session.LockRequest;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SharedClientState;
@@ -9,6 +10,7 @@ import io.latchkey.client.internal.session.ZkRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,9 +101,44 @@ public final class NodeRemoval {
         }
     }
 
-    private void sendDelete() {
+    /** Deletes the session's nodes whose paths have this prefix, even if the client may not list their parent. */
+    public static void ofPrefix(SharedClientState core, String prefix, ServerSession home) {
+        core.session().submit(LockRequest.ownedPaths(prefix), home, outcome -> {
+            if (outcome.ok()) {
+                var unused = ofAll(core, outcome.get(), home);
+            } else {
+                core.retryIfTransient(
+                        outcome.code(),
+                        () -> ofPrefix(core, prefix, home),
+                        code -> LOG.debug("cannot list {}*, which is removed with the session: {}", prefix, code));
+            }
+        });
+    }
+
+    /**
+     * Tries once to delete a session's node. Reports {@link ResultCode#NO_NODE} if it is already gone, which the delete
+     * itself does not reveal to a client that has lost its permission.
+     */
+    public static void tryOnce(SharedClientState core, String path, ServerSession home, Consumer<ResultCode> done) {
         core.session().submit(ZkRequest.deleteNode(path, -1), home, outcome -> {
-            switch (outcome.code()) {
+            if (outcome.code() == ResultCode.NO_AUTH) {
+                core.session()
+                        .submit(
+                                LockRequest.ownedPaths(path),
+                                home,
+                                owned -> done.accept(
+                                        owned.ok() && !owned.get().contains(path)
+                                                ? ResultCode.NO_NODE
+                                                : ResultCode.NO_AUTH));
+            } else {
+                done.accept(outcome.code());
+            }
+        });
+    }
+
+    private void sendDelete() {
+        tryOnce(core, path, home, code -> {
+            switch (code) {
                 case OK -> end(true);
                 case NO_NODE -> end(maybeDone);
                 case SESSION_EXPIRED, CLOSED -> end(false);
@@ -110,7 +147,7 @@ public final class NodeRemoval {
                     sendDelete();
                 }
                 case UNAVAILABLE, THROTTLED -> core.session().retryAfter(PAUSE_MILLIS, this::sendDelete);
-                default -> onRejected(outcome.code());
+                default -> onRejected(code);
             }
         });
     }

@@ -103,6 +103,19 @@ public final class LockRequest {
                 .requiringExtension(1);
     }
 
+    /**
+     * Lists the session's ephemeral znodes whose paths have this prefix, which requires no permission. Not sent to
+     * ZooKeeper, which closes the connection before version 3.6.
+     */
+    public static ZkRequest<List<String>> ownedPaths(String prefix) {
+        return ZkRequest.unordered(
+                        OpCode.GET_EPHEMERALS,
+                        (out, chroot) -> out.writeString(chroot.toServer(prefix)),
+                        (in, chroot) ->
+                                in.readStrings().stream().map(chroot::toClient).toList())
+                .requiringExtension(1);
+    }
+
     private static List<EntryStatus> entries(FieldReader in, Chroot chroot) {
         int count = in.readInt();
         if (count < 0 || count > in.remaining() / ENTRY_BYTES_MIN) {
