@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,7 +31,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** A client for the HTTP API that uses the first reachable server. Every failure is a {@link CliException}. */
+/** A client for the HTTP API that fails over between servers. Every failure is a {@link CliException}. */
 public final class ApiClient {
     private static final String ROOT = "/api/v1";
     /** The root of the Apollo-compatible endpoints, outside the API. */
@@ -52,6 +53,14 @@ public final class ApiClient {
     private static final Duration ANSWER = Duration.ofSeconds(15);
     /** The response timeout when another server is available. */
     private static final Duration FAILOVER_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** How long a request waits for a leader election. */
+    private static final Duration ELECTION_WAIT = Duration.ofSeconds(5);
+
+    private static final long ELECTION_PAUSE_MILLIS = 250;
+    private static final String NOT_SERVING = "not-serving";
+    /** The problem types with which a server declines a request that another server may accept. */
+    private static final Set<String> DECLINED = Set.of(NOT_SERVING, "read-only", "overloaded");
 
     final HttpClient http;
     final List<URI> nodes;
@@ -138,28 +147,26 @@ public final class ApiClient {
     }
 
     /**
-     * Sends a request. A write whose server does not respond may have been applied, so it fails over only if the server
-     * was never reached. A read also fails over if the server does not respond or is not serving.
+     * Sends a request, starting with the server that last responded. A write whose server does not respond may have
+     * been applied, so it fails over only if the server was never reached or has declined it. A read also fails over if
+     * the server does not respond. Both wait briefly for a leader election.
      *
      * <p>If a local server requires authentication and there are no other credentials, a read uses the admin key if the
      * caller can read it. A write does not, because the history needs the author's name.
      */
     public JsonNode send(String method, String path, Map<String, String> headers, byte @Nullable [] body)
             throws InterruptedException {
-        return sendAuthorized(nodes, new Call(method, path, headers, body, method.equals("GET"), Duration.ZERO));
+        return sendAuthorized(new Call(method, path, headers, body, method.equals("GET"), Duration.ZERO));
     }
 
     /**
-     * Sends a long poll, which fails over like a read. It starts with the server that last responded.
+     * Sends a long poll, which fails over like a read.
      *
      * @param body null for a GET request; otherwise the request is a POST
      * @param wait how long the server may delay its response
      */
     public JsonNode poll(String path, @Nullable JsonNode body, Duration wait) throws InterruptedException {
-        List<URI> order = new ArrayList<>(nodes);
-        Collections.rotate(order, -responding);
         return sendAuthorized(
-                order,
                 body == null
                         ? new Call("GET", path, Map.of(), null, true, wait)
                         : new Call(
@@ -179,7 +186,9 @@ public final class ApiClient {
             boolean isRead,
             Duration delay) {}
 
-    private JsonNode sendAuthorized(List<URI> order, Call call) throws InterruptedException {
+    private JsonNode sendAuthorized(Call call) throws InterruptedException {
+        List<URI> order = new ArrayList<>(nodes);
+        Collections.rotate(order, -responding);
         try {
             return send(order, call);
         } catch (AuthenticationRequiredException e) {
@@ -194,10 +203,24 @@ public final class ApiClient {
     }
 
     private JsonNode send(List<URI> nodes, Call call) throws InterruptedException {
+        long end = System.nanoTime() + ELECTION_WAIT.toNanos();
+        while (true) {
+            JsonNode response = tryEach(nodes, call, end);
+            if (response != null) {
+                return response;
+            }
+            TimeUnit.MILLISECONDS.sleep(ELECTION_PAUSE_MILLIS);
+        }
+    }
+
+    /** Tries each server once. Returns null instead of failing if one has no leader and the deadline has not passed. */
+    private @Nullable JsonNode tryEach(List<URI> nodes, Call call, long deadlineNanos) throws InterruptedException {
         boolean question = call.isRead();
+        boolean electing = false;
+        CliException declined = null;
         byte[] body = call.body();
         URI last = nodes.get(nodes.size() - 1);
-        CliException error = new CliException(ExitCode.UNAVAILABLE, noServerReachable(nodes));
+        CliException error = new CliException(ExitCode.UNAVAILABLE, noServerReachable(this.nodes));
         for (URI node : nodes) {
             Duration wait = call.delay().plus(question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER);
             HttpRequest.Builder request = request(node, call.path())
@@ -208,9 +231,20 @@ public final class ApiClient {
                                     : HttpRequest.BodyPublishers.ofByteArray(body));
             call.headers().forEach(request::setHeader);
             try {
-                JsonNode response = readResponse(node, exchange.send(http, request, wait));
-                responding = this.nodes.indexOf(node);
-                return response;
+                HttpResponse<String> response = exchange.send(http, request, wait);
+                onResponse.accept(response.headers());
+                JsonNode content = parse(response);
+                if (response.statusCode() / 100 == 2) {
+                    responding = this.nodes.indexOf(node);
+                    return content;
+                }
+                error = toFailure(node, response.statusCode(), content);
+                String type = content.path("type").asText().replaceFirst(".*:", "");
+                if (isDeclined(type, response.request())) {
+                    electing |= type.equals(NOT_SERVING);
+                    declined = declined == null ? error : declined;
+                    continue;
+                }
             } catch (SSLHandshakeException e) {
                 error = new CliException(ExitCode.UNAVAILABLE, untrusted(node, e));
                 continue; // The request has not been sent yet.
@@ -238,7 +272,17 @@ public final class ApiClient {
                 throw error;
             }
         }
-        throw error;
+        if (electing && System.nanoTime() - deadlineNanos < 0) {
+            return null;
+        }
+        throw declined == null ? error : declined;
+    }
+
+    /** Admin keys differ between servers, and a new server accepts no other credential until it has synchronized. */
+    private static boolean isDeclined(String problemType, HttpRequest request) {
+        return DECLINED.contains(problemType)
+                || (problemType.equals("admin-key-required")
+                        && request.headers().firstValue("Authorization").isPresent());
     }
 
     /** Detects a plaintext request to a TLS port, or vice versa. */
@@ -292,15 +336,6 @@ public final class ApiClient {
                 + " the CA in the server's " + setting + " and is neither expired nor revoked";
     }
 
-    private JsonNode readResponse(URI node, HttpResponse<String> response) {
-        onResponse.accept(response.headers());
-        JsonNode body = parse(response);
-        if (response.statusCode() / 100 != 2) {
-            throw toFailure(node, response.statusCode(), body);
-        }
-        return body;
-    }
-
     private static JsonNode parse(HttpResponse<String> response) {
         String text = response.body();
         if (text.isBlank()) {
@@ -309,7 +344,7 @@ public final class ApiClient {
         try {
             return Json.parse(text);
         } catch (JsonProcessingException e) {
-            if (response.statusCode() >= 502 && response.statusCode() <= 504) {
+            if (response.statusCode() >= 500 || response.statusCode() == 429) {
                 return object(); // A proxy's error page, which means that the server is unavailable.
             }
             throw new CliException(response.uri() + " returned status " + response.statusCode()
@@ -345,7 +380,7 @@ public final class ApiClient {
             case 502, 503, 504 -> ExitCode.UNAVAILABLE;
             default -> ExitCode.FAILED;
         };
-        return new CliException(exitCode, otherScheme ? node + ": " + detail : detail);
+        return new ProblemResponseException(exitCode, status, otherScheme ? node + ": " + detail : detail);
     }
 
     /** Reports that a new token would outlive the token used to create it. */

@@ -27,4 +27,9 @@ public class CliException extends RuntimeException {
     public final int exitCode() {
         return exitCode;
     }
+
+    /** Returns whether the same request may succeed once the servers have recovered. */
+    public boolean isTemporary() {
+        return exitCode == ExitCode.UNAVAILABLE;
+    }
 }

@@ -23,6 +23,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests failover between servers and the reporting of connection errors. */
 class ApiClientTest {
@@ -160,6 +162,39 @@ class ApiClientTest {
     void client_error_response_is_returned_without_failover() {
         status = 404;
         assertThatThrownBy(() -> client().get("/locks")).hasMessage("not now");
+    }
+
+    private void respondWithProblem(int code, String type) {
+        status = code;
+        responseBody = "{\"type\": \"urn:latchkey:problem:" + type + "\", \"detail\": \"not now\"}";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"503, read-only", "503, not-serving", "503, overloaded", "401, admin-key-required"})
+    void declined_write_fails_over_and_later_requests_stay_on_that_server(int code, String type) throws Exception {
+        respondWithProblem(code, type);
+        ApiClient client = client();
+        assertThat(client.send("DELETE", "/config/a/b", Map.of("Authorization", "Bearer token"), null))
+                .isEmpty();
+        assertThat(client.get("/config/a/b")).isEmpty();
+        assertThat(requestCount.get()).isEqualTo(1);
+    }
+
+    @Test
+    void write_tries_each_server_once_if_all_are_read_only() {
+        respondWithProblem(503, "read-only");
+        ApiClient client = new ApiClient(List.of(uri(failing), uri(failing).resolve("/other")));
+        assertThatThrownBy(() -> client.send("DELETE", "/config/a/b", Map.of(), null))
+                .hasMessage("not now");
+        assertThat(requestCount.get()).isEqualTo(2);
+    }
+
+    @Test
+    void write_waits_for_a_leader_election() throws InterruptedException {
+        respondWithProblem(503, "not-serving");
+        ApiClient client = new ApiClient(List.of(uri(failing)), null, node -> null, headers -> status = 200);
+        client.send("DELETE", "/config/a/b", Map.of(), null);
+        assertThat(requestCount.get()).isEqualTo(2);
     }
 
     @Test
