@@ -1,10 +1,13 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.ConfigKey;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,6 +80,38 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
             after = page.path("next").asText("");
         } while (!after.isEmpty());
         return new RemoteValues(values, zxid);
+    }
+
+    /**
+     * Verifies that keys are not missing from a read merely because they are hidden from the caller.
+     *
+     * @param keys the missing keys, without the prefix
+     * @throws AccessDeniedException if the caller may not read one of them
+     */
+    public static void requireReadable(ApiClient client, KeyName from, Collection<String> keys)
+            throws InterruptedException {
+        for (String key : keys) {
+            try {
+                if (new ConfigKey(from.namespace(), from.key() + key).validationError() == null) {
+                    client.get(new KeyName(from.namespace(), from.key() + key).apiPath("keys"));
+                }
+            } catch (CliException e) {
+                if (e.exitCode() != ExitCode.NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Like {@link #requireReadable}, before {@code --prune} deletes the copies of these keys. */
+    public static void requirePrunable(ApiClient client, KeyName from, Collection<String> keys)
+            throws InterruptedException {
+        try {
+            requireReadable(client, from, keys);
+        } catch (AccessDeniedException e) {
+            throw new AccessDeniedException("--prune cannot verify that a key was deleted: " + e.getMessage()
+                    + "; nothing was changed. Specify a prefix that you may read, or omit --prune");
+        }
     }
 
     /** Returns whether the namespace does not exist. */

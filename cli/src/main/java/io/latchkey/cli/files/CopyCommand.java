@@ -78,7 +78,14 @@ public final class CopyCommand extends KeyCommand {
             throw new CliException(ExitCode.NOT_FOUND, from + " has no keys; nothing was changed");
         }
         ApiClient client = other.client(api());
-        ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), RemoteValues.read(client, target), prune);
+        RemoteValues live = RemoteValues.read(client, target);
+        if (prune) {
+            List<String> missing = live.byKey().keySet().stream()
+                    .filter(key -> !values.byKey().containsKey(key))
+                    .toList();
+            RemoteValues.requirePrunable(client(), ImportCommand.folder(from), missing);
+        }
+        ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), live, prune);
         List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
         if (draft && !options.isDryRun()) {
             ArrayNode drafts = DraftBatch.save(

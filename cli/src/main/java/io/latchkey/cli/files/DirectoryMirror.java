@@ -71,6 +71,11 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
         return mirror;
     }
 
+    /** Returns whether the directory has been synchronized before. */
+    static boolean exists(Path root) {
+        return Files.exists(root.resolve(MANIFEST));
+    }
+
     private void read(Path root, String text) {
         JsonNode json;
         try {
@@ -114,6 +119,11 @@ final class DirectoryMirror implements SyncCommand.MirroredFiles {
     @Override
     public boolean isEmpty() {
         return files.isEmpty();
+    }
+
+    @Override
+    public List<String> keys() {
+        return files.stream().filter(folder::exists).map(KeyPathMapper::key).toList();
     }
 
     @Override

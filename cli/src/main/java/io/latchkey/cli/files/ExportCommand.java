@@ -102,8 +102,8 @@ public final class ExportCommand extends ClientCommand {
             return writeFor(reader, from);
         }
         Path target = to == null ? Path.of(from.namespace()) : to;
-        SortedMap<String, byte[]> values =
-                RemoteValues.read(api.client(), from, at).bytes();
+        ApiClient client = api.client();
+        SortedMap<String, byte[]> values = RemoteValues.read(client, from, at).bytes();
         SortedMap<String, byte[]> files = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())
                 .forEach((key, path) -> files.put(path, values.getOrDefault(key, new byte[0])));
@@ -112,7 +112,7 @@ public final class ExportCommand extends ClientCommand {
                 KeyPathMapper.writeArchive(target, KeyPathMapper.MARK, files);
                 out().println("exported " + files.size() + " keys of " + from + " to " + target);
             } else {
-                write(from, target, files);
+                write(client, from, target, files);
             }
         } catch (IOException e) {
             throw new CliException("cannot write to " + target + ": " + IoErrorMessages.describe(e));
@@ -146,7 +146,8 @@ public final class ExportCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    private void write(KeyName from, Path target, SortedMap<String, byte[]> values) throws IOException {
+    private void write(ApiClient client, KeyName from, Path target, SortedMap<String, byte[]> values)
+            throws IOException, InterruptedException {
         List<String> others = new ArrayList<>(
                 Files.isDirectory(target) ? InputFiles.read(target).files().keySet() : List.of());
         DirectoryWriter folder = new DirectoryWriter(target);
@@ -158,6 +159,10 @@ public final class ExportCommand extends ClientCommand {
         values.forEach((path, value) -> files.put(folder.targetPath(path), value));
         others.removeAll(files.keySet());
         Set<String> keys = files.keySet().stream().map(KeyPathMapper::key).collect(Collectors.toSet());
+        if (prune) {
+            RemoteValues.requirePrunable(
+                    client, from, others.stream().map(KeyPathMapper::key).toList());
+        }
         int stale = 0;
         for (String other : others) {
             boolean moved = keys.contains(KeyPathMapper.key(other)); // This key was a file and is now a folder.

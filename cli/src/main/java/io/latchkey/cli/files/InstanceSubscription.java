@@ -9,14 +9,18 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.ProblemResponseException;
 import io.latchkey.cli.support.UnsupportedMethodException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
@@ -29,9 +33,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Subscribes to a key prefix as an instance: receives its values, including gray values, and reports their delivery
  * status. With a server that predates subscriptions, it receives the published values. Not thread-safe.
+ *
+ * <p>A reload also omits keys that are hidden from the caller, or that the cluster has lost. It is therefore repeated
+ * with the names of the omitted keys, which the server rejects unless they were deleted.
  */
 final class InstanceSubscription {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+    private static final int HELD_MAX = 1_000;
 
     private final KeyName source;
     private final ObjectNode identity;
@@ -42,6 +50,11 @@ final class InstanceSubscription {
     private SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
     /** The version of each key that a gray release sets or deletes. */
     private Map<String, Integer> grayVersions = Map.of();
+
+    /** The keys of the files that an earlier process wrote, until values have been received. */
+    private List<String> inherited = List.of();
+    /** Keys that a reload lacked, until a server confirms their deletion. */
+    private List<String> omitted = List.of();
 
     private boolean namespaceMissing;
     private String cursor = "";
@@ -80,7 +93,48 @@ final class InstanceSubscription {
 
     /** Replaces the values with the published ones. This does not register an instance. */
     void loadPublished(ApiClient client) throws InterruptedException {
-        install(RemoteValues.readConsistently(client, source));
+        Set<String> unconfirmed = heldKeys();
+        while (true) {
+            RemoteValues published = RemoteValues.readConsistently(client, source);
+            omitted = published.isAbsent() ? List.of() : missing(unconfirmed, byFullKey(published));
+            if (omitted.isEmpty()) {
+                install(published);
+                return;
+            }
+            confirmAbsence(client);
+            omitted.forEach(unconfirmed::remove);
+        }
+    }
+
+    /** Fails if the caller may not read the source, or unless the omitted keys were deleted. Registers no instance. */
+    void confirmAbsence(ApiClient client) throws InterruptedException {
+        post(client, request().put("id", UUID.randomUUID().toString()).put("closed", true), Duration.ZERO);
+    }
+
+    /** Protects the files of these full keys like values that this process has received. */
+    void inherit(Collection<String> keys) {
+        if (cursor.isEmpty()) {
+            inherited = List.copyOf(keys);
+            omitted = omitted.stream().filter(heldKeys()::contains).toList();
+        }
+    }
+
+    /** Returns keys that the server no longer sends, although it has not confirmed their deletion. */
+    List<String> omittedKeys() {
+        return omitted;
+    }
+
+    private Set<String> heldKeys() {
+        Set<String> keys = new TreeSet<>(values.keySet());
+        keys.addAll(inherited);
+        return keys;
+    }
+
+    private static List<String> missing(Set<String> keys, Map<String, RemoteValues.Value> loaded) {
+        return keys.stream()
+                .filter(key -> !loaded.containsKey(key))
+                .limit(HELD_MAX)
+                .toList();
     }
 
     /** Whether the values are empty because the namespace did not exist when they were loaded. */
@@ -90,7 +144,7 @@ final class InstanceSubscription {
 
     /** Reports the status and waits for changes. After a failure, the values are unchanged. */
     void poll(ApiClient client, Duration wait, Status status) throws InterruptedException {
-        JsonNode page = send(client, cursor, wait, status);
+        JsonNode page = send(client, omitted.isEmpty() ? cursor : "", wait, status);
         if (page == null) {
             pollLegacy(client, wait);
             return;
@@ -98,11 +152,13 @@ final class InstanceSubscription {
         SortedMap<String, RemoteValues.Value> next = new TreeMap<>(values);
         Map<String, Integer> gray = new HashMap<>(grayVersions);
         boolean missing = isNamespaceMissing();
+        Set<String> unconfirmed = null;
         while (page != null) {
             if (page.path("replaced").asBoolean()) {
                 output.accept("the cluster's data was replaced, for example by restoring a backup: reloading all keys");
             }
             if (page.path("reset").asBoolean()) {
+                unconfirmed = unconfirmed == null ? heldKeys() : unconfirmed;
                 next.clear();
                 gray.clear();
                 missing = !page.path("namespaceExists").asBoolean(true);
@@ -116,15 +172,21 @@ final class InstanceSubscription {
                                 ? null
                                 : new RemoteValues.Value(ValueFormatter.bytes(change), version));
             }
-            if (!page.path("more").asBoolean()) {
+            boolean more = page.path("more").asBoolean();
+            if (!more && unconfirmed != null) {
+                omitted.forEach(unconfirmed::remove);
+                omitted = missing(unconfirmed, next);
+            }
+            if (!more && omitted.isEmpty()) {
                 values = next;
+                inherited = List.of();
                 grayVersions = gray;
                 namespaceMissing = missing;
                 cursor = page.path("cursor").asText();
                 legacyZxid = "";
                 return;
             }
-            page = send(client, page.path("cursor").asText(), Duration.ZERO, status);
+            page = send(client, more ? page.path("cursor").asText() : "", Duration.ZERO, status);
         }
         pollLegacy(client, Duration.ZERO);
     }
@@ -145,16 +207,35 @@ final class InstanceSubscription {
             throws InterruptedException {
         ObjectNode body = request(status).put("cursor", from).put("waitMs", wait.toMillis());
         lastRejected = body.path("rejected");
-        try {
-            JsonNode page = client.poll(source.namespaceApiPath() + "/subscriptions", body, wait);
+        JsonNode page = post(client, body, wait);
+        if (page != null) {
             registeredWith = client;
-            return page;
-        } catch (CliException e) {
-            if (e instanceof UnsupportedMethodException || e.exitCode() == ExitCode.NOT_FOUND) {
-                return null;
-            }
-            throw e;
         }
+        return page;
+    }
+
+    /** Sends a request that lists the omitted keys. Returns null if the server predates subscriptions. */
+    private @Nullable JsonNode post(ApiClient client, ObjectNode body, Duration wait) throws InterruptedException {
+        String path = source.namespaceApiPath() + "/subscriptions";
+        if (!omitted.isEmpty()) {
+            omitted.forEach(body.putArray("held")::add);
+        }
+        try {
+            return client.poll(path, body, wait);
+        } catch (CliException e) {
+            boolean predatesHeld =
+                    body.has("held") && e instanceof ProblemResponseException problem && problem.isBadRequest();
+            if (!predatesHeld && !(e instanceof UnsupportedMethodException) && e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            requireReadable(client, omitted);
+            body.remove("held");
+            return predatesHeld ? client.poll(path, body, wait) : null;
+        }
+    }
+
+    private void requireReadable(ApiClient client, List<String> keys) throws InterruptedException {
+        RemoteValues.requireReadable(client, new KeyName(source.namespace(), ""), keys);
     }
 
     private ObjectNode request(Status status) {
@@ -189,6 +270,7 @@ final class InstanceSubscription {
             }
             // The pages of a large namespace are consistent only if nothing changed while they were read.
             loaded = RemoteValues.read(client, source);
+            requireReadable(client, missing(heldKeys(), byFullKey(loaded)));
             zxid = loaded.isAbsent() ? response.path("zxid").asText() : loaded.zxid();
         }
         if (loaded != null) {
@@ -196,9 +278,15 @@ final class InstanceSubscription {
         }
     }
 
+    private SortedMap<String, RemoteValues.Value> byFullKey(RemoteValues published) {
+        SortedMap<String, RemoteValues.Value> all = new TreeMap<>();
+        published.byKey().forEach((suffix, value) -> all.put(source.key() + suffix, value));
+        return all;
+    }
+
     private void install(RemoteValues published) {
-        values = new TreeMap<>();
-        published.byKey().forEach((suffix, value) -> values.put(source.key() + suffix, value));
+        values = byFullKey(published);
+        inherited = List.of();
         grayVersions = Map.of();
         namespaceMissing = published.isAbsent();
         cursor = "";

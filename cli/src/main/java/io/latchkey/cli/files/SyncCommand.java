@@ -10,7 +10,6 @@ import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.server.settings.IoErrorMessages;
-import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,14 +18,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -142,8 +139,8 @@ public final class SyncCommand extends ClientCommand {
 
     private FileDecryptor decryptor = new FileDecryptor(null);
     private KeyName from = new KeyName("", "");
-    /** The last reported reason for denied access, since the last update. */
-    private String deniedReason = "";
+    /** The last reported reason why the files are stale, or empty if they have been updated since. */
+    private String staleReason = "";
     /** Whether the user has been informed of what the command is waiting for. */
     private boolean waitReported;
     /** The keys already reported as not representable as files. */
@@ -221,7 +218,7 @@ public final class SyncCommand extends ClientCommand {
             if (subscription.isNamespaceMissing()) {
                 throw new CliException("namespace '" + from.namespace() + "' not found");
             }
-            changes.apply(open(client), values(subscription), subscription::reportStopping);
+            changes.apply(open(client, subscription), values(subscription), subscription::reportStopping);
             InstanceSubscription.Status status = changes.status(from.key(), HOOK_WAIT);
             while (status.pending()) {
                 subscription.reportStopping();
@@ -253,11 +250,12 @@ public final class SyncCommand extends ClientCommand {
 
     private int syncFiles(InstanceSubscription subscription) throws InterruptedException {
         ApiClient client = api.client();
-        String error = "";
         while (true) {
             long pauseSeconds = PAUSE_SECONDS;
             try {
-                MirroredFiles mirror = open(client);
+                MirroredFiles mirror = open(client, subscription);
+                subscription.inherit(
+                        mirror.keys().stream().map(from.key()::concat).toList());
                 ChangeApplier applier = applier(mirror);
                 if (mirror.isResumed()) {
                     applier.scheduleHook();
@@ -269,25 +267,24 @@ public final class SyncCommand extends ClientCommand {
                 subscription.poll(client, Duration.ZERO, applier.status(from.key(), Duration.ZERO));
                 while (true) {
                     apply(client, subscription, mirror, applier);
-                    error = "";
-                    deniedReason = "";
+                    reportRecovery(applier.isRejecting());
                     printOnce(subscription.values().isEmpty(), applier.isRejecting());
                     InstanceSubscription.Status status = applier.status(from.key(), HOOK_WAIT);
                     subscription.poll(client, status.pending() ? Duration.ZERO : CHECK_INTERVAL, status);
                 }
             } catch (CliException e) {
-                boolean denied = waitReported && e instanceof AccessDeniedException;
-                if (once || (!denied && e.exitCode() != ExitCode.UNAVAILABLE)) {
-                    throw e;
+                // Without files to preserve, a denial at startup is most likely a mistake in the command.
+                boolean denied = e instanceof AccessDeniedException && (waitReported || hasFiles());
+                String reason = e.getMessage() + advice(subscription.omittedKeys());
+                if (once || !(denied || e.isTemporary())) {
+                    throw new CliException(e.exitCode(), reason);
                 } else if (denied) {
                     client = withFreshCredentials(client);
                     pauseSeconds = DENIED_RETRY_SECONDS;
-                    deniedReason = printIfChanged(deniedReason, String.valueOf(e.getMessage()));
-                } else {
-                    error = printIfChanged(error, String.valueOf(e.getMessage()));
                 }
+                reportStale(reason);
             } catch (IOException e) {
-                error = printIfChanged(error, "cannot write to " + dir + ": " + IoErrorMessages.describe(e));
+                reportStale("cannot write to " + dir + ": " + IoErrorMessages.describe(e));
                 if (once) {
                     return ExitCode.FAILED;
                 }
@@ -314,13 +311,28 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    private MirroredFiles open(ApiClient client) throws IOException, InterruptedException {
+    /** Returns the destination for the case that the source is a single key. */
+    private Path singleFile() {
+        return Files.isDirectory(dir) ? dir.resolve(lastSegment()) : dir;
+    }
+
+    private String lastSegment() {
+        String key = KeyName.parsePrefix(namespace).key();
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
+    private boolean hasFiles() {
+        return DirectoryMirror.exists(dir) || Files.isRegularFile(singleFile());
+    }
+
+    private MirroredFiles open(ApiClient client, InstanceSubscription subscription)
+            throws IOException, InterruptedException {
         KeyName name = KeyName.parsePrefix(namespace);
-        String key = name.key().substring(name.key().lastIndexOf('/') + 1);
-        if (single == null && !key.isEmpty() && isKey(client, name)) {
+        String key = lastSegment();
+        if (single == null && !key.isEmpty() && isKey(client, name, subscription)) {
             from = new KeyName(
                     name.namespace(), name.key().substring(0, name.key().length() - key.length()));
-            single = new FileMirror((Files.isDirectory(dir) ? dir.resolve(key) : dir).toAbsolutePath(), key);
+            single = new FileMirror(singleFile().toAbsolutePath(), key);
         }
         if (single != null) { // Also applies if the key has been deleted.
             return single;
@@ -333,11 +345,19 @@ public final class SyncCommand extends ClientCommand {
         return DirectoryMirror.open(dir, from.toString(), overwrite, this::printNote);
     }
 
-    /** Returns whether the name is a key rather than a folder. */
-    private static boolean isKey(ApiClient client, KeyName name) throws InterruptedException {
-        KeyName folder = new KeyName(name.namespace(), name.key() + "/");
-        return RemoteValues.read(client, name).byKey().containsKey("")
-                && RemoteValues.read(client, folder).byKey().isEmpty();
+    /** Returns whether the name is a key rather than a folder. If the server lists neither, the existing files decide. */
+    private boolean isKey(ApiClient client, KeyName name, InstanceSubscription subscription)
+            throws InterruptedException {
+        Set<String> suffixes = RemoteValues.read(client, name).byKey().keySet();
+        if (suffixes.stream().anyMatch(suffix -> suffix.startsWith("/"))) {
+            return false;
+        } else if (suffixes.contains("")) {
+            return true;
+        } else if (hasFiles()) {
+            return !DirectoryMirror.exists(dir);
+        }
+        subscription.confirmAbsence(client); // A hidden key must not leave a directory where its file belongs.
+        return false;
     }
 
     /** Returns the marker file for a pending command. */
@@ -347,12 +367,26 @@ public final class SyncCommand extends ClientCommand {
                 : dir.toAbsolutePath().resolve(ChangeHook.DUE);
     }
 
-    /** Prints a message unless it repeats the previous one. */
-    private String printIfChanged(String before, String now) {
-        if (!now.equals(before)) {
-            printNote(now + "; the files are unchanged, retrying");
+    private static String advice(List<String> omitted) {
+        return omitted.isEmpty()
+                ? ""
+                : " (to continue without the missing keys, such as '" + omitted.get(0)
+                        + "', delete their files and restart this command)";
+    }
+
+    /** Prints a reason unless it repeats the previous one. */
+    private void reportStale(String reason) {
+        if (!reason.equals(staleReason)) {
+            printNote(dir + " is stale: " + reason + "; the files are unchanged, retrying");
         }
-        return now;
+        staleReason = reason;
+    }
+
+    private void reportRecovery(boolean rejected) {
+        if (!staleReason.isEmpty() && waitReported && !deletionReported) {
+            printNote(dir + (rejected ? " is receiving changes from " : " is in sync with ") + namespace + " again");
+        }
+        staleReason = "";
     }
 
     private ChangeApplier applier(MirroredFiles mirror) {
@@ -425,66 +459,13 @@ public final class SyncCommand extends ClientCommand {
         return values;
     }
 
-    /**
-     * One file that mirrors one key. It creates no other files, so several can share a directory, which need not be
-     * writable if the file is.
-     *
-     * @param key the key within the values
-     */
-    private record FileMirror(Path file, String key) implements MirroredFiles {
-        @Override
-        public boolean isEmpty() {
-            return !Files.exists(file);
-        }
-
-        @Override
-        public Path stage(Path directory, SortedMap<String, FileContent> values) throws IOException {
-            Path staged = directory.resolve(file.getFileName());
-            FileContent value = values.get(key);
-            if (value != null) {
-                StagingDirectory.write(staged, value, staged);
-            }
-            return staged;
-        }
-
-        @Override
-        public boolean isResumed() {
-            return false;
-        }
-
-        /** Leaves the file unchanged if the key is absent. */
-        @Override
-        public List<String> update(SortedMap<String, FileContent> values) throws IOException {
-            FileContent value = values.get(key);
-            if (value == null) {
-                return List.of();
-            } else if (Files.isRegularFile(file) && Arrays.equals(Files.readAllBytes(file), value.bytes())) {
-                if (value.isSecret()) {
-                    OwnerOnlyFiles.restrict(file);
-                }
-                return List.of();
-            }
-            Path there = Files.exists(file) ? file.toRealPath() : file; // Preserve a link to the file.
-            Path fresh = there.resolveSibling("." + there.getFileName() + ".latchkey-new");
-            try {
-                RetryingFileOps.delete(fresh);
-                StagingDirectory.write(fresh, value, there);
-                RetryingFileOps.move(fresh, there);
-            } catch (FileSystemException e) {
-                try {
-                    StagingDirectory.overwrite(there, value, e);
-                } finally {
-                    RetryingFileOps.delete(fresh);
-                }
-            }
-            return List.of(file.toString());
-        }
-    }
-
     /** Files that mirror keys. */
     static interface MirroredFiles {
         /** Returns whether nothing has been created yet. */
         boolean isEmpty();
+
+        /** Returns the keys whose files exist, by their names under the source. */
+        List<String> keys();
 
         /** Returns whether an update interrupted in an earlier process has now been completed. */
         boolean isResumed();

@@ -10,7 +10,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -35,9 +37,20 @@ public final class ChangeStream {
     /** The last event of a stream whose credential was revoked or has lost its permission. */
     private static final String ACCESS_DENIED = "refused";
 
+    /** Starts the comment with which a connected server reports why it cannot send changes. */
+    private static final String NOT_SERVING = ": waiting for ";
+
+    /** Starts the denial of a stream that a server accepted before it had users, for example while it was starting. */
+    private static final String NOW_SECURED = "authentication is now required";
+
     private final ApiClient client;
     private final String path;
     private final Consumer<String> notes;
+    /** The last error of each server since the stream was interrupted. */
+    private final Map<Integer, String> errors = new HashMap<>();
+    /** Whether a server has accepted the request without serving it, so that only an event ID proves a recovery. */
+    private boolean stalled;
+
     private String lastId = "";
     private int node;
     private long pauseMillis = PAUSE_MILLIS_MIN;
@@ -72,8 +85,8 @@ public final class ChangeStream {
     }
 
     /**
-     * Delivers events until the consumer stops. Fails only if the first connection fails or the server rejects the
-     * request. Later connections are retried indefinitely.
+     * Delivers events until the consumer stops. Fails only if the first connection fails or the server reports that the
+     * credential has been revoked. Later connections are retried indefinitely, also while they are denied.
      *
      * @param consumer receives the events in order, and returns false to stop
      */
@@ -83,16 +96,18 @@ public final class ChangeStream {
             LineQueue lines = new LineQueue();
             try {
                 connect(lines);
-                if (read(lines, consumer)) {
+                error = read(lines, consumer);
+                if (error == null) {
                     return;
                 }
-                error = "the event stream was closed or timed out";
             } catch (ExecutionException | TimeoutException e) {
                 error = unreachable(e);
             } finally {
                 lines.cancel();
             }
-            notes.accept(error + "; retrying");
+            if (!error.equals(errors.put(node, error))) {
+                notes.accept(error + "; retrying");
+            }
             node = (node + 1) % client.nodes.size();
             TimeUnit.MILLISECONDS.sleep(pauseMillis);
             pauseMillis = Math.min(PAUSE_MILLIS_MAX, pauseMillis * 2);
@@ -116,17 +131,26 @@ public final class ChangeStream {
         try {
             answered.get(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            if (root(e) instanceof CliException refused && refused.exitCode() != ExitCode.UNAVAILABLE) {
+            if (!everConnected
+                    && root(e) instanceof CliException refused
+                    && refused.exitCode() != ExitCode.UNAVAILABLE) {
                 throw refused;
             }
             throw e;
         }
-        if (everConnected) {
-            notes.accept("reconnected to " + client.nodes.get(node));
-        } else {
+        if (!everConnected) {
+            errors.clear();
             onConnection.run();
+        } else if (!stalled) {
+            reportRecovery();
         }
         everConnected = true;
+    }
+
+    private void reportRecovery() {
+        stalled = false;
+        errors.clear();
+        notes.accept("reconnected to " + client.nodes.get(node));
     }
 
     /** Routes a response body to the reader line by line, or to a failure if it is an error. */
@@ -150,25 +174,42 @@ public final class ChangeStream {
         }
     }
 
-    /** Delivers events. Returns true if the consumer stopped, or false if the stream ended. */
-    private boolean read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
+    /** Delivers events. Returns why the stream ended, or null if the consumer stopped. */
+    private @Nullable String read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
         EventParser parser = new EventParser();
         while (true) {
             LineQueue.Line next = lines.take(IDLE_TIMEOUT);
-            if (next == null || next.text() == null) {
-                return false;
+            String line = next == null ? null : next.text();
+            if (line == null) {
+                return "the event stream was closed or timed out";
+            } else if (line.startsWith(NOT_SERVING)) {
+                stalled = true;
+                return client.nodes.get(node) + " is" + line.substring(1);
             }
-            pauseMillis = PAUSE_MILLIS_MIN;
-            Event event = parser.accept(next.text());
+            Event event = parser.accept(line);
             lastId = parser.lastId().isEmpty() ? lastId : parser.lastId();
             if (event != null && event.type().equals(ACCESS_DENIED)) {
-                JsonNode problem = content(event);
-                throw ApiClient.toFailure(
-                        client.nodes.get(node), problem.path("status").asInt(), problem);
-            } else if (event != null && !consumer.test(event)) {
-                return true;
+                return denial(content(event));
+            } else if (event != null || !parser.lastId().isEmpty()) {
+                pauseMillis = PAUSE_MILLIS_MIN;
+                if (stalled) {
+                    reportRecovery();
+                }
+            }
+            if (event != null && !consumer.test(event)) {
+                return null;
             }
         }
+    }
+
+    /** Describes a denial that a later connection may overcome. Throws for a revoked credential, which is final. */
+    private String denial(JsonNode problem) {
+        int status = problem.path("status").asInt();
+        CliException failure = ApiClient.toFailure(client.nodes.get(node), status, problem);
+        if (status != 403 && !problem.path("detail").asText().startsWith(NOW_SECURED)) {
+            throw failure;
+        }
+        return String.valueOf(failure.getMessage());
     }
 
     private String unreachable(Exception e) {

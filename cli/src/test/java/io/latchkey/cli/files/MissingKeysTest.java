@@ -1,0 +1,232 @@
+package io.latchkey.cli.files;
+
+import static io.latchkey.cli.CliRun.assertFails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.BackgroundCommand;
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.EmbeddedServer;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.settings.Settings;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No command treats a key as deleted because it is hidden, or because the cluster has lost it. */
+class MissingKeysTest {
+    private static final String KEY = "the admin key of this test";
+
+    @TempDir
+    private Path dir;
+
+    private final List<BackgroundCommand> commands = new ArrayList<>();
+    private EmbeddedServer server;
+    private Path conf;
+
+    @BeforeEach
+    void start() throws Exception {
+        conf = dir.resolve("conf");
+        Files.writeString(dir.resolve("key"), KEY);
+        Files.writeString(dir.resolve("password"), "correct horse");
+        startServer("data", 0);
+        secure();
+        asAdmin("put", "web/db/url", "production");
+        asAdmin("put", "web/ui/color", "red");
+        grant("read web/");
+        Files.writeString(dir.resolve("token"), asAdmin("tokens", "create", "web", "--role", "web"));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        for (BackgroundCommand command : commands) {
+            command.stop();
+        }
+        server.close();
+    }
+
+    private void startServer(String data, int port) throws Exception {
+        server = new EmbeddedServer(
+                dir.resolve(data), Map.of(Settings.HTTP_ADMIN_KEY, KEY, Settings.HTTP_PORT, Integer.toString(port)));
+    }
+
+    private void restartWith(String data, int port) throws Exception {
+        server.close();
+        startServer(data, port);
+    }
+
+    private void secure() {
+        server.runOk(
+                "users",
+                "add",
+                "ann",
+                "--role",
+                "admin",
+                "--password-file",
+                path("password"),
+                "--admin-key-file",
+                path("key"));
+    }
+
+    private void grant(String... rules) throws InterruptedException {
+        new ApiClient(List.of(URI.create(server.api())))
+                .sendJson(
+                        "PUT",
+                        "/access/roles/web",
+                        Map.of("Authorization", "Bearer " + KEY),
+                        Map.of("rules", List.of(rules)));
+    }
+
+    private String path(String name) {
+        return dir.resolve(name).toString();
+    }
+
+    private static String[] with(String[] arguments, String... more) {
+        return Stream.concat(Stream.of(arguments), Stream.of(more)).toArray(String[]::new);
+    }
+
+    private String asAdmin(String... arguments) {
+        return server.runOk(with(arguments, "--user", "ann", "--password-file", path("password")));
+    }
+
+    private CliRun run(String... arguments) {
+        return server.run(with(arguments, "--token-file", path("token")));
+    }
+
+    private CliRun syncOnce() {
+        return run("sync", "web", path("conf"), "--once");
+    }
+
+    private BackgroundCommand launch(String firstOutput, String... arguments) throws Exception {
+        BackgroundCommand command =
+                new BackgroundCommand(with(arguments, "--token-file", path("token"), "--api", server.api()));
+        commands.add(command);
+        command.awaitOutput(firstOutput);
+        return command;
+    }
+
+    @Test
+    void sync_once_deletes_only_the_files_of_deleted_keys() throws Exception {
+        asAdmin("put", "web/ui/font", "serif");
+        assertThat(syncOnce().exitCode()).isZero();
+        asAdmin("rm", "web/ui/font");
+        grant("read web/ui/");
+
+        assertFails(syncOnce(), ExitCode.FAILED, "db/url", "delete their files");
+        assertThat(conf.resolve("db/url")).hasContent("production");
+
+        Files.delete(conf.resolve("db/url"));
+        assertThat(syncOnce().exitCode()).isZero();
+        assertThat(conf.resolve("ui/font")).doesNotExist();
+        assertThat(conf.resolve("ui/color")).hasContent("red");
+    }
+
+    @Test
+    void first_sync_writes_the_readable_keys_and_fails_if_there_can_be_none() throws Exception {
+        grant("read web/ui/");
+        assertThat(syncOnce().out()).isEqualTo("ui/color\n");
+        assertFails(run("sync", "web/db/url", path("url")), ExitCode.FAILED, "read");
+        assertThat(dir.resolve("url")).doesNotExist();
+    }
+
+    @Test
+    void prune_keeps_the_copies_of_hidden_keys() throws Exception {
+        asAdmin("export", "web", path("conf"));
+        asAdmin("copy", "web", "shop");
+        grant("read web/ui/", "read shop/", "write shop/");
+
+        assertFails(run("export", "web", path("conf"), "--prune"), ExitCode.FAILED, "omit --prune");
+        assertFails(run("copy", "web", "shop", "--prune"), ExitCode.FAILED, "omit --prune");
+        assertThat(conf.resolve("db/url")).hasContent("production");
+        assertThat(asAdmin("get", "shop/db/url")).contains("production");
+    }
+
+    @Tag("e2e")
+    @ParameterizedTest
+    @ValueSource(strings = {"read other/", "read web/ui/"})
+    void sync_and_watch_survive_a_denial(String remainingRule) throws Exception {
+        survive(() -> grant(remainingRule), () -> grant("read web/"));
+    }
+
+    @Tag("e2e")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sync_and_watch_survive_an_empty_cluster(boolean secured) throws Exception {
+        int port = URI.create(server.api()).getPort();
+        asAdmin("backup", path("backup"));
+        assertThat(CliRun.of("restore", path("backup"), "--data-dir", path("restored"))
+                        .exitCode())
+                .isZero();
+        survive(
+                () -> {
+                    restartWith("empty", 0);
+                    if (secured) {
+                        secure();
+                    }
+                    restartWith("empty", port);
+                },
+                () -> restartWith("restored", port));
+    }
+
+    @Test
+    void watch_continues_when_its_server_starts_to_require_authentication() throws Exception {
+        restartWith("empty", 0);
+        BackgroundCommand watch = launch("watching", "watch", "web");
+        secure();
+        watch.awaitOutput("retrying");
+    }
+
+    private interface Operation {
+        void run() throws Exception;
+    }
+
+    /** Covers commands that are running at the mishap, and those that restart before the repair. */
+    private void survive(Operation mishap, Operation repair) throws Exception {
+        Files.createDirectory(dir.resolve("single"));
+        assertThat(run("sync", "web/db/url", path("single"), "--once").exitCode())
+                .isZero();
+        assertThat(syncOnce().exitCode()).isZero();
+        BackgroundCommand watch = launch("watching", "watch", "web");
+        BackgroundCommand running = launch("is in sync", "sync", "web", path("running"));
+
+        mishap.run();
+        running.awaitOutput("is stale");
+        watch.awaitOutput("retrying");
+        assertThat(syncOnce().exitCode()).isNotZero();
+        List<BackgroundCommand> syncs = List.of(
+                running,
+                launch("is stale", "sync", "web", path("conf")),
+                launch("is stale", "sync", "web/db/url", path("single")));
+        List<Path> files = Stream.of("running/db/url", "conf/db/url", "single/url")
+                .map(dir::resolve)
+                .toList();
+        assertThat(files).allSatisfy(file -> assertThat(file).hasContent("production"));
+
+        repair.run();
+        for (BackgroundCommand sync : syncs) {
+            sync.awaitOutput("is in sync");
+        }
+        Waiting.until("watch prints a change", () -> {
+            asAdmin("put", "web/ui/color", UUID.randomUUID().toString());
+            return watch.unread().contains("put web/ui/color");
+        });
+        asAdmin("put", "web/db/url", "next");
+        for (BackgroundCommand sync : syncs) {
+            sync.awaitOutput("url" + System.lineSeparator());
+        }
+        assertThat(files).allSatisfy(file -> assertThat(file).hasContent("next"));
+    }
+}
