@@ -166,15 +166,18 @@ export interface Getter<T> {
 
 /**
  * An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server, and keys are relative
- * to the prefix. Releases are applied atomically. During an outage the view keeps the last known values.
+ * to the prefix. Releases are applied atomically. The view keeps the last known values during an outage, while it is
+ * denied any of them, and if the cluster has lost its data.
  * A value that cannot be decrypted is reported as refused, and its key keeps the previous value. If there is none, the
  * getters throw `InvalidValueError`.
  */
 export class View {
   private constructor();
   readonly prefix: string;
-  /** LOADING at first, LIVE while a server confirms the values, STALE during an outage, or CLOSED. */
+  /** LOADING at first, LIVE while a server confirms the values, otherwise STALE, or CLOSED. */
   get state(): "LOADING" | "LIVE" | "STALE" | "CLOSED";
+  /** Why the view is STALE or still LOADING, such as an outage or a denial. Undefined while it is LIVE or CLOSED. */
+  get failure(): LatchkeyError | undefined;
   /**
    * Waits for the initial load. The default timeout is 10,000 ms. After a failure, a view without listeners stops
    * loading until it is used again.

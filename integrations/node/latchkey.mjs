@@ -28,9 +28,12 @@ const POLL_WAIT = 10_000; // long-poll duration of views, below typical proxy ti
 const POLL_MARGIN = 3_000; // additional time for the response to a long poll
 const RESPONSE_GRACE = 2_000; // time for the server's verdict after a lock timeout has elapsed
 const CLEANUP_TIMEOUT = 1_000; // for best-effort requests that only save other clients a wait
+const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position the servers retain for 5 seconds
 const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
 const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
 const UNWIND_TIME = 10_000; // a process that outlives an uncaught exception by this long has survived it
+const QUIET_ROUNDS = 5; // how often a lock waiter tries each server before it logs the failure and slows down
+const HELD_MAX = 1_000; // keys per request
 const REJECTIONS_MAX = 100;
 const REASON_LENGTH_MAX = 200;
 const CIPHER_PREFIX = "{cipher}";
@@ -797,7 +800,7 @@ export class Lease {
     const stop = linked(signal, this.#ended.signal);
     const { cluster, owner } = this.#context;
     try {
-      for (let unconfirmed = false; this.valid(); ) {
+      for (let unconfirmed = false, rejections = 0; this.valid(); ) {
         // The request times out before the server's wait does. The next request with the same attempt resumes the
         // queue position on any server, so a paused server delays the grant only briefly.
         const sent = now();
@@ -820,9 +823,16 @@ export class Lease {
         } catch (e) {
           signal.throwIfAborted();
           if (e instanceof UnavailableError) {
-            if (now() >= end + RESPONSE_GRACE - 200) throw e;
+            const lastAttempt = end + RESPONSE_GRACE - 200;
+            if (now() >= lastAttempt) throw e;
             unconfirmed = true;
-            await sleep(sent + random(50, 200) - now(), stop.signal);
+            rejections = now() < sent + timeout - 100 ? rejections + 1 : 0; // timers can fire early
+            const rounds = rejections / cluster.servers.length;
+            if (rounds === QUIET_ROUNDS) {
+              this.#context.log("warn", `no server accepts the request for ${this.name}; retrying: ${e.message}`);
+            }
+            const pause = rounds < QUIET_ROUNDS ? random(50, 200) : RETRY_PAUSE_MAX;
+            await sleep(Math.min(sent + pause, lastAttempt) - now(), stop.signal);
           } else if (e.status === 410) {
             this.#end(e.message);
           } else if (e.kind === "held") {
@@ -1006,6 +1016,9 @@ function parseDuration(text) {
   return Number(amount) * { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit];
 }
 
+/** Stands in for the error of a server that is too old to detect the loss. */
+const dataLost = () => new UnavailableError("the cluster has lost this namespace; restore a backup", 503, "data-lost");
+
 /** Fetches the values under a prefix for one run of a view's update loop, and reports their delivery status. */
 class Subscription {
   #context;
@@ -1014,6 +1027,8 @@ class Subscription {
   #id = randomUUID();
   #sequence = 0;
   #cursor = "";
+  /** @type {string[]} */
+  #omitted = []; // keys that a reload lacked, until a server confirms their deletion
   #leaveTimeout = 0; // 0 until a server may have registered this subscription
   #legacyZxid = "";
   #legacyUntil = 0;
@@ -1039,7 +1054,10 @@ class Subscription {
       if (this.#cursor) this.#cursor = this.#legacyZxid = "";
       this.#legacyUntil = now() + REPROBE_INTERVAL;
     }
-    return this.#pollLegacy(values, wait, timeout, signal);
+    return this.#pollLegacy(values, wait, timeout, signal).catch((e) => {
+      this.#legacyUntil = 0; // the 404 may have come from a proxy
+      throw e;
+    });
   }
 
   /**
@@ -1079,18 +1097,45 @@ class Subscription {
     return { method: "POST", path: this.#path + "/subscriptions", body: { ...identity, ...fields } };
   }
 
+  /** A reload also omits hidden and lost keys. It is repeated with their names, which the server then rejects. */
   async #poll(values, report, wait, timeout, signal) {
-    for (let cursor = this.#cursor, waitMs = wait; ; waitMs = 0) {
-      const request = this.#request({ cursor, waitMs, ...report });
-      const page = await this.#context.cluster.attempt(request, waitMs + timeout, signal);
-      this.#leaveTimeout = RESPONSE_GRACE;
-      values = this.#apply(page.reset ? new Map() : values, page.changes);
-      cursor = page.cursor;
-      if (!page.more) {
+    for (const deleted = new Set(); ; ) {
+      let [cursor, waitMs] = this.#omitted.length ? ["", 0] : [this.#cursor, wait];
+      let fresh = values;
+      let reloaded = false;
+      for (let more = true; more; waitMs = 0) {
+        const page = await this.#page({ cursor, waitMs, ...report }, waitMs + timeout, signal);
+        this.#leaveTimeout = RESPONSE_GRACE;
+        fresh = this.#apply(page.reset ? new Map() : fresh, page.changes);
+        reloaded ||= page.reset;
+        ({ cursor, more } = page);
+      }
+      for (const key of this.#omitted) deleted.add(key);
+      const missing = reloaded ? [...values.keys()].filter((key) => !fresh.has(key) && !deleted.has(key)) : [];
+      this.#omitted = missing.filter((key) => values.get(key).bytes).slice(0, HELD_MAX);
+      if (!this.#omitted.length) {
         this.#cursor = cursor;
-        return values;
+        return fresh;
       }
     }
+  }
+
+  async #page(fields, timeout, signal) {
+    const send = (request) => this.#context.cluster.attempt(request, timeout, signal);
+    if (!this.#omitted.length) return send(this.#request(fields));
+    try {
+      return await send(this.#request({ ...fields, held: this.#omitted }));
+    } catch (e) {
+      if (e.status !== 400) throw e;
+    }
+    const page = await send(this.#request(fields)); // the server predates "held"
+    if (page.namespaceExists === false) throw dataLost();
+    for (const key of page.reset ? this.#omitted : []) {
+      await send({ method: "GET", path: `${this.#path}/value?${new URLSearchParams({ key })}` }).catch((e) => {
+        if (e.status !== 404) throw e;
+      });
+    }
+    return page;
   }
 
   /** Polls a server that predates subscriptions, and therefore has no gray values or delivery status. */
@@ -1109,8 +1154,9 @@ class Subscription {
     if (this.#legacyZxid && news.complete) {
       values = this.#apply(values, news.changes);
     } else if (news.changes.length || news.restart || !this.#legacyZxid) {
-      values = new Map();
       let page = await read("values", { prefix: this.#prefix });
+      if (!page && values.size && !news.changes.length) throw dataLost();
+      values = new Map();
       zxid = page?.zxid ?? zxid;
       while (page) {
         values = this.#apply(values, page.entries);
@@ -1264,6 +1310,7 @@ export class View {
   #closed = false;
   #liveUntil = 0;
   #error;
+  #loggedCauses = new Set(); // statuses and kinds since the view was last live
   #waiters = 0;
   #stop; // stops the update loop; undefined while there is none
   #running;
@@ -1285,6 +1332,12 @@ export class View {
     this.#ensureRunning();
     if (this.#closed || !this.#loaded) return this.#closed ? "CLOSED" : "LOADING";
     return now() < this.#liveUntil ? "LIVE" : "STALE";
+  }
+
+  get failure() {
+    const { state } = this;
+    if (state === "STALE") return this.#error ?? new UnavailableError("no server has confirmed the values recently");
+    return state === "LOADING" ? this.#error : undefined;
   }
 
   async ready(atMost = 10_000, options = {}) {
@@ -1480,12 +1533,13 @@ export class View {
     const error = cause instanceof LatchkeyError ? cause : new LatchkeyError(`malformed response: ${describe(cause)}`);
     const transient = error instanceof UnavailableError;
     const servers = this.#context.cluster.servers.length;
-    if (!transient || failures > servers) {
-      // Failover has not helped.
-      if (this.#liveUntil || (!transient && error.message !== this.#error?.message)) {
-        this.#context.log("warn", `${this.prefix}: ${error.message}`);
-      }
-      this.#liveUntil = 0;
+    if (!transient || error.kind === "data-lost" || failures > servers) this.#liveUntil = 0; // failover does not help
+    const category = `${error.status} ${error.kind}`; // unlike the message, it is the same on every server
+    const stale = this.#loaded && now() >= this.#liveUntil;
+    if ((stale || !transient) && !this.#loggedCauses.has(category)) {
+      this.#loggedCauses.add(category);
+      const effect = stale ? "is stale and keeps its last values" : "cannot be loaded";
+      this.#context.log("warn", `${this.prefix} ${effect}: ${error.message}`);
     }
     this.#error = error;
     if (!transient) this.#settled.abort();
@@ -1502,6 +1556,8 @@ export class View {
     }
     this.#liveUntil = now() + POLL_WAIT + 2 * POLL_MARGIN;
     this.#error = undefined;
+    if (this.#loggedCauses.size) this.#context.log("warn", `${this.prefix} is live${this.#loaded ? " again" : ""}`);
+    this.#loggedCauses.clear();
     if (values !== this.#received) this.#install(values);
     this.#loaded = true;
     this.#settled.abort();

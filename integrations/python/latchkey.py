@@ -62,8 +62,11 @@ _POLL_MARGIN = 3.0  # additional time for the response to a long poll
 _RESPONSE_GRACE = 2.0  # time for the server's verdict after a lock timeout has elapsed
 _CLEANUP_TIMEOUT = 1.0  # for best-effort requests that only save other clients a wait
 _CANCEL_LATENCY = 0.1  # blocking operations check for cancellation this often
+_RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position the servers retain for 5 seconds
 _REPROBE_INTERVAL = 60.0  # how often a view checks whether an old server has been upgraded
 _UNWIND_TIME = 3.0  # a process that outlives an exception by this long has handled it
+_QUIET_ROUNDS = 5  # how often a lock waiter tries each server before it logs the failure and slows down
+_HELD_MAX = 1000  # keys per request
 _REJECTIONS_MAX = 100
 _REASON_LENGTH_MAX = 200
 _CIPHER_PREFIX = "{cipher}"
@@ -1015,6 +1018,7 @@ class Lease:
     def _await_grant(self, path: str, shared: bool, end: float, cancelled: _Cancelled) -> Optional[bool]:
         """Returns whether the lock was granted by `end`, or None if the session expired first."""
         unconfirmed = False
+        rejections = 0  # consecutive
         while self.valid():
             sent = time.monotonic()
             # The request times out before the server's wait does. The next request with the same attempt resumes
@@ -1027,11 +1031,17 @@ class Lease:
                 grant = self._client._cluster.attempt(
                     request, timeout, lambda: cancelled() or not self.valid(), expect_timeout=wait >= timeout
                 )
-            except UnavailableError:
-                if time.monotonic() >= end + _RESPONSE_GRACE - 0.2:
+            except UnavailableError as e:
+                last_attempt = end + _RESPONSE_GRACE - 0.2
+                if time.monotonic() >= last_attempt:
                     raise
                 unconfirmed = True
-                _sleep(sent + random.uniform(0.05, 0.2) - time.monotonic(), cancelled)
+                rejections = rejections + 1 if time.monotonic() < sent + timeout else 0
+                rounds = rejections / len(self._client._cluster.servers)
+                if rounds == _QUIET_ROUNDS:
+                    _log.warning("no server accepts the request for %s; retrying: %s", self.name, e)
+                pause = random.uniform(0.05, 0.2) if rounds < _QUIET_ROUNDS else _RETRY_PAUSE_MAX
+                _sleep(min(sent + pause, last_attempt) - time.monotonic(), cancelled)
                 continue
             except LatchkeyError as e:
                 if e.status == 410:
@@ -1273,6 +1283,11 @@ def _parse_duration(text: str) -> float:
     return int(amount) * {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}[unit] / 1000
 
 
+def _data_lost() -> LatchkeyError:
+    """Stands in for the error of a server that is too old to detect the loss."""
+    return UnavailableError("the cluster has lost this namespace; restore a backup", 503, "data-lost")
+
+
 class _Subscription:
     """Fetches the values under a prefix for one run of a view's thread, and reports their delivery status."""
 
@@ -1283,6 +1298,7 @@ class _Subscription:
         self._id = uuid.uuid4().hex
         self._sequence = itertools.count(1)
         self._cursor = ""
+        self._omitted: List[str] = []  # keys that a reload lacked, until a server confirms their deletion
         self._leave_timeout = _RESPONSE_GRACE if reachable else 0.0  # 0 until a server may know this subscription
         self._leave_lock = threading.Lock()
         self._left = False
@@ -1302,7 +1318,11 @@ class _Subscription:
             if self._cursor:
                 self._cursor = self._legacy_zxid = ""
             self._legacy_until = time.monotonic() + _REPROBE_INTERVAL
-        return self._poll_legacy(values, wait, timeout, cancelled)
+        try:
+            return self._poll_legacy(values, wait, timeout, cancelled)
+        except LatchkeyError:
+            self._legacy_until = 0  # the 404 may have come from a proxy
+            raise
 
     def leave(self, rejected: List[Dict[str, Any]], clean: bool) -> None:
         """Sends the last report, once. Unless the exit is clean, the delivery status lists this instance as offline."""
@@ -1326,20 +1346,53 @@ class _Subscription:
     def _poll(
         self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
     ) -> Dict[str, _Value]:
-        cursor = self._cursor
+        """A reload also omits hidden and lost keys. It is repeated with their names, which the server then rejects."""
+        deleted: Set[str] = set()
         while True:
-            request = self._request({"cursor": cursor, "waitMs": int(1000 * wait), **report})
+            cursor, wait = ("", 0) if self._omitted else (self._cursor, wait)
+            fresh, more, reloaded = values, True, False
+            while more:
+                page = self._page({"cursor": cursor, "waitMs": int(1000 * wait), **report}, wait + timeout, cancelled)
+                fresh = self._apply({} if page["reset"] else fresh, page["changes"])
+                cursor, wait, more, reloaded = page["cursor"], 0, page["more"], reloaded or page["reset"]
+            deleted.update(self._omitted)
+            missing = values.keys() - fresh.keys() - deleted if reloaded else set()
+            self._omitted = [key for key in missing if not values[key].deleted][:_HELD_MAX]
+            if not self._omitted:
+                self._cursor = cursor
+                return fresh
+
+    def _page(self, fields: Dict[str, Any], timeout: float, cancelled: _Cancelled) -> Any:
+        def send(**extra: Any) -> Any:
             try:
-                page = self._client._cluster.attempt(request, wait + timeout, cancelled)
+                page = self._client._cluster.attempt(self._request({**fields, **extra}), timeout, cancelled)
             except CancelledError:  # the request may have reached the server
                 self._leave_timeout = self._leave_timeout or _CLEANUP_TIMEOUT / 4
                 raise
             self._leave_timeout = _RESPONSE_GRACE
-            values = self._apply({} if page["reset"] else values, page["changes"])
-            cursor, wait = page["cursor"], 0
-            if not page["more"]:
-                self._cursor = cursor
-                return values
+            return page
+
+        if not self._omitted:
+            return send()
+        try:
+            return send(held=self._omitted)
+        except LatchkeyError as e:
+            if e.status != 400:
+                raise
+        page = send()  # the server predates "held"
+        if not page.get("namespaceExists", True):
+            raise _data_lost()
+        for key in self._omitted if page["reset"] else []:
+            self._require_readable(key, timeout, cancelled)
+        return page
+
+    def _require_readable(self, key: str, timeout: float, cancelled: _Cancelled) -> None:
+        request = _Request("GET", f"{self._path}/value?{urlencode({'key': key})}")
+        try:
+            self._client._cluster.attempt(request, timeout, cancelled)
+        except LatchkeyError as e:
+            if e.status != 404:
+                raise
 
     def _poll_legacy(
         self, values: Dict[str, _Value], wait: float, timeout: float, cancelled: _Cancelled
@@ -1363,8 +1416,10 @@ class _Subscription:
         if self._legacy_zxid and news.get("complete"):
             values = self._apply(values, news["changes"])
         elif news["changes"] or news["restart"] or not self._legacy_zxid:
-            values = {}
             page = read("values", prefix=self._prefix)
+            if page is None and values and not news["changes"]:
+                raise _data_lost()
+            values = {}
             zxid = page["zxid"] if page else zxid
             while page:
                 values = self._apply(values, page["entries"])
@@ -1421,11 +1476,19 @@ class _ViewBase:
 
     @property
     def state(self) -> str:
-        """LOADING at first, LIVE while a server confirms the values, STALE during an outage, or CLOSED."""
+        """LOADING at first, LIVE while a server confirms the values, otherwise STALE, or CLOSED."""
         self._ensure_running()
         if self._closed or not self._loaded:
             return "CLOSED" if self._closed else "LOADING"
         return "LIVE" if time.monotonic() < self._live_until else "STALE"
+
+    @property
+    def failure(self) -> Optional[LatchkeyError]:
+        """Why the view is STALE or still LOADING, such as an outage or a denial. None while it is LIVE or CLOSED."""
+        state = self.state
+        if state == "STALE":
+            return self._error or UnavailableError("no server has confirmed the values recently")
+        return self._error if state == "LOADING" else None
 
     @overload
     def get(self, key: str) -> Optional[str]: ...
@@ -1582,6 +1645,7 @@ class _ViewBase:
                 self._process = os.getpid()
             if not self._thread and not self._closed:
                 self._error: Optional[LatchkeyError] = None
+                self._logged_causes: Set[Tuple[int, str]] = set()  # statuses and kinds since the view was last live
                 self._report_changed = False
                 self._settled = threading.Event()  # set after the initial load, a permanent error, or close
                 self._stop = stop = threading.Event()
@@ -1706,22 +1770,33 @@ class _ViewBase:
             self._settled.set()
             stop.wait(_POLL_WAIT)
             return
-        self._live_until = time.monotonic() + _POLL_WAIT + 2 * _POLL_MARGIN
-        self._error = None
-        if values is not self._received:
+        if values is self._received:
+            self._mark_live()
+        else:
             self._install(values)
             if any(value.gray for value in values.values()):
                 self._probe()
         self._loaded = True
         self._settled.set()
 
+    def _mark_live(self) -> None:
+        self._live_until = time.monotonic() + _POLL_WAIT + 2 * _POLL_MARGIN
+        self._error = None
+        if self._logged_causes:
+            self._logged_causes.clear()
+            _log.warning("%s is live%s", self.prefix, " again" if self._loaded else "")
+
     def _on_failure(self, error: LatchkeyError, failures: int, stop: threading.Event) -> None:
         transient = isinstance(error, UnavailableError)
-        if not transient or failures > len(self._client._cluster.servers):  # failover has not helped
-            if self._live_until or not transient and str(error) != str(self._error):
-                _log.warning("%s: %s", self.prefix, error)
-            self._live_until = 0
         self._error = error
+        if not transient or error.kind == "data-lost" or failures > len(self._client._cluster.servers):
+            self._live_until = 0  # failover does not help
+        cause = (error.status, error.kind)  # unlike the message, it is the same on every server
+        stale = self._loaded and time.monotonic() >= self._live_until
+        if (stale or not transient) and cause not in self._logged_causes:
+            self._logged_causes.add(cause)
+            effect = "is stale and keeps its last values" if stale else "cannot be loaded"
+            _log.warning("%s %s: %s", self.prefix, effect, error)
         if not transient:
             self._settled.set()
         if not transient or failures % len(self._client._cluster.servers) == 0:
@@ -1745,6 +1820,7 @@ class _ViewBase:
             for key in changed:
                 self._rejected.pop(key, None)
                 self._failures.pop(key, None)
+        self._mark_live()  # once the stale values are replaced, and before the listeners run
         for key, value in changed.items():
             if value and value.text is None and not value.fault:
                 _log.warning("skipping %s/%s: the value is not valid UTF-8; use get_bytes", self._namespace, key)
@@ -1818,7 +1894,8 @@ class View(_ViewBase):
     """An in-memory copy of all keys under a prefix, kept up to date. Reads do not contact a server.
 
     Keys are relative to the prefix. Releases are applied atomically; call snapshot() once to read related values.
-    During an outage the view keeps the last known values. In a forked child process it continues as a new instance.
+    The view keeps the last known values during an outage, while it is denied any of them, and if the cluster has lost
+    its data. In a forked child process it continues as a new instance.
     A value that cannot be decrypted is reported as refused, and its key keeps the previous value.
     """
 

@@ -17,6 +17,11 @@ const LONG = 120_000; // no wait that is expected to succeed should time out on 
 const SILENCE = "";
 const status = (code) => `HTTP/1.1 ${code} Error\r\nContent-Length: 0\r\n\r\n`;
 
+function jsonResponse(code, body) {
+  const text = JSON.stringify(body);
+  return `HTTP/1.1 ${code} Status\r\nContent-Length: ${text.length}\r\n\r\n${text}`;
+}
+
 async function api(method, path, body) {
   const request = { method, headers: { "Content-Type": "application/json" }, body: body && JSON.stringify(body) };
   const response = await fetch(`${API}/api/v1/${path}`, request);
@@ -84,6 +89,13 @@ scenario("withLock returns the result, and releases the lock after a failure", a
   assert.ok(first.signal.aborted);
   await assert.rejects(client.withLock(name, () => Promise.reject(new RangeError())), RangeError);
   assert.ok((await client.lock(name).acquire()).token > first.token);
+});
+
+scenario("a waiter skips a read-only server, and logs if all are", async ({ name, connect, proxy, logged }) => {
+  const readOnly = jsonResponse(503, { type: "urn:latchkey:problem:read-only", detail: "the disk is full" });
+  const url = await proxy((request) => (request.includes("/acquire") && !logged.length ? readOnly : undefined));
+  await connect([url, API]).withLock(name, () => assert.deepEqual(logged, []), { timeout: LONG });
+  await connect(url).withLock(name, () => assert.match(logged[0], /the disk is full/), { timeout: LONG });
 });
 
 scenario("unknown and misplaced options are rejected", async ({ name, client }) => {
@@ -333,6 +345,28 @@ scenario("a view is stale during an outage and recovers", async ({ name, connect
   await until(() => view.state === "STALE");
   response = undefined;
   await until(() => view.state === "LIVE" && view.get("key") === "1");
+});
+
+scenario("a reload removes a key only if a server confirms its deletion", async ({ name, connect, proxy, publish }) => {
+  const reload = jsonResponse(200, { cursor: "", reset: true, more: false, changes: [] });
+  // An earlier release rejects the field "held" with 400.
+  for (const code of [403, 400]) {
+    await publish("key", "1");
+    let hidden = false;
+    const url = await proxy((request) => {
+      if (!hidden) return undefined;
+      return request.includes('"held"') ? status(code) : request.startsWith("GET") ? status(403) : reload;
+    });
+    const view = await connect(url).view(name).ready(LONG);
+    hidden = true;
+    view.refuse("key", "ends the long poll in flight");
+    await until(() => view.failure || !view.get("key"));
+    assert.deepEqual([view.get("key"), view.state, view.failure?.status], ["1", "STALE", 403]);
+    await api("POST", `namespaces/${name}/releases`, { changes: [{ key: "key", delete: true }] });
+    hidden = false;
+    await until(() => view.state === "LIVE");
+    assert.deepEqual([view.snapshot(), view.failure], [{}, undefined]);
+  }
 });
 
 scenario("a view works with a server that predates subscriptions", async ({ name, connect, proxy, publish }) => {

@@ -40,6 +40,11 @@ def api(method, path, body=None):
         return json.loads(response.read() or "null")
 
 
+def json_response(status, body):
+    text = json.dumps(body)
+    return f"HTTP/1.1 {status} Status\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode()
+
+
 def until(condition):
     end = time.monotonic() + LONG
     while not condition():
@@ -141,6 +146,15 @@ class LockTest(Base):
                 self.client.lock(self.name, timeout=0.1).__enter__()
         self.assertFalse(lease.valid())
         self.assertGreater(self.client.lock(self.name).acquire().token, lease.token)
+
+    def test_a_waiter_skips_a_read_only_server_and_logs_if_all_are(self):
+        read_only = json_response(503, {"type": "urn:latchkey:problem:read-only", "detail": "the disk is full"})
+        proxy = self.proxy(lambda request: read_only if b"/acquire" in request else None)
+        self.connect([proxy.url, API]).lock(self.name).acquire(LONG).release()
+        with self.assertLogs("latchkey") as logs:
+            proxy.rule = lambda request: read_only if b"/acquire" in request and not logs.output else None
+            self.connect(proxy.url).lock(self.name).acquire(LONG)
+        self.assertIn("the disk is full", logs.output[0])
 
     def test_nesting_with_on_one_object_raises(self):
         lock = self.client.lock(self.name, timeout=LONG)
@@ -462,6 +476,25 @@ class ConfigTest(Base):
         until(lambda: view.state == "STALE")
         proxy.rule = lambda request: None
         until(lambda: view.state == "LIVE" and view.get("key") == "1")
+
+    def test_a_reload_removes_a_key_only_if_a_server_confirms_its_deletion(self):
+        reload = json_response(200, {"cursor": "", "reset": True, "more": False, "changes": []})
+        denied = json_response(403, {"detail": "no read permission"})
+        for response_to_held in (denied, json_response(400, {})):  # an earlier release does not support the field
+            self.publish("key", "1")
+            proxy = self.proxy(lambda request: None)
+            view = self.connect(proxy.url).view(self.name).ready(LONG)
+            proxy.rule = lambda request, response=response_to_held: (
+                response if b'"held"' in request else denied if request.startswith(b"GET") else reload
+            )
+            view.refuse("key", "ends the long poll in flight")
+            until(lambda view=view: view.state == "STALE" or not view.snapshot())
+            self.assertEqual(view.snapshot(), {"key": "1"})
+            self.assertEqual((view.state, view.failure.status), ("STALE", 403))
+            api("POST", f"namespaces/{self.name}/releases", {"changes": [{"key": "key", "delete": True}]})
+            proxy.rule = lambda request: None
+            until(lambda view=view: view.state == "LIVE")
+            self.assertEqual((view.snapshot(), view.failure), ({}, None))
 
     def test_a_view_works_with_a_server_that_predates_subscriptions(self):
         self.publish("db/a", "1")

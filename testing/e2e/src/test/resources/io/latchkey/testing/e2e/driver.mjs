@@ -6,6 +6,7 @@ import { Client, LeaseLostError, UnavailableError } from "latchkey";
 
 const client = new Client(process.argv[2], { sessionTimeout: process.argv[3] * 1000 });
 const leases = new Map();
+let view;
 
 const does = {
   async lock(name) {
@@ -47,8 +48,15 @@ const does = {
     await leases.get(name).release();
     console.log("released", name);
   },
+  token(token) {
+    client.token = token;
+  },
+  async await(state) {
+    while (view.state !== state) await pause(10);
+    console.log([state, view.failure?.status ?? "-", ...Object.values(view.snapshot())].join(" "));
+  },
   async view(name) {
-    const view = await client.view(name).ready(60_000);
+    view = await client.view(name).ready(60_000);
     view.onChange((before, now) => console.log(JSON.stringify(now)));
     console.log(JSON.stringify(view.snapshot()));
   },

@@ -47,7 +47,13 @@ for line in sys.stdin:
     elif what == "release":
         leases.pop(name).release()
         say("released", name)
+    elif what == "token":
+        client.token = name
     elif what == "view":
         view = client.view(name).ready(60)
         view.on_change(lambda before, now: say(json.dumps(now)))
         say(json.dumps(view.snapshot()))
+    elif what == "await":  # a state of the view
+        while view.state != name:
+            time.sleep(0.01)
+        say(name, view.failure.status if view.failure else "-", *view.snapshot().values())
