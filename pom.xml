@@ -57,6 +57,7 @@
     <module>testing/faults</module>
     <module>testing/schedules</module>
     <module>benchmarks</module>
+    <module>testing/rehearsal</module>
   </modules>
 
   <properties>

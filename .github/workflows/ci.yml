@@ -17,10 +17,11 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 90
-    # Debian, because Ubuntu ships Chromium only as a snap. --init reaps the processes that tests kill.
+    # Debian, because Ubuntu ships Chromium only as a snap. --init reaps the processes that tests kill. The other
+    # options allow the rehearsal to mount file systems in a private namespace.
     container:
       image: node:24-bookworm
-      options: --init
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
       - uses: actions/checkout@v5
       - name: Install the JDK and Maven

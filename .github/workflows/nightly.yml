@@ -35,10 +35,18 @@ jobs:
           - name: fault-test-5
             seeds: 20
             command: bin/latchkey-faults --servers 5 --seed "$FIRST" --seeds "$SEEDS" --recovery-timeout 300
+          - name: rehearsal
+            seeds: 20
+            # Ubuntu restricts the user namespace in which the rehearsal mounts the servers' disks.
+            command: >-
+              sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 &&
+              bin/latchkey-rehearsal --seed "$FIRST" --seeds "$SEEDS"
     env:
       SEEDS: ${{ matrix.seeds }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the rehearsal upgrades from an earlier commit
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -56,5 +64,6 @@ jobs:
           path: |
             target/test.log
             target/faults
+            target/rehearsal/seed-*
             testing/model/target/*-reports
             testing/model/target/test-output

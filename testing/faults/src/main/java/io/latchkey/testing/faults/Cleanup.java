@@ -8,20 +8,20 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /** Releases a resource when closed, or when the JVM exits first, as it does on Ctrl-C. */
-final class Cleanup implements Closeable {
+public final class Cleanup implements Closeable {
     private static volatile boolean exiting;
 
     private final Closeable resource;
     private final Thread hook = new Thread(this::onExit, "cleanup");
 
     /** @param resource must tolerate being closed twice, and from another thread */
-    Cleanup(Closeable resource) {
+    public Cleanup(Closeable resource) {
         this.resource = resource;
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     /** Returns whether the JVM is exiting, in which case the current run is aborted and has no verdict. */
-    static boolean isExiting() {
+    public static boolean isExiting() {
         return exiting;
     }
 
@@ -49,7 +49,7 @@ final class Cleanup implements Closeable {
     }
 
     /** Deletes a directory that the test created, and that contains no mounted file system. */
-    static synchronized void deleteTree(Path directory) throws IOException {
+    public static synchronized void deleteTree(Path directory) throws IOException {
         if (Files.exists(directory)) {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

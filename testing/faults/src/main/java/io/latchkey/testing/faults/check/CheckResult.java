@@ -17,21 +17,21 @@ public final class CheckResult {
     private final List<Violation> violations = new ArrayList<>();
     private boolean sufficient = true;
 
-    CheckResult(String name) {
+    public CheckResult(String name) {
         this.name = name;
     }
 
     /** Records how many observations were verified, of which there must be at least {@link #EVIDENCE_MIN}. */
-    void verified(String what, long count) {
+    public void verified(String what, long count) {
         verified(what, count, EVIDENCE_MIN);
     }
 
-    void verified(String what, long count, int required) {
+    public void verified(String what, long count, int required) {
         evidence.put(what, Math.toIntExact(count));
         sufficient &= count >= required;
     }
 
-    void violation(long time, String message) {
+    public void violation(long time, String message) {
         violations.add(new Violation(time, message));
     }
 

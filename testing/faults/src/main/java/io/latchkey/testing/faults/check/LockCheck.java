@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Checks that the leases on each lock never overlap, and that their fencing tokens increase. */
-final class LockCheck {
+public final class LockCheck {
     private LockCheck() {}
 
-    static void check(List<LockHold> holds, CheckResult exclusion, CheckResult tokens) {
+    public static void check(List<LockHold> holds, CheckResult exclusion, CheckResult tokens) {
         holds.stream().collect(Collectors.groupingBy(LockHold::lock)).forEach((lock, ofLock) -> {
             HoldHistory history = new HoldHistory(1);
             // One nanosecond is added because an interval includes its end, even if it has no length.

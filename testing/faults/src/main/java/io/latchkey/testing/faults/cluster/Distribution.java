@@ -56,7 +56,7 @@ public final class Distribution {
     }
 
     /** Starts a server that stops when its standard input closes, so that it does not outlive a killed test. */
-    Process startServer(Path config, Path log) throws IOException {
+    public Process startServer(Path config, Path log) throws IOException {
         List<String> line = new ArrayList<>(command);
         line.addAll(List.of("server", "--config", config.toString(), "--end-with", "0"));
         ProcessBuilder builder = new ProcessBuilder(line)

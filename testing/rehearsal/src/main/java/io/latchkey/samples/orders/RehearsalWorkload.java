@@ -1,0 +1,62 @@
+package io.latchkey.samples.orders;
+
+import io.latchkey.client.ConfigValue;
+import io.latchkey.client.Leadership;
+import io.latchkey.spring.CurrentLock;
+import io.latchkey.spring.Elected;
+import io.latchkey.spring.Locked;
+import io.latchkey.testing.rehearsal.application.Workload;
+import java.util.List;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Adds the {@link Workload} to the unmodified Spring Boot sample, whose component scan covers this package. */
+@Component
+class RehearsalWorkload {
+    private final CurrentLock lock;
+
+    RehearsalWorkload(CurrentLock lock) {
+        this.lock = lock;
+    }
+
+    @Bean
+    static ApplicationRunner startWorkload(
+            RehearsalWorkload proxy, ConfigValue<PoolProperties> pool, HealthIndicator latchkeyHealthIndicator) {
+        return arguments -> {
+            Workload.repeat(
+                    "orders", () -> Workload.read(() -> describe(pool.get()), state(latchkeyHealthIndicator.health())));
+            for (String name :
+                    List.of(Workload.SHARED_LOCK, arguments.getNonOptionArgs().get(0))) {
+                Workload.repeat(name, () -> proxy.work(name));
+            }
+        };
+    }
+
+    @Locked("#{#name}")
+    void work(String name) {
+        Workload.hold(name, lock.token(), lock.lease()::isValid);
+    }
+
+    @EventListener
+    void lead(Elected event) {
+        try (Leadership term = event.leadership()) {
+            Workload.hold(Workload.ELECTION, term.epoch(), term::isValid);
+        }
+    }
+
+    private static String describe(PoolProperties pool) {
+        return pool.maxSize() + "/" + pool.timeout().toSeconds() + "s";
+    }
+
+    private static String state(Health health) {
+        if (health.getDetails().containsKey("stale")) {
+            return "STALE " + health;
+        }
+        return health.getStatus().equals(Status.UP) ? "LIVE" : health.toString();
+    }
+}

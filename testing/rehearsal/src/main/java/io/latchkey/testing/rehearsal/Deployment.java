@@ -1,0 +1,193 @@
+package io.latchkey.testing.rehearsal;
+
+import io.latchkey.client.testing.Ports;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * The cluster of the production guide, on loopback, and the operator's shell. Server N has its files in {@code
+ * server-N}, and a dedicated file system in {@code server-N/disk}.
+ */
+final class Deployment implements Closeable {
+    static final List<Integer> SERVERS = List.of(1, 2, 3);
+
+    private static final long TIMEOUT_SECONDS = 120;
+
+    final Path directory;
+
+    private final Transcript transcript;
+    private final int firstPort = Ports.firstOf(9);
+    private final Map<Integer, Process> processes = new HashMap<>();
+    private Build build;
+
+    Deployment(Build build, Path directory, Transcript transcript) {
+        this.build = build;
+        this.directory = directory;
+        this.transcript = transcript;
+    }
+
+    /** Starts the cluster and signs in. It has a bootstrap password, because otherwise it would refuse to start empty. */
+    void create() throws IOException, InterruptedException {
+        run("""
+                openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj '/CN=Latchkey CA' -keyout ca.key -out ca.crt
+                openssl rand -hex 16 >admin.password
+                echo subjectAltName=DNS:localhost,IP:127.0.0.1 >server.ext""");
+        for (int id : SERVERS) {
+            run("mkdir -p server-%1$d/disk && mount -t tmpfs -o size=1500m tmpfs server-%1$d/disk".formatted(id));
+            issueCertificate(id);
+            Files.writeString(config(id), """
+                    id: %1$d
+                    data: {dir: "%2$s/server-%1$d/disk/data"}
+                    bootstrap: {adminPasswordFile: "%2$s/admin.password"}
+                    peers:
+                      cluster: production
+                      servers: "%3$s"
+                      tlsCertificate: "%2$s/server-%1$d/server.crt"
+                      tlsKey: "%2$s/server-%1$d/server.key"
+                      tlsCa: "%2$s/ca.crt"
+                    client: {port: none, tlsPort: %4$d, signInRequired: true}
+                    http:
+                      port: %5$d
+                      tlsCertificate: "%2$s/server-%1$d/server.crt"
+                      tlsKey: "%2$s/server-%1$d/server.key"
+                      auditFile: "%2$s/server-%1$d/audit.json"
+                    """.formatted(
+                    id, directory, list(peer -> peer + "=127.0.0.1:" + peerPort(peer)), clientPort(id), httpPort(id)));
+        }
+        start(SERVERS);
+        run("latchkey login --user admin --password-file admin.password");
+    }
+
+    void issueCertificate(int id) throws IOException, InterruptedException {
+        run("""
+                cd server-%d
+                openssl req -newkey rsa:2048 -nodes -subj /CN=localhost -keyout server.key -out server.csr
+                openssl x509 -req -in server.csr -extfile ../server.ext -days 365 \\
+                  -CA ../ca.crt -CAkey ../ca.key -CAcreateserial -out server.crt""".formatted(id));
+    }
+
+    Build build() {
+        return build;
+    }
+
+    /** Selects the version of the processes that start from now on. */
+    void install(Build version) {
+        build = version;
+    }
+
+    /** Starts those of the servers that are not running, and waits until all of them are ready. */
+    void start(List<Integer> ids) throws IOException, InterruptedException {
+        for (int id : ids) {
+            Process running = processes.get(id);
+            if (running == null || !running.isAlive()) {
+                transcript.note("starting server " + id);
+                processes.put(
+                        id, build.servers().startServer(config(id), config(id).resolveSibling("server.log")));
+            }
+        }
+        for (int id : ids) {
+            until("curl -fs --cacert ca.crt " + url(id) + "/readyz");
+        }
+    }
+
+    /** Stops a server with SIGTERM, or with SIGKILL. */
+    void stop(int id, boolean kill) throws IOException, InterruptedException {
+        transcript.note((kill ? "killing" : "stopping") + " server " + id);
+        Process process = processes.remove(id);
+        if (process == null || !process.isAlive()) {
+            throw new IOException("server " + id + " had already exited");
+        }
+        terminate(process, kill, "server " + id);
+    }
+
+    /** Unlike {@link Process#destroy}, this leaves the streams of the process open. */
+    static void terminate(Process process, boolean kill, String name) throws IOException, InterruptedException {
+        if (kill) {
+            process.toHandle().destroyForcibly();
+        } else {
+            process.toHandle().destroy();
+        }
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            throw new IOException(name + " did not stop within " + TIMEOUT_SECONDS + " s");
+        }
+    }
+
+    /** Runs shell commands as the signed-in administrator and returns their output. Fails if one of them does. */
+    String run(String script) throws IOException, InterruptedException {
+        transcript.note("$ " + script);
+        Path output = directory.resolve("command.log");
+        ProcessBuilder builder = process(List.of("sh", "-ec", script)).redirectOutput(output.toFile());
+        builder.environment().put("LATCHKEY_LOGIN_FILE", directory + "/logins.json");
+        builder.environment().merge("PATH", build.archive() + "/bin", (path, bin) -> bin + ":" + path);
+        Process shell = builder.start();
+        shell.getOutputStream().close();
+        boolean ended = shell.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        String text = Files.readString(output).strip();
+        transcript.note(text);
+        if (!ended || shell.exitValue() != 0) {
+            throw new IOException("'" + script + (ended ? "' failed: " : "' timed out: ") + text);
+        }
+        return text;
+    }
+
+    /** Repeats a shell command until it succeeds. */
+    void until(String command) throws IOException, InterruptedException {
+        run("until " + command + "; do sleep 0.2; done");
+    }
+
+    /** Returns a process whose environment selects this cluster, without any credential. */
+    ProcessBuilder process(List<String> command) {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
+        builder.environment().keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
+        builder.environment().put("LATCHKEY_API", list(this::url));
+        builder.environment().put("LATCHKEY_CA", directory + "/ca.crt");
+        return builder;
+    }
+
+    String url(int id) {
+        return "https://localhost:" + httpPort(id);
+    }
+
+    String connectString() {
+        return list(id -> "localhost:" + clientPort(id));
+    }
+
+    int clientPort(int id) {
+        return firstPort + id - 1;
+    }
+
+    int httpPort(int id) {
+        return clientPort(id) + 3;
+    }
+
+    private int peerPort(int id) {
+        return clientPort(id) + 6;
+    }
+
+    private Path config(int id) {
+        return directory.resolve("server-" + id).resolve("latchkey.yaml");
+    }
+
+    private static String list(IntFunction<String> entry) {
+        return SERVERS.stream().map(entry::apply).collect(Collectors.joining(","));
+    }
+
+    /** Kills every process of the run, including the applications, and discards the disks. */
+    @Override
+    public void close() throws IOException {
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        process(List.of("sh", "-c", "umount --lazy server-*/disk"))
+                .start()
+                .onExit()
+                .join();
+    }
+}

@@ -1,0 +1,127 @@
+package io.latchkey.testing.rehearsal;
+
+import io.latchkey.testing.faults.check.CheckResult;
+import io.latchkey.testing.rehearsal.Application.Type;
+import io.latchkey.testing.rehearsal.Observation.Kind;
+import io.latchkey.testing.rehearsal.application.Workload;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** All applications, and waits for what each of them must observe. A wait that times out is a violation. */
+final class Fleet {
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    final List<Application> applications;
+
+    private final Transcript transcript;
+    private final Invariants invariants;
+    private final Map<CheckResult, Integer> verified = new HashMap<>();
+
+    Fleet(Path module, Deployment deployment, Transcript transcript, Invariants invariants) {
+        this.transcript = transcript;
+        this.invariants = invariants;
+        applications = List.of(
+                new Application("spring-1", Type.SPRING, module, deployment, transcript),
+                new Application("spring-2", Type.SPRING, module, deployment, transcript),
+                new Application("java", Type.JAVA, module, deployment, transcript),
+                new Application("python", Type.PYTHON, module, deployment, transcript),
+                new Application("node", Type.NODE, module, deployment, transcript),
+                new Application("sync", Type.SYNC, module, deployment, transcript));
+        // A sequence without mishaps has nothing to report.
+        invariants.reporting.verified("observations", 0, 0);
+    }
+
+    void awaitValues(long since, String values) throws InterruptedException {
+        for (Application application : applications) {
+            expect(
+                    invariants.recovery,
+                    application,
+                    since,
+                    "use " + values + " in a live view",
+                    seen -> seen.kind() == Kind.READ
+                            && seen.subject().equals(values)
+                            && seen.detail().equals("LIVE"));
+        }
+    }
+
+    /** Waits until every application has acquired the shared lock, has been elected, and holds its dedicated lock. */
+    void awaitLocks(long since) throws InterruptedException {
+        for (Application application : withClient()) {
+            for (String name : List.of(Workload.SHARED_LOCK, Workload.ELECTION, application.dedicatedLock())) {
+                expect(
+                        invariants.recovery,
+                        application,
+                        since,
+                        "hold " + name,
+                        seen -> seen.kind() == Kind.HELD && seen.subject().equals(name));
+            }
+        }
+    }
+
+    /** Waits until every application has given up the lock that the cluster can no longer confirm. */
+    void awaitLoss(long since) throws InterruptedException {
+        for (Application application : withClient()) {
+            expect(
+                    invariants.reporting,
+                    application,
+                    since,
+                    "report the loss of its lock",
+                    seen -> seen.kind() == Kind.LOST && seen.subject().equals(application.dedicatedLock()));
+        }
+    }
+
+    /** Waits until every application has logged the cause and has a stale view. */
+    void awaitStale(long since, Pattern cause) throws InterruptedException {
+        for (Application application : applications) {
+            expect(
+                    invariants.reporting,
+                    application,
+                    since,
+                    "log '" + cause + "'",
+                    seen -> seen.kind() == Kind.LOGGED
+                            && cause.matcher(seen.detail()).find());
+        }
+        long logged = transcript.now();
+        for (Application application : withClient()) {
+            expect(
+                    invariants.reporting,
+                    application,
+                    logged,
+                    "report a stale view",
+                    seen -> seen.kind() == Kind.READ && seen.detail().startsWith("STALE"));
+        }
+    }
+
+    /** Waits until a call of every application has failed with the cause. */
+    void awaitFailure(long since, Pattern cause) throws InterruptedException {
+        for (Application application : withClient()) {
+            expect(
+                    invariants.reporting,
+                    application,
+                    since,
+                    "fail with '" + cause + "'",
+                    seen -> seen.kind() == Kind.FAILED
+                            && cause.matcher(seen.detail()).find());
+        }
+    }
+
+    private List<Application> withClient() {
+        return applications.stream().filter(one -> one.type != Type.SYNC).toList();
+    }
+
+    private void expect(
+            CheckResult result, Application application, long since, String what, Predicate<Observation> condition)
+            throws InterruptedException {
+        if (transcript.await(
+                since, TIMEOUT, seen -> seen.application().equals(application.name) && condition.test(seen))) {
+            result.verified("observations", verified.merge(result, 1, Integer::sum), 0);
+        } else {
+            result.violation(since, application.name + " did not " + what + " within " + TIMEOUT.toSeconds() + " s");
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.latchkey.testing.rehearsal;
+
+import io.latchkey.testing.faults.check.Analysis;
+import io.latchkey.testing.faults.check.CheckResult;
+import io.latchkey.testing.faults.check.LockCheck;
+import io.latchkey.testing.faults.history.History;
+import io.latchkey.testing.faults.history.LockHold;
+import io.latchkey.testing.rehearsal.Observation.Kind;
+import io.latchkey.testing.rehearsal.Operation.Impact;
+import io.latchkey.testing.rehearsal.application.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Compares what the applications observed with what the operator did. */
+final class Invariants {
+    private record Publication(long time, String values) {}
+
+    private record Step(Operation operation, long start, long end, Set<String> deployed) {}
+
+    /** The two invariants that {@link Fleet} checks during the run, because the operator waits for them. */
+    final CheckResult reporting = new CheckResult("stale is reported");
+
+    final CheckResult recovery = new CheckResult("recovery");
+
+    private final List<Publication> publications = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
+    private final Duration interruptionMax;
+
+    Invariants(Duration interruptionMax) {
+        this.interruptionMax = interruptionMax;
+    }
+
+    /** Allows applications to use the values from the given time, until they have used later ones. */
+    void published(long time, String values) {
+        publications.add(new Publication(time, values));
+    }
+
+    /** @param deployed the applications that the operation restarted */
+    void performed(Operation operation, long start, long end, Set<String> deployed) {
+        steps.add(new Step(operation, start, end, deployed));
+    }
+
+    Analysis check(List<Observation> observations, List<String> problems) {
+        CheckResult exclusion = new CheckResult("mutual exclusion");
+        CheckResult tokens = new CheckResult("fencing tokens");
+        LockCheck.check(holds(observations), exclusion, tokens);
+        return new Analysis(
+                List.of(values(observations), exclusion, tokens, availability(observations), reporting, recovery),
+                problems);
+    }
+
+    private CheckResult values(List<Observation> observations) {
+        CheckResult result = new CheckResult("published values");
+        List<Observation> reads =
+                observations.stream().filter(seen -> seen.kind() == Kind.READ).toList();
+        Map<String, Integer> positions = new HashMap<>();
+        for (Observation read : reads) {
+            int position = positions.getOrDefault(read.application(), 0);
+            while (position < publications.size()
+                    && !publications.get(position).values().equals(read.subject())) {
+                position++;
+            }
+            if (position < publications.size() && publications.get(position).time() <= read.end()) {
+                positions.put(read.application(), position);
+            } else {
+                result.violation(
+                        read.end(), read.application() + " used " + read.subject() + ", which was not published to it");
+            }
+        }
+        result.verified("reads", reads.size());
+        return result;
+    }
+
+    private static List<LockHold> holds(List<Observation> observations) {
+        Map<List<Object>, LockHold> holds = new HashMap<>();
+        for (Observation seen : observations) {
+            List<Object> id = List.of(seen.application(), seen.subject(), seen.start());
+            if (seen.kind() == Kind.HELD) {
+                long token = Long.parseLong(seen.detail());
+                holds.put(id, new LockHold(seen.application(), seen.subject(), token, seen.start(), seen.end(), false));
+            } else if (seen.kind() == Kind.LOST) {
+                holds.computeIfPresent(
+                        id,
+                        (key, held) ->
+                                new LockHold(held.client(), held.lock(), held.token(), held.start(), held.end(), true));
+            }
+        }
+        return List.copyOf(holds.values());
+    }
+
+    private CheckResult availability(List<Observation> observations) {
+        CheckResult result = new CheckResult("availability");
+        List<Step> checked = steps.stream()
+                .filter(step -> step.operation().impact != Impact.OUTAGE)
+                .toList();
+        long longest = 0;
+        for (Step step : checked) {
+            Map<List<String>, Long> lastTurns = new HashMap<>();
+            for (Observation seen : observations) {
+                if (seen.end() < step.start() || seen.end() >= step.end()) {
+                    continue;
+                }
+                if (seen.kind() == Kind.LOST
+                        || (seen.kind() == Kind.FAILED && step.operation().impact == Impact.NONE)) {
+                    result.violation(seen.end(), "during " + step.operation() + ": " + seen);
+                } else if (isTurn(seen) && !step.deployed().contains(seen.application())) {
+                    Long previous = lastTurns.put(List.of(seen.application(), seen.subject()), seen.end());
+                    long wait = seen.end() - (previous == null ? step.start() : previous);
+                    longest = Math.max(longest, wait);
+                    if (wait > interruptionMax.toNanos()) {
+                        result.violation(
+                                seen.end(),
+                                "during " + step.operation() + ": " + seen.application() + " waited "
+                                        + History.format(wait) + " for " + seen.subject());
+                    }
+                }
+            }
+        }
+        result.verified("operations", checked.size(), 0);
+        result.verified("ms longest wait", TimeUnit.NANOSECONDS.toMillis(longest), 0);
+        return result;
+    }
+
+    private static boolean isTurn(Observation seen) {
+        return seen.kind() == Kind.HELD
+                && Set.of(Workload.SHARED_LOCK, Workload.ELECTION).contains(seen.subject());
+    }
+}

@@ -1,0 +1,55 @@
+package io.latchkey.testing.rehearsal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+
+/** A routine operation, or a mishap with its repair. {@link Operator} performs it. */
+enum Operation {
+    UPGRADE(Impact.NONE),
+    PUBLISH(Impact.NONE),
+    ROLL_BACK(Impact.NONE),
+    DELETE_KEY(Impact.NONE),
+    DEPLOY(Impact.NONE),
+    RESTART_SERVERS(Impact.NONE),
+    REPLACE_SERVER(Impact.NONE),
+    RENEW_CERTIFICATES(Impact.NONE),
+    BACK_UP(Impact.NONE),
+    REMOVE_READ_RULE(Impact.NONE),
+    NARROW_READ_RULE(Impact.NONE),
+    REMOVE_LOCK_RULE(Impact.OUTAGE),
+    FILL_DISK(Impact.INTERRUPTION),
+    KILL_SERVER(Impact.INTERRUPTION),
+    STOP_MAJORITY(Impact.OUTAGE),
+    START_EMPTY(Impact.OUTAGE);
+
+    /** What an operation may do to locks and elections. */
+    enum Impact {
+        /** No call fails, and no lock is lost. */
+        NONE,
+        /** Calls may fail briefly, but no lock is lost. */
+        INTERRUPTION,
+        /** Calls may fail and locks may be lost until the repair. */
+        OUTAGE
+    }
+
+    final Impact impact;
+
+    Operation(Impact impact) {
+        this.impact = impact;
+    }
+
+    /** Returns every operation in a random order. The upgrade is first, because the release violates the invariants. */
+    static List<Operation> plan(Random random) {
+        List<Operation> plan = new ArrayList<>(List.of(values()));
+        Collections.shuffle(plan.subList(1, plan.size()), random);
+        return plan;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

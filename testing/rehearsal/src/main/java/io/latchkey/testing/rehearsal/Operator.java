@@ -1,0 +1,262 @@
+package io.latchkey.testing.rehearsal;
+
+import static io.latchkey.testing.rehearsal.Deployment.SERVERS;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Performs each {@link Operation} with the commands of the guides. */
+final class Operator {
+    private static final String READ_RULE = "'read orders/'";
+    private static final String LOCK_RULES = "'lock orders/' 'lock election:dispatcher'";
+    private static final Pattern DENIED = Pattern.compile("(?i)permission|denied|not allowed|no rule");
+    private static final Pattern UNAVAILABLE = Pattern.compile("(?i)stale|suspended|no server|unreachable");
+
+    /** Longer than a default session or lease, so that one that is not renewed expires during the mishap. */
+    private static final Duration MISHAP_TIME = Duration.ofSeconds(12);
+
+    private final Deployment cluster;
+    private final Fleet fleet;
+    private final Invariants invariants;
+    private final Transcript transcript;
+    private final Build latest;
+    private final Random random;
+    private final Set<String> deployed = new HashSet<>();
+
+    /** The first version of {@code pool.max-size} is 101, and every later one is new. The default is 10. */
+    private int lastSize = 100;
+
+    Operator(
+            Deployment cluster,
+            Fleet fleet,
+            Invariants invariants,
+            Transcript transcript,
+            Build latest,
+            Random random) {
+        this.cluster = cluster;
+        this.fleet = fleet;
+        this.invariants = invariants;
+        this.transcript = transcript;
+        this.latest = latest;
+        this.random = random;
+    }
+
+    void setUp() throws IOException, InterruptedException {
+        cluster.create();
+        setRules(READ_RULE, LOCK_RULES);
+        cluster.run("latchkey put orders/pool.timeout 30s && mkdir backups");
+        cluster.run(
+                "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >metrics.token");
+        put();
+        for (Application application : fleet.applications) {
+            cluster.run("latchkey tokens create %s --role orders --expires 90d >%s"
+                    .formatted(application.name, application.tokenFile()));
+            application.deploy();
+        }
+        verify();
+    }
+
+    /** Performs the operation, and waits until every application works again. */
+    void perform(Operation operation) throws IOException, InterruptedException {
+        long start = transcript.now();
+        List<Integer> servers = new ArrayList<>(SERVERS);
+        Collections.shuffle(servers, random);
+        deployed.clear();
+        try {
+            switch (operation) {
+                case UPGRADE -> upgrade(servers);
+                case PUBLISH -> change(++lastSize, "latchkey put orders/pool.max-size " + lastSize + " --wait 30s");
+                case ROLL_BACK -> change(101, "latchkey rollback orders/pool.max-size 1");
+                case DELETE_KEY -> change(10, "latchkey rm orders/pool.max-size");
+                case DEPLOY -> deploy(fleet.applications.get(random.nextInt(fleet.applications.size())));
+                case RESTART_SERVERS -> restart(servers);
+                case REPLACE_SERVER -> {
+                    startEmpty(List.of(target(servers)));
+                    cluster.until("latchkey status");
+                }
+                case RENEW_CERTIFICATES -> renewCertificates();
+                case BACK_UP -> cluster.run("latchkey backup backups --keep 14");
+                case REMOVE_READ_RULE -> replaceReadRule("");
+                case NARROW_READ_RULE -> replaceReadRule("'read orders/pool.timeout'");
+                case REMOVE_LOCK_RULE -> removeLockRules();
+                case FILL_DISK -> fillDisk(target(servers));
+                case KILL_SERVER -> kill(target(servers));
+                case STOP_MAJORITY -> stopMajority(servers.subList(0, 2));
+                case START_EMPTY -> loseDataAndRestore();
+            }
+            verify();
+        } finally {
+            invariants.performed(operation, start, transcript.now(), Set.copyOf(deployed));
+        }
+    }
+
+    /** Returns the server that suffers a fault. It is the leader in two of three cases. */
+    private int target(List<Integer> servers) throws IOException, InterruptedException {
+        return random.nextBoolean()
+                ? Integer.parseInt(cluster.run("latchkey status | awk '$2 == \"leader\" { print $1 }'"))
+                : servers.get(0);
+    }
+
+    private void upgrade(List<Integer> servers) throws IOException, InterruptedException {
+        cluster.run("latchkey backup backups --keep 14 && latchkey leader transfer --to " + servers.get(2));
+        cluster.install(latest);
+        for (int id : servers) {
+            restart(List.of(id));
+            verify();
+        }
+        for (Application application : fleet.applications) {
+            deploy(application);
+            fleet.awaitLocks(transcript.now());
+        }
+    }
+
+    private void deploy(Application application) throws IOException, InterruptedException {
+        deployed.add(application.name);
+        application.deploy();
+    }
+
+    private void restart(List<Integer> servers) throws IOException, InterruptedException {
+        for (int id : servers) {
+            cluster.stop(id, false);
+            cluster.start(List.of(id));
+            cluster.until("latchkey status");
+        }
+    }
+
+    private void startEmpty(List<Integer> servers) throws IOException, InterruptedException {
+        for (int id : servers) {
+            cluster.stop(id, false);
+            cluster.run("rm -r server-" + id + "/disk/data");
+        }
+        cluster.start(servers);
+    }
+
+    private void renewCertificates() throws IOException, InterruptedException {
+        for (int id : SERVERS) {
+            cluster.issueCertificate(id);
+        }
+        for (int id : SERVERS) {
+            for (int port : List.of(cluster.clientPort(id), cluster.httpPort(id))) {
+                cluster.until(
+                        "openssl s_client -connect localhost:%d 2>&1 | grep -qF \"$(sed -n 2p server-%d/server.crt)\""
+                                .formatted(port, id));
+            }
+        }
+    }
+
+    private void replaceReadRule(String replacement) throws IOException, InterruptedException {
+        long start = transcript.now();
+        setRules(replacement, LOCK_RULES);
+        fleet.awaitStale(start, DENIED);
+        // This value is published to the applications only by the repair.
+        cluster.run("latchkey put orders/pool.max-size " + ++lastSize);
+        fleet.awaitLocks(transcript.now());
+        long repaired = allow(lastSize);
+        setRules(READ_RULE, LOCK_RULES);
+        fleet.awaitValues(repaired, values(lastSize));
+    }
+
+    private void removeLockRules() throws IOException, InterruptedException {
+        long start = transcript.now();
+        setRules(READ_RULE, "");
+        fleet.awaitFailure(start, DENIED);
+        fleet.awaitValues(put(), values(lastSize));
+        setRules(READ_RULE, LOCK_RULES);
+    }
+
+    /** Fills the disk beyond the server's threshold, and then completely, which may stop the server. */
+    private void fillDisk(int id) throws IOException, InterruptedException {
+        cluster.run("cd server-" + id + "/disk && fallocate -l $(($(stat -fc '%a * %S' .) - 100000000)) filler");
+        String writable = "curl -s --cacert ca.crt --oauth2-bearer \"$(cat metrics.token)\" " + cluster.url(id)
+                + "/metrics | grep -q '^latchkey_read_only 0'";
+        cluster.until("! " + writable);
+        verifyDuringMishap();
+        cluster.run("! cat /dev/zero >>server-" + id + "/disk/filler");
+        verify();
+        cluster.run("rm server-" + id + "/disk/filler");
+        cluster.start(List.of(id));
+        cluster.until(writable);
+    }
+
+    private void kill(int id) throws IOException, InterruptedException {
+        cluster.stop(id, true);
+        verifyDuringMishap();
+        cluster.start(List.of(id));
+    }
+
+    private void stopMajority(List<Integer> servers) throws IOException, InterruptedException {
+        long start = transcript.now();
+        for (int id : servers) {
+            cluster.stop(id, random.nextBoolean());
+        }
+        fleet.awaitLoss(start);
+        fleet.awaitStale(start, UNAVAILABLE);
+        cluster.start(SERVERS);
+    }
+
+    private void loseDataAndRestore() throws IOException, InterruptedException {
+        int backedUp = lastSize;
+        String file = "size-" + backedUp + ".backup";
+        cluster.run("latchkey backup " + file);
+        verify();
+        long start = transcript.now();
+        startEmpty(SERVERS);
+        fleet.awaitLoss(start);
+        fleet.awaitStale(start, UNAVAILABLE);
+        for (int id : SERVERS) {
+            cluster.stop(id, false);
+        }
+        for (int id : SERVERS) {
+            cluster.run("latchkey restore %s --replace --config server-%d/latchkey.yaml".formatted(file, id));
+        }
+        long restored = allow(backedUp);
+        cluster.start(SERVERS);
+        fleet.awaitValues(restored, values(backedUp));
+    }
+
+    private void verifyDuringMishap() throws IOException, InterruptedException {
+        long start = transcript.now();
+        verify();
+        fleet.awaitLocks(start + MISHAP_TIME.toNanos());
+    }
+
+    /** Checks that every application gets its locks and receives a new value. */
+    private void verify() throws IOException, InterruptedException {
+        fleet.awaitLocks(transcript.now());
+        fleet.awaitValues(put(), values(lastSize));
+    }
+
+    private void setRules(String read, String lock) throws IOException, InterruptedException {
+        cluster.run("latchkey roles set orders " + read + " " + lock);
+    }
+
+    /** Publishes a new value, and returns the time from which applications may use it. */
+    private long put() throws IOException, InterruptedException {
+        long start = allow(++lastSize);
+        cluster.run("latchkey put orders/pool.max-size " + lastSize);
+        return start;
+    }
+
+    private void change(int size, String command) throws IOException, InterruptedException {
+        long start = allow(size);
+        cluster.run(command);
+        fleet.awaitValues(start, values(size));
+    }
+
+    private long allow(int size) {
+        long now = transcript.now();
+        invariants.published(now, values(size));
+        return now;
+    }
+
+    private static String values(int size) {
+        return size + "/30s";
+    }
+}

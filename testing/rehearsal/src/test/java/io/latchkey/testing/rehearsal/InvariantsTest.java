@@ -1,0 +1,51 @@
+package io.latchkey.testing.rehearsal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.testing.faults.check.CheckResult;
+import io.latchkey.testing.faults.check.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InvariantsTest {
+    private final Invariants invariants = new Invariants(Duration.ofNanos(50));
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            values in order         | PUBLISH       | READ 30 30 old LIVE; READ 31 31 new LIVE       |
+            a default               | START_EMPTY   | READ 30 30 default STALE                       | published values
+            a superseded value      | PUBLISH       | READ 30 30 new LIVE; READ 31 31 old LIVE       | published values
+            a withheld value        | PUBLISH       | READ 10 10 new LIVE                            | published values
+            two leaders             | STOP_MAJORITY | HELD 1 9 dispatcher 1; HELD 5 6 dispatcher 2   | mutual exclusion
+            a lower fencing token   | START_EMPTY   | HELD 1 2 dispatcher 2; HELD 5 6 dispatcher 1   | fencing tokens
+            a failed routine call   | UPGRADE       | FAILED 1 2 dispatcher error                    | availability
+            a briefly failed call   | FILL_DISK     | FAILED 1 2 dispatcher error                    |
+            a loss with a quorum    | FILL_DISK     | LOST 1 2 dispatcher 1                          | availability
+            a loss without a quorum | STOP_MAJORITY | LOST 1 2 dispatcher 1                          |
+            a long interruption     | KILL_SERVER   | HELD 1 2 dispatcher 1; HELD 60 61 dispatcher 2 | availability
+            """)
+    void reports_exactly_the_violated_invariant(String name, Operation operation, String lines, String violated) {
+        invariants.published(0, "old");
+        invariants.published(20, "new");
+        invariants.performed(operation, 0, 100, Set.of());
+        List<Observation> observations = Stream.of(lines.split("; "))
+                .map(line -> Observation.parse("java", "@ " + line, 0))
+                .toList();
+
+        assertThat(invariants.check(observations, List.of()).results())
+                .as(name)
+                .filteredOn(result -> result.verdict() == Verdict.INVALID)
+                .extracting(CheckResult::name)
+                .isEqualTo(Stream.ofNullable(violated).toList());
+    }
+
+    @Test
+    void a_run_without_observations_is_not_valid() {
+        assertThat(invariants.check(List.of(), List.of()).verdict()).isEqualTo(Verdict.UNKNOWN);
+    }
+}
