@@ -11,6 +11,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,9 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     /** The bytes that the socket has accepted from all {@link ResponseQueue}s of this connection. */
     long sentBytes;
 
+    /** The large HTTP/2 responses that wait until the connection is no longer congested, in FIFO order. */
+    final Set<ResponseQueue> yielding = new LinkedHashSet<>();
+
     private long undecodedBytes;
 
     ConnectionSlot(ConnectionGate gate, Channel channel, MemoryLedger ledger, boolean grpc) {
@@ -80,6 +85,23 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
         } else {
             account.rejected();
             close();
+        }
+    }
+
+    /** The codec sends the small responses first. */
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        context.fireChannelWritabilityChanged();
+        if (channel.isWritable() && !yielding.isEmpty()) {
+            context.executor().execute(this::resumeYielding);
+        }
+    }
+
+    private void resumeYielding() {
+        while (channel.isWritable() && !yielding.isEmpty()) {
+            ResponseQueue next = yielding.iterator().next();
+            yielding.remove(next);
+            next.pump();
         }
     }
 

@@ -310,7 +310,7 @@ public final class RequestLimiter {
         }
 
         ResponseQueue responseQueue(HttpServerResponse response) {
-            ResponseQueue queue = new ResponseQueue(output, response, slot);
+            ResponseQueue queue = new ResponseQueue(output, response, slot, request.version() == HttpVersion.HTTP_2);
             onClose.add(queue::discard);
             return queue;
         }

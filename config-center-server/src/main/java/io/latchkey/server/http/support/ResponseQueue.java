@@ -41,13 +41,17 @@ public final class ResponseQueue {
     private long ownBytes;
     private int stalledMs;
     private long connectionSentBytes;
+    private boolean mayYield;
     private boolean pumping;
     private boolean full;
     private boolean ending;
     private boolean discarded;
     private Runnable onDrain = () -> {};
 
-    ResponseQueue(PendingOutput output, HttpServerResponse response, @Nullable ConnectionSlot slot) {
+    /** @param multiplexed whether other responses share the connection */
+    ResponseQueue(
+            PendingOutput output, HttpServerResponse response, @Nullable ConnectionSlot slot, boolean multiplexed) {
+        this.mayYield = multiplexed;
         this.output = output;
         this.response = response;
         this.slot = slot;
@@ -85,6 +89,7 @@ public final class ResponseQueue {
             return false;
         }
         Entry entry = new Entry(shared == null ? bytes : shared.bytes, shared);
+        mayYield &= !urgent;
         unwritten.add(entry);
         count(entry, 1);
         return true;
@@ -98,6 +103,7 @@ public final class ResponseQueue {
 
     /** Ends a stream with a last frame, or aborts it if its client is not reading. */
     public void endNow(Buffer lastFrame) {
+        mayYield = false;
         write(lastFrame);
         end();
         if (!discarded && !response.ended()) {
@@ -119,7 +125,7 @@ public final class ResponseQueue {
         }
     }
 
-    private void pump() {
+    void pump() {
         if (pumping) {
             return; // A write has completed synchronously.
         }
@@ -141,7 +147,7 @@ public final class ResponseQueue {
     /** While the send buffers are full, the window shrinks to what the fixed cost of a connection covers. */
     private boolean writeSlice() {
         int window = output.ledger.sendBuffers.isFull() ? BufferCharge.SMALL_BYTES : WINDOW_BYTES;
-        if (inFlightBytes > window / 2) {
+        if (inFlightBytes > window / 2 || tryYield()) {
             return false;
         }
         Entry entry = unwritten.element();
@@ -156,6 +162,18 @@ public final class ResponseQueue {
         inFlightBytes += bytes;
         windowCharge.resize(inFlightBytes);
         response.write(entry.bytes().slice(from, to)).onComplete(done -> sent(bytes, last, done.succeeded()));
+        return true;
+    }
+
+    /** Waits outside the codec, where a lease renewal would be queued behind the bodies of all earlier streams. */
+    private boolean tryYield() {
+        if (!mayYield || slot == null || !slot.isCongested()) {
+            return false;
+        }
+        slot.yielding.add(this);
+        if (!response.headWritten()) {
+            response.writeHead(); // From here on, a failure aborts the response instead of replacing it.
+        }
         return true;
     }
 
@@ -207,6 +225,9 @@ public final class ResponseQueue {
     void discard() {
         if (!discarded) {
             discarded = true;
+            if (slot != null) {
+                slot.yielding.remove(this);
+            }
             unwritten.forEach(entry -> count(entry, -1));
             written.forEach(entry -> count(entry, -1));
             unwritten.clear();
