@@ -131,24 +131,6 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
         assertThat(keepAlive(user, lease)).isEqualTo(410);
     }
 
-    @Test
-    @Tag("access-19")
-    void revoked_lease_releases_its_locks_early_once_a_local_holder_is_notified() throws Exception {
-        String user = createUserWithRules("reading", "lock shop/");
-        long start = System.nanoTime();
-        String lease = lease(user, LONG_MS);
-        assertThat(acquire(user, lease, "shop/read")).isEqualTo(200);
-
-        try (Socket waiting = waitFor("shop/awaited", user, lease)) {
-            setDisabled("reading", true);
-            assertThat(readResponse(waiting)).contains(" 410 ", "lease-gone");
-        }
-
-        Waiting.until("the lock is released", () -> queueSize("shop/read") == 0);
-        assertThat(queueSize("shop/awaited")).isEqualTo(1);
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(LONG_MS));
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void deleting_a_revoked_lease_releases_its_locks_immediately(boolean withCredential) {
@@ -175,7 +157,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("access-19")
-    void revoked_lease_keeps_its_locks_for_the_ttl_if_the_holder_is_not_notified(boolean disconnects) throws Exception {
+    void revoked_lease_keeps_its_locks_for_the_ttl_even_if_a_proxy_reads_the_loss(boolean disconnects) throws Exception {
         String name = "silent-" + disconnects;
         String user = createUserWithRules(name, "lock shop/");
         String lease = lease(user, SHORT_MS);
@@ -186,7 +168,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
             assertThat(keepAlive(user, lease)).isEqualTo(200);
             setDisabled(name, true);
             if (disconnects) {
-                assertThat(waiting.getInputStream().read()).isEqualTo('H');
+                assertThat(readResponse(waiting)).contains(" 410 ", "lease-gone");
                 waiting.close();
             }
 

@@ -17,8 +17,6 @@ import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The sessions that back leases. They are not tied to a server: each server verifies the password against its own
@@ -32,8 +30,6 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
      * session over.
      */
     private static final int MOVES_MAX = 3;
-
-    private static final Logger log = LoggerFactory.getLogger(LeaseSessions.class);
 
     /**
      * Finds a lease's session, usually immediately. Fails with {@link ProblemException#leaseGone} if it has ended or
@@ -86,13 +82,6 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
 
     boolean isRevoked(Session session, DataTree tree) {
         return SessionBinding.isRevoked(tree, loop.policy(tree), session.id());
-    }
-
-    /** Expires a revoked lease whose holder has received the loss. */
-    void expire(Session session) {
-        loop.view()
-                .submit(Submission.ofServer(new Request.ExpireSession(session.id())))
-                .onFailure(e -> log.debug("a revoked lease stays until its TTL elapses: {}", e.toString()));
     }
 
     /** Reports a session heartbeat to the leader. */

@@ -125,18 +125,11 @@ public final class PendingLockRequest {
 
     /**
      * Ends the wait. If the lease is revoked with the request's credential, the response reports the loss of all its
-     * locks, which can be released as soon as a local client has read it.
+     * locks. They stay held until the lease expires or is deleted, because the response may never reach the holder.
      */
     private void onRevoked(Session session, ProblemException problem) {
         revoked = true;
         if (sessions.isBoundToCaller(session) && !request.context().response().headWritten()) {
-            ResponseReceipt.await(
-                            vertx, request.context().request(), loop.config().proxies())
-                    .onSuccess(received -> {
-                        if (received) {
-                            sessions.expire(session);
-                        }
-                    });
             respond(Future.failedFuture(ProblemException.leaseGone()));
         } else {
             respond(Future.failedFuture(problem));
