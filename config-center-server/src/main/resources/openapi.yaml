@@ -241,6 +241,11 @@ paths:
                   additionalProperties: {type: string}
                 prefix: {type: string, description: Subscribe only to this key and the keys under it}
                 cursor: {type: string, description: "The `cursor` of the previous response, which acknowledges that response. Omit it to receive all values"}
+                held:
+                  type: array
+                  maxItems: 1000
+                  description: "Keys that the instance has values for. A `reset` or a `closed` request fails with 403 if the caller may not read one of them, and with 503 `data-lost` if one is missing but was not deleted"
+                  items: {type: string}
                 waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "Maximum wait for a change, in milliseconds"}
                 pending: {type: boolean, default: false, description: The instance is still applying the values and does not acknowledge them yet}
                 rejected:

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.zab.tree.DataTree;
@@ -34,7 +35,7 @@ public interface ChangeSubscriber {
     /**
      * Sends a full snapshot, because the client has missed too much or is subscribing without a zxid; see also
      * {@link ChangeSubscription#isReplaced}. The reader then calls {@link ChangeSubscription#onSnapshotSent},
-     * immediately or later.
+     * immediately or later, or {@link ChangeSubscription#withhold}.
      */
     void sendSnapshot(DataTree tree);
 
@@ -51,11 +52,16 @@ public interface ChangeSubscriber {
         // Most readers wait for the next change.
     }
 
-    /** Signals that the server is not serving. */
+    /** Signals that the server is not serving, or withholds the values. */
     void onNotServing();
 
     /** Called when users or roles have changed. A revoked credential ends the subscriber's request or connection instead. */
     void checkPermissions(DataTree tree, AccessPolicy policy);
+
+    /** Returns whether a key's new ACL requires a full snapshot. ACLs apply only on the client port. */
+    default boolean onAclChanged(ConfigKey key, DataTree before, DataTree after) {
+        return false;
+    }
 
     /** Flushes output that was written outside a turn of the event loop's view. */
     default void flush() {

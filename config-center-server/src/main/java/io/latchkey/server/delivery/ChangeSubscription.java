@@ -33,6 +33,13 @@ public final class ChangeSubscription {
     private boolean live;
     private boolean sendingSnapshot;
     private boolean replaced;
+    /** Whether the client has seen transactions that the cluster does not have. */
+    private boolean ahead;
+    /** Whether the next catch-up must send a full snapshot. */
+    private boolean snapshotDue;
+    /** Whether that snapshot waits for a change of the namespace or the permissions. */
+    private boolean withheld;
+
     private @Nullable Replay replay;
 
     /** @param sentZxid the zxid after which the client resumes, or -1 */
@@ -49,6 +56,9 @@ public final class ChangeSubscription {
 
     /** Handles a transaction that changed the namespace. */
     void live(ChangeSet changes) {
+        if (withheld) {
+            resyncLater();
+        }
         if (!live && replay == null) {
             return;
         }
@@ -87,6 +97,7 @@ public final class ChangeSubscription {
 
     /** Marks the feed as lagging, so that it must catch up before sending more. */
     void fallBehind() {
+        withheld = false;
         live = false;
         replay = null;
     }
@@ -101,7 +112,23 @@ public final class ChangeSubscription {
     /** Sends a full snapshot, because the set of keys that the client may see has changed. */
     public void resync() {
         fallBehind();
-        sendSnapshot();
+        sendingSnapshot = false; // The new snapshot replaces one in progress.
+        snapshotDue = true;
+        catchUp();
+    }
+
+    /** Like {@link #resync}, but waits until the transaction that is being dispatched is visible. */
+    void resyncLater() {
+        fallBehind();
+        snapshotDue = true;
+        hub.resyncLater(this);
+    }
+
+    /** Declines to send the requested snapshot. It is requested again when the namespace changes. */
+    public void withhold() {
+        sendingSnapshot = false;
+        snapshotDue = true;
+        withheld = true;
     }
 
     /**
@@ -109,7 +136,7 @@ public final class ChangeSubscription {
      * not serving may skip transactions, so the hub calls this again when serving resumes.
      */
     void catchUp() {
-        if (sendingSnapshot || !hub.source.isServing()) {
+        if (sendingSnapshot || withheld || !hub.source.isServing()) {
             return;
         }
         if (sentZxid > hub.source.tree().zxid()) {
@@ -124,6 +151,7 @@ public final class ChangeSubscription {
     void catchUpAfterSync() {
         if (sentZxid > hub.source.tree().zxid()) {
             replaced = true;
+            ahead = sentZxid != Long.MAX_VALUE; // That value stands for a malformed position.
             sendSnapshot();
         } else {
             replay();
@@ -134,7 +162,7 @@ public final class ChangeSubscription {
     private void replay() {
         live = false;
         replaced |= RestoreMarker.invalidatesCache(hub.source.tree(), sentZxid);
-        if (sentZxid < 0 || replaced || reader.needsSnapshot(sentZxid, hub.source.tree())) {
+        if (sentZxid < 0 || replaced || snapshotDue || reader.needsSnapshot(sentZxid, hub.source.tree())) {
             sendSnapshot();
         } else if (replay == null) {
             Replay begun = new Replay(hub.source.tree());
@@ -159,11 +187,23 @@ public final class ChangeSubscription {
         return replaced;
     }
 
+    /** Returns the zxid up to which the client has all changes, or a negative number if it has nothing. */
+    public long position() {
+        return sentZxid;
+    }
+
+    /** Returns whether the cluster has lost the namespace. For clients whose {@link HeldKeys} are not known. */
+    public boolean isLost(DataTree tree) {
+        return ahead && HeldKeys.isUnknown(tree, namespace);
+    }
+
     private void sendSnapshot() {
         if (sendingSnapshot) {
             return;
         }
         sendingSnapshot = true;
+        snapshotDue = false;
+        withheld = false;
         live = false;
         DataTree tree = hub.source.tree();
         hub.beforeExpose(tree.zxid());
@@ -174,8 +214,9 @@ public final class ChangeSubscription {
     public void onSnapshotSent(long zxid) {
         sendingSnapshot = false;
         replaced = false;
+        ahead = false;
         sentZxid(zxid);
-        if (zxid == hub.source.tree().zxid()) {
+        if (!snapshotDue && zxid == hub.source.tree().zxid()) {
             live = true;
         } else {
             catchUp();
@@ -187,7 +228,7 @@ public final class ChangeSubscription {
         if (sendingSnapshot || reader.isFull()) {
             return;
         }
-        if (!serving) {
+        if (!serving || withheld) {
             reader.onNotServing();
         } else if (live) {
             long now = Math.max(sentZxid, hub.source.tree().zxid());

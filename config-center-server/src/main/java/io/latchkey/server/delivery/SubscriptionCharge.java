@@ -19,6 +19,11 @@ public final class SubscriptionCharge {
     private final long clientBytes;
 
     public SubscriptionCharge(MemoryAccount account, ConfigSubscriber subscriber) {
+        this(account, subscriber, List.of());
+    }
+
+    /** @param heldKeys the key names that the subscription retains */
+    public SubscriptionCharge(MemoryAccount account, ConfigSubscriber subscriber, List<String> heldKeys) {
         this.account = account;
         this.reservation = account.reserve(0);
         long bytes = bytes(subscriber.namespace())
@@ -28,7 +33,7 @@ public final class SubscriptionCharge {
         for (Map.Entry<String, String> label : subscriber.labels().entrySet()) {
             bytes += bytes(label.getKey()) + bytes(label.getValue());
         }
-        this.clientBytes = bytes;
+        this.clientBytes = bytes + heldKeys.stream().mapToLong(SubscriptionCharge::bytes).sum();
     }
 
     private static long bytes(String text) {

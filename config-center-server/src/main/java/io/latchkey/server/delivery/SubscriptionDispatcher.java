@@ -10,6 +10,7 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -42,6 +43,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
     private AccessPolicy policy = AccessPolicy.OPEN;
 
     private final Map<String, Set<ChangeSubscription>> feeds = new HashMap<>();
+    private final Set<ChangeSubscription> awaitingResync = new LinkedHashSet<>();
     /** Set if the server stopped serving or transactions were missed, so that feeds must catch up from the tree. */
     private boolean needsCatchUp;
 
@@ -89,6 +91,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
         if (ofNamespace.isEmpty()) {
             feeds.remove(feed.namespace);
         }
+        awaitingResync.remove(feed);
         feed.fallBehind(); // Cancel any catch-up in progress.
         host.release();
     }
@@ -120,6 +123,24 @@ public final class SubscriptionDispatcher implements LoopObserver {
                 .onFailure(failure -> feed.fallBehind());
     }
 
+    void resyncLater(ChangeSubscription feed) {
+        awaitingResync.add(feed);
+    }
+
+    private void dispatchAclChanges(Committed committed) {
+        for (Change change : committed.changes()) {
+            ConfigKey key = change instanceof Change.AclChanged acl ? ConfigKey.fromPath(acl.path()) : null;
+            if (key == null) {
+                continue;
+            }
+            for (ChangeSubscription feed : feeds.getOrDefault(key.namespace(), Set.of())) {
+                if (feed.reader.onAclChanged(key, source.tree(), committed.tree())) {
+                    feed.resyncLater();
+                }
+            }
+        }
+    }
+
     /** Rechecks all feeds if permissions have changed. */
     private void checkAllPermissions() {
         DataTree tree = source.tree();
@@ -135,6 +156,7 @@ public final class SubscriptionDispatcher implements LoopObserver {
         if (feeds.isEmpty()) {
             return;
         }
+        dispatchAclChanges(committed);
         Map<String, List<KeyChange>> changes = new HashMap<>();
         for (ConfigKey key : KeyChange.touched(committed.changes())) {
             if (feeds.containsKey(key.namespace())) {
@@ -165,6 +187,11 @@ public final class SubscriptionDispatcher implements LoopObserver {
     @Override
     public void onCaughtUp(ServerState state) {
         checkAllPermissions();
+        while (!awaitingResync.isEmpty()) {
+            ChangeSubscription feed = awaitingResync.iterator().next();
+            awaitingResync.remove(feed);
+            feed.resync();
+        }
         if (needsCatchUp && state.serving()) {
             needsCatchUp = false;
             all().forEach(ChangeSubscription::catchUp);

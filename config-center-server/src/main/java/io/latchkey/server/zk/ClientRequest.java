@@ -147,6 +147,9 @@ sealed interface ClientRequest {
      * @param id chosen by the client, unique per connection
      * @param held the zxid up to which the client is current, or -1
      * @param client an ID shared by all of the client's connections
+     * @param reload whether the client requires all values, whatever its zxid
+     * @param heldKeys the keys that may be omitted only if they were deleted, or null for a client of an earlier
+     *     release, which drops any omitted key
      */
     record Subscribe(
             int id,
@@ -155,7 +158,9 @@ sealed interface ClientRequest {
             long client,
             String application,
             String instance,
-            Map<String, String> labels)
+            Map<String, String> labels,
+            boolean reload,
+            @Nullable List<String> heldKeys)
             implements Local {
         @Override
         public void performOn(ReadRequestHandler handler, int xid) {

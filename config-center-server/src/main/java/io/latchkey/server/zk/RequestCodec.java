@@ -2,6 +2,8 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -106,7 +108,26 @@ final class RequestCodec {
         for (int i = 0; i < count; i++) {
             labels.put(in.text(), in.text());
         }
-        return new ClientRequest.Subscribe(id, path, held, client, application, instance, labels);
+        boolean namesKeys = in.remaining() > 0;
+        boolean reload = namesKeys && in.bool();
+        return new ClientRequest.Subscribe(
+                id, path, held, client, application, instance, labels, reload, namesKeys ? heldKeys(in) : null);
+    }
+
+    private static List<String> heldKeys(JuteReader in) {
+        int count = in.int32();
+        if (count < 0 || count > ProtocolExtension.HELD_KEYS_MAX) {
+            throw new MalformedRequestException("too many held keys: " + count);
+        }
+        List<String> keys = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            String key = in.text();
+            if (key.isEmpty() || ZPath.problem("/" + key) != null) {
+                throw new MalformedRequestException("a held key is not a valid path");
+            }
+            keys.add(key);
+        }
+        return keys;
     }
 
     private static List<RejectedValue> rejectedValues(JuteReader in) {

@@ -11,15 +11,14 @@ import io.latchkey.server.delivery.ChangeSubscription;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberIdentity;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.ReadScope;
 import io.latchkey.server.security.authz.Visibility;
-import io.latchkey.zab.tree.AccessRules;
-import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
@@ -31,6 +30,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class SubscriptionHandler {
     /** The maximum number of subscriptions per connection. */
     static final int FEEDS_MAX = 1_000;
+
+    /** A connection with this many subscriptions cannot add one that waits for its permission. */
+    private static final int DENIED_FEEDS_MAX = 32;
 
     private static final int EVENT_BYTES = 64;
 
@@ -59,25 +62,30 @@ final class SubscriptionHandler {
         loop.readAuditCache.audit(loop.view().tree(), r.path(), seen, processor.caller());
         if (subscriber == null || subscriber.validationError() != null) {
             respond(xid, ErrorCode.BAD_ARGUMENTS);
-        } else if (!seen) {
+        } else if (!seen && !mayAwaitPermission(subscriber, r)) {
             respond(xid, ErrorCode.NO_AUTH);
         } else if (subscribers.size() >= FEEDS_MAX && !subscribers.containsKey(r.id())) {
             respond(xid, ErrorCode.THROTTLED);
         } else {
-            SubscriptionCharge charge = new SubscriptionCharge(loop.memory.ledger.watches, subscriber);
+            SubscriptionCharge charge = new SubscriptionCharge(loop.memory.ledger.watches, subscriber, Objects.requireNonNullElse(r.heldKeys(), List.of()));
             if (!charge.tryCharge(List.of())) {
                 respond(xid, ErrorCode.THROTTLED);
                 return;
             }
-            KeySubscriber follower = new KeySubscriber(this, subscriber, r.path(), r.held(), charge);
+            KeySubscriber follower = new KeySubscriber(this, subscriber, r, r.held(), charge);
             KeySubscriber before = subscribers.put(r.id(), follower);
             if (before != null) {
                 before.leave(false);
             }
-            loop.server.deliveries.joined(subscriber, processor.sessionId());
+            follower.join();
             respond(xid, ErrorCode.OK);
             follower.begin();
         }
+    }
+
+    /** Clients of earlier releases respond to an error by dropping their values, but keep them while they wait. */
+    private boolean mayAwaitPermission(ConfigSubscriber subscriber, ClientRequest.Subscribe r) {
+        return (r.held() >= 0 || !subscriber.identity().name().isEmpty()) && subscribers.size() < DENIED_FEEDS_MAX;
     }
 
     void unsubscribe(int xid, ClientRequest.Unsubscribe r) {
@@ -169,20 +177,11 @@ final class SubscriptionHandler {
         return full;
     }
 
-    ReadScope scope() {
-        return processor.readFilter().scope();
-    }
-
     Caller caller() {
         return processor.caller();
     }
 
-    void push(int id, boolean first, boolean last, long zxid, byte[] keys) {
-        KeySubscriber follower = subscribers.get(id);
-        boolean replaced = first && follower != null && follower.isReplaced();
-        int flags = (first ? ProtocolExtension.FIRST : 0)
-                | (last ? ProtocolExtension.LAST : 0)
-                | (replaced ? ProtocolExtension.REPLACED : 0);
+    void push(int id, int flags, long zxid, byte[] keys) {
         replies.event(zxid, EVENT_BYTES + keys.length, keys, out -> out.push(zxid, id, flags, keys));
         loop.scheduleTurnEnd(processor.connection);
     }
@@ -212,7 +211,14 @@ final class SubscriptionHandler {
         /** The client's gray values. */
         private final GrayOverlay overlay;
 
-        private ReadScope scope;
+        private final SubscriptionAccess access;
+        /** Whether the client confirms the deletion of the keys that a snapshot omits. */
+        private final boolean confirmsDeletions;
+
+        private boolean reload;
+        private boolean joined;
+        private boolean left;
+        private @Nullable Withheld withheld;
         private @Nullable SnapshotTransfer restart;
 
         /** The last pushed zxid, and when this event loop saw it committed. */
@@ -240,14 +246,17 @@ final class SubscriptionHandler {
         KeySubscriber(
                 SubscriptionHandler connection,
                 ConfigSubscriber subscriber,
-                String subscribedPath,
+                ClientRequest.Subscribe request,
                 long held,
                 SubscriptionCharge charge) {
             this.charge = charge;
             this.connection = connection;
             this.subscriber = subscriber;
-            this.subscribedPath = subscribedPath;
-            scope = connection.scope();
+            this.subscribedPath = request.path();
+            confirmsDeletions = request.heldKeys() != null;
+            reload = request.reload();
+            access = new SubscriptionAccess(
+                    subscriber, request, connection.processor.readFilter(), connection.loop.view().tree());
             overlay = new GrayOverlay(connection.grayReleases(), subscriber);
             feed = new ChangeSubscription(connection.hub(), subscriber.namespace(), this, held);
         }
@@ -255,7 +264,7 @@ final class SubscriptionHandler {
         /** Handles a delivery acknowledgment. */
         void acknowledge(ClientRequest.AckDelivery r) {
             taken = r;
-            boolean all = r.zxid() >= pushedZxid;
+            boolean all = withheld == null && r.zxid() >= pushedZxid;
             if (all
                     && pushedZxid > 0
                     && tookMicros == 0) { // The client repeats the acknowledgment when its rejected values change.
@@ -265,7 +274,9 @@ final class SubscriptionHandler {
             ackPending &= !all;
             resyncing &= !all;
             long zxid = all ? Math.max(r.zxid(), skippedZxid) : resyncing ? 0 : r.zxid();
-            connection.acknowledge(subscriber, zxid, tookMicros, r.refused(), late);
+            // After a loss of data, a client can report a zxid that the cluster has yet to reach.
+            long known = Math.max(pushedZxid, connection.loop.view().tree().zxid());
+            connection.acknowledge(subscriber, Math.min(zxid, known), tookMicros, r.refused(), late);
         }
 
         private void beginResync() {
@@ -314,16 +325,36 @@ final class SubscriptionHandler {
             }
         }
 
-        /** Returns whether the data has been replaced since the client last saw it. */
-        boolean isReplaced() {
-            return feed.isReplaced();
+        /** Lists the client in the delivery status, once it may read anything. */
+        void join() {
+            if (!joined && access.visibility() != Visibility.NOTHING) {
+                joined = true;
+                connection.loop.server.deliveries.joined(subscriber, connection.processor.sessionId());
+            }
         }
 
         void begin() {
+            ZNode root = connection.loop.view().tree().node(subscribedPath);
+            boolean resumes = confirmsDeletions && !reload && feed.position() >= 0;
             connection.hub().add(feed);
+            if (resumes && root != null) {
+                // A change of an ACL has no zxid, so the client may have missed one.
+                connection.loop.inBackground(() -> SubscriptionAccess.usesAcls(root)).onComplete(usesAcls -> {
+                    if (!left && (usesAcls.failed() || usesAcls.result())) {
+                        resync();
+                        flush();
+                    }
+                });
+            }
+        }
+
+        private void resync() {
+            restart = null;
+            feed.resync();
         }
 
         void leave(boolean byItself) {
+            left = true;
             restart = null;
             connection.hub().remove(feed);
             connection.left(subscriber, byItself);
@@ -348,26 +379,14 @@ final class SubscriptionHandler {
         public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
             List<KeyChange> own = overlay.applyTo(changes, tree);
             List<KeyChange> seen = own.stream()
-                    .filter(change -> subscriber.subscribesTo(change.key().key()) && mayRead(change.key(), tree))
+                    .filter(change -> subscriber.subscribesTo(change.key().key()) && access.mayRead(change.key(), tree))
                     .toList();
             return seen.size() == own.size() ? own : seen;
         }
 
-        /** For a deleted key, the history determines who may read it. */
-        private boolean mayRead(ConfigKey key, DataTree tree) {
-            ZNode node = tree.node(key.path());
-            ZNode known = node == null || node.data() == null ? tree.node(key.historyPath()) : node;
-            return mayRead(key.path(), known);
-        }
-
-        private boolean mayRead(String path, @Nullable ZNode node) {
-            return scope.of(path) == Visibility.ALL
-                    && (node == null || AccessRules.allows(node.acl(), Acl.READ, connection.caller()));
-        }
-
         @Override
         public boolean needsSnapshot(long zxid, DataTree tree) {
-            return overlay.hasMissed(zxid, tree);
+            return reload || access.mayDifferFrom(zxid) || overlay.hasMissed(zxid, tree);
         }
 
         @Override
@@ -388,7 +407,13 @@ final class SubscriptionHandler {
                 ackPending = true;
                 pendingSinceNanos = pushedNanos;
             }
-            connection.push(subscriber.feed(), first, last, zxid, keys);
+            int flags = last ? ProtocolExtension.LAST : 0;
+            if (first) {
+                flags |= ProtocolExtension.FIRST
+                        | (feed.isReplaced() ? ProtocolExtension.REPLACED : 0)
+                        | (confirmsDeletions ? ProtocolExtension.CHECKED : 0);
+            }
+            connection.push(subscriber.feed(), flags, zxid, keys);
         }
 
         @Override
@@ -404,12 +429,19 @@ final class SubscriptionHandler {
         /** Sends a full snapshot if the client's read scope has changed. */
         @Override
         public void checkPermissions(DataTree tree, AccessPolicy policy) {
-            ReadScope now = connection.scope();
-            if (now != scope) {
-                scope = now;
-                restart = null;
-                feed.resync();
+            if (access.update(connection.processor.readFilter(), tree)) {
+                join();
+                resync();
             }
+        }
+
+        @Override
+        public boolean onAclChanged(ConfigKey key, DataTree before, DataTree after) {
+            boolean affected = access.aclChanged(key, before, after);
+            if (affected) {
+                restart = null;
+            }
+            return affected;
         }
 
         @Override
@@ -426,18 +458,51 @@ final class SubscriptionHandler {
 
         @Override
         public void sendSnapshot(DataTree tree) {
+            beginResync();
+            Withheld reason = access.check(tree);
+            if (reason == null && !confirmsDeletions && feed.isLost(tree)) {
+                reason = Withheld.DATA_LOST;
+            }
+            if (reason != null) {
+                withhold(reason, tree);
+                return;
+            }
+            withheld = null;
+            reload = false;
             audit(tree);
             SnapshotTransfer begun = new SnapshotTransfer(tree);
             restart = begun;
-            beginResync();
             proceed(begun);
+        }
+
+        private void withhold(Withheld reason, DataTree tree) {
+            restart = null;
+            feed.withhold();
+            if (reason != withheld) {
+                withheld = reason;
+                int flag = reason == Withheld.DENIED ? ProtocolExtension.DENIED : ProtocolExtension.DATA_LOST;
+                connection.push(subscriber.feed(), flag, tree.zxid(), new EncodedKeys().encoded());
+            }
+        }
+
+        /**
+         * Returns whether a snapshot adds to the client's values and lists the deletions, instead of replacing the
+         * values. This protects a client that would drop hidden or lost keys, if the history has all that it missed.
+         */
+        private boolean isAdditive(DataTree tree) {
+            long held = feed.position();
+            return !confirmsDeletions
+                    && held >= 0
+                    && !(feed.isReplaced() && HeldKeys.isRestored(tree))
+                    && new ConfigTree(tree).prunedUpTo(subscriber.namespace()) <= held
+                    && GrayReleaseStore.changedAt(tree, subscriber.namespace()) <= held;
         }
 
         private void proceed(SnapshotTransfer mine) {
             while (restart == mine && !isFull()) {
-                boolean first = mine.first;
+                boolean first = mine.first && !mine.additive;
                 byte[] part = mine.next();
-                boolean last = mine.todo.isEmpty();
+                boolean last = mine.todo.isEmpty() && mine.deletions.isEmpty();
                 pushed(first, last, mine.tree.zxid(), part);
                 if (last) {
                     restart = null;
@@ -454,6 +519,8 @@ final class SubscriptionHandler {
             private final ConfigTree config;
             private final Deque<TraversalEntry> todo = new ArrayDeque<>();
             private final Map<String, KeyChange> gray;
+            private final boolean additive;
+            private final Deque<KeyChange> deletions = new ArrayDeque<>();
             private boolean first = true;
 
             SnapshotTransfer(DataTree tree) {
@@ -461,6 +528,14 @@ final class SubscriptionHandler {
                 this.config = new ConfigTree(tree);
                 this.gray = overlay.values(tree);
                 overlay.reset(gray);
+                this.additive = isAdditive(tree);
+                if (additive) {
+                    config.deleted(subscriber.namespace()).stream()
+                            .filter(change -> subscriber.subscribesTo(change.key().key())
+                                    && !gray.containsKey(change.key().key())
+                                    && access.mayRead(change.key(), tree))
+                            .forEach(deletions::add);
+                }
                 String namespace = ConfigKey.namespacePath(subscriber.namespace());
                 String root = subscriber.prefix().isEmpty() ? namespace : namespace + "/" + subscriber.prefix();
                 ZNode node = tree.node(root);
@@ -474,8 +549,11 @@ final class SubscriptionHandler {
                 if (first) {
                     first = false;
                     gray.values().stream()
-                            .filter(change -> mayRead(change.key(), tree))
+                            .filter(change -> access.mayRead(change.key(), tree))
                             .forEach(part::add);
+                }
+                while (!deletions.isEmpty() && part.size() < PART_BYTES) {
+                    part.add(deletions.remove());
                 }
                 int nodes = 0;
                 while (!todo.isEmpty() && part.size() < PART_BYTES && nodes++ < PART_NODES) {
@@ -495,7 +573,7 @@ final class SubscriptionHandler {
                 ConfigKey key = ConfigKey.fromPath(place.path());
                 byte[] value = place.node().data();
                 boolean isGray = key != null && gray.containsKey(key.key());
-                if (key != null && value != null && !isGray && mayRead(place.path(), place.node())) {
+                if (key != null && value != null && !isGray && access.mayRead(place.path(), place.node())) {
                     int version = config.version(key);
                     part.add(
                             key.key(),

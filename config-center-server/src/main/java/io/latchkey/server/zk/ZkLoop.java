@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -173,6 +174,11 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Returns the configuration subscriptions. */
+    /** Runs work on a worker thread, and completes on this event loop. */
+    <T> Future<T> inBackground(Callable<T> work) {
+        return vertx.executeBlocking(work, false);
+    }
+
     SubscriptionDispatcher feeds() {
         return Objects.requireNonNull(feeds, "the loop has not been started");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -229,6 +230,18 @@ class PushTest {
             Push all = subscribe(client, "/config/shop", held);
             assertThat(all.flags()).isEqualTo(FIRST | LAST);
             assertThat(all.keys()).hasToString("[stays@1=1]");
+        }
+    }
+
+    /** Such a client would drop every key that a full set omits. */
+    @Test
+    void client_of_an_earlier_release_receives_no_full_set_from_a_cluster_that_lost_its_data() throws Exception {
+        try (RawClient client = subscriber()) {
+            assertThat(subscribe(client, "/config/shop", 100L << 32).flags()).isEqualTo(ProtocolExtension.DATA_LOST);
+            create("/config/shop/a", "1");
+            Push added = push(client);
+            assertThat(added.flags()).isEqualTo(LAST);
+            assertThat(added.keys()).hasToString("[a@1=1]");
         }
     }
 

@@ -68,6 +68,11 @@ public final class EventFrames {
         return Buffer.buffer(": alive\n\n");
     }
 
+    /** Like {@link #notServing}, for a cluster that has lost the namespace. */
+    static Buffer dataLost() {
+        return Buffer.buffer(": waiting for a restore: the cluster has lost its data\n\n");
+    }
+
     /** Returns a frame without an event or ID, for when the server is not serving. */
     static Buffer notServing() {
         return Buffer.buffer(": waiting for a leader\n\n");

@@ -2,12 +2,15 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.GET;
 
+import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.AnonymousSubscribers;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -228,6 +231,11 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         @Override
         public void sendSnapshot(DataTree tree) {
+            if (feed.isLost(tree)) {
+                hub.remove(feed);
+                answer.tryFail(ProblemException.withheld(Withheld.DATA_LOST, namespace));
+                return;
+            }
             lastEventZxid = tree.zxid();
             feed.onSnapshotSent(lastEventZxid);
             answer(new JsonArray(), !first, false);
@@ -310,15 +318,28 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
             hub.remove(feed);
         }
 
-        /** Ends the stream with an error event if the caller has lost read permission. */
+        /** Ends the stream with an error event if keys are now hidden, and requests a reload if more are visible. */
         @Override
         public void checkPermissions(DataTree tree, AccessPolicy policy) {
             Identity identity = caller.identity();
+            AuthenticatedCaller before = caller;
             caller = caller.with(policy);
             if (!policy.allowsAnyUnder(identity, Action.READ, Resource.namespace(namespace))) {
                 reject(ProblemException.notAllowed(policy.decide(identity, Action.READ, Resource.namespace(namespace))
                         .reason()));
+            } else if (!before.policy().rolesOf(identity).equals(policy.rolesOf(identity))) {
+                if (readsMore(before, caller, tree)) {
+                    reject(ProblemException.withheld(Withheld.DENIED, namespace));
+                } else if (readsMore(caller, before, tree)) {
+                    feed.resync();
+                }
             }
+        }
+
+        private boolean readsMore(AuthenticatedCaller one, AuthenticatedCaller other, DataTree tree) {
+            return !other.isAllowed(Action.READ, Resource.namespace(namespace))
+                    && KeyIndex.all(new ConfigTree(tree), namespace).stream()
+                            .anyMatch(key -> one.canReadKey(namespace, key) && !other.canReadKey(namespace, key));
         }
 
         private void reject(ProblemException problem) {
@@ -344,6 +365,11 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         @Override
         public void sendSnapshot(DataTree tree) {
+            if (feed.isLost(tree)) {
+                feed.withhold();
+                client.write(EventFrames.dataLost());
+                return;
+            }
             long now = tree.zxid();
             client.write(hasValues ? EventFrames.resync(now, feed.isReplaced()) : EventFrames.heartbeat(now));
             feed.onSnapshotSent(now);
@@ -356,7 +382,7 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         @Override
         public void onNotServing() {
-            client.write(EventFrames.notServing());
+            client.write(feed.isLost(loop.view().tree()) ? EventFrames.dataLost() : EventFrames.notServing());
         }
 
         @Override

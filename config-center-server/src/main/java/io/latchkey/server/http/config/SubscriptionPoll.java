@@ -4,8 +4,10 @@ import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.delivery.ChangeSet;
 import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
+import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -19,6 +21,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** One request of an HTTP subscriber: records its acknowledgment and waits for its next changes. Event loop only. */
 final class SubscriptionPoll implements ChangeSubscriber {
@@ -64,7 +67,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
             return;
         }
         DataTree tree = loop.view().tree();
-        if (zxid <= tree.zxid() && !RestoreMarker.invalidatesCache(tree, zxid)) {
+        if (zxid <= tree.zxid() && !RestoreMarker.invalidatesCache(tree, zxid) && !needsSnapshot(zxid, tree)) {
             advance(zxid);
         }
         waiting = waitMs > 0 && cursor.complete();
@@ -118,23 +121,48 @@ final class SubscriptionPoll implements ChangeSubscriber {
     }
 
     private void respond(boolean complete) {
+        respond(complete, loop.view().tree());
+    }
+
+    /** @param now a tree that contains the changes */
+    private void respond(boolean complete, DataTree now) {
         stop();
-        SubscriptionCursor next = new SubscriptionCursor(zxid, cursor.scope(), complete, "");
-        request.respond(
-                ApiResponse.ok(view.response(loop.reader(loop.view().tree(), request.caller()), next, false, changes)));
+        SubscriptionCursor next = new SubscriptionCursor(zxid, cursor.scope(), complete, "", null);
+        SubscriptionCursor.Held before = cursor.held();
+        HeldKeys keys = cursor.heldKeys().after(changes);
+        if (!complete) { // Servers of earlier releases can continue from a cursor without keys.
+            request.respond(response(now, next));
+        } else if (before == null || (keys.names().isEmpty() && !changes.isEmpty())) {
+            respondInBackground(tree -> response(tree, next.with(view.heldAt(now, loop.keys()))));
+        } else {
+            long origin = before.origin() == 0 ? view.origin(now) : before.origin();
+            request.respond(response(now, next.with(new SubscriptionCursor.Held(origin, keys))));
+        }
+    }
+
+    private ApiResponse response(DataTree tree, SubscriptionCursor next) {
+        return ApiResponse.ok(view.response(loop.reader(tree, request.caller()), next, false, changes));
+    }
+
+    private void respondInBackground(Function<DataTree, ApiResponse> reading) {
+        try {
+            loop.readInBackground(request, reading);
+        } catch (ProblemException notServing) {
+            fail(notServing);
+        }
     }
 
     private void sendSnapshot(SubscriptionCursor from, boolean replaced) {
         stop();
         status.sendingSnapshot();
-        try {
-            loop.readInBackground(request, tree -> {
-                JsonObject page = view.snapshot(loop.reader(tree, request.caller()), tree, loop.keys(), from);
-                return ApiResponse.ok(replaced ? page.put("replaced", true) : page);
-            });
-        } catch (ProblemException notServing) {
-            fail(notServing);
+        if (cursor.held() == null && feed.isLost(loop.view().tree())) {
+            fail(ProblemException.withheld(Withheld.DATA_LOST, request.namespace()));
+            return;
         }
+        respondInBackground(tree -> {
+            JsonObject page = view.snapshot(loop.reader(tree, request.caller()), tree, loop.keys(), from);
+            return ApiResponse.ok(replaced ? page.put("replaced", true) : page);
+        });
     }
 
     /** Moves past transactions that do not affect the client, which therefore need no acknowledgment. */
@@ -165,7 +193,12 @@ final class SubscriptionPoll implements ChangeSubscriber {
 
     @Override
     public boolean needsSnapshot(long from, DataTree tree) {
-        return view.scope(tree) != cursor.scope();
+        return view.scope(tree) != cursor.scope() || hasOtherOrigin(tree);
+    }
+
+    private boolean hasOtherOrigin(DataTree tree) {
+        SubscriptionCursor.Held held = cursor.held();
+        return held != null && held.origin() != 0 && held.origin() != view.origin(tree);
     }
 
     @Override
@@ -183,7 +216,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
         zxid = next.isComplete() ? next.tree().zxid() : next.zxid();
         if (next.isComplete() || bytes >= SubscriptionView.PAGE_BYTES) {
             status.sendingChanges();
-            respond(next.isComplete());
+            respond(next.isComplete(), next.tree());
         }
     }
 

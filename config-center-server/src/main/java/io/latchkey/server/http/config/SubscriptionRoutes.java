@@ -1,7 +1,9 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberIdentity;
@@ -38,6 +40,7 @@ public final class SubscriptionRoutes {
             "labels",
             "prefix",
             "cursor",
+            "held",
             "waitMs",
             "pending",
             "rejected",
@@ -79,6 +82,9 @@ public final class SubscriptionRoutes {
         boolean pending = BodyFields.isTrue(body, "pending");
         boolean closed = BodyFields.isTrue(body, "closed");
         List<RejectedValue> rejections = rejections(subscriber, body);
+        HeldKeys named = heldKeys(subscriber, body);
+        SubscriptionView view = new SubscriptionView(
+                subscriber, request.caller(), grayReleases, named.and(cursor.heldKeys()));
         loop.requireServing();
         if (!closed) {
             RequestLimiter.beginWaiting(request.context());
@@ -88,13 +94,19 @@ public final class SubscriptionRoutes {
             throw ProblemException.overloaded("the memory for watches and subscriptions is exhausted; retry later");
         } else if (closed) {
             status.close();
-            request.respond(ApiResponse.noContent());
+            if (named.names().isEmpty()) {
+                request.respond(ApiResponse.noContent());
+            } else {
+                request.respond(loop.withTimeout(loop.view().sync()).map(tree -> {
+                    view.checkHeldKeys(tree);
+                    return ApiResponse.noContent();
+                }));
+            }
             return;
         }
         RequestLimiter.onComplete(
                 request.context(),
                 () -> status.finish(request.context().response().ended()));
-        SubscriptionView view = new SubscriptionView(subscriber, request.caller(), grayReleases);
         new SubscriptionPoll(loop, dispatcher, request, view, status, cursor, pending).start(waitMs);
     }
 
@@ -131,6 +143,16 @@ public final class SubscriptionRoutes {
             throw ProblemException.badRequest(problem);
         }
         return subscriber;
+    }
+
+    private static HeldKeys heldKeys(ConfigSubscriber subscriber, JsonObject body) {
+        List<String> keys = body.containsKey("held") ? BodyFields.texts(body, "held") : List.of();
+        if (keys.size() > ProtocolExtension.HELD_KEYS_MAX) {
+            throw ProblemException.badRequest("\"held\" must list at most " + ProtocolExtension.HELD_KEYS_MAX
+                    + " keys, but lists " + keys.size() + "; name the others in further requests");
+        }
+        keys.forEach(key -> ReleaseBody.key(subscriber.namespace(), key));
+        return HeldKeys.of(keys);
     }
 
     private static Map<String, String> labels(JsonObject body) {

@@ -8,9 +8,12 @@ import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.HeldKeys;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.Resource;
@@ -36,9 +39,11 @@ final class SubscriptionView {
     private final ConfigSubscriber subscriber;
     private final AuthenticatedCaller caller;
     private final GrayOverlay overlay;
+    private final HeldKeys held;
 
     /** Thread-safe, because {@link GrayOverlay#values} is. */
-    SubscriptionView(ConfigSubscriber subscriber, AuthenticatedCaller caller, GrayReleaseStore grayReleases) {
+    SubscriptionView(ConfigSubscriber subscriber, AuthenticatedCaller caller, GrayReleaseStore grayReleases, HeldKeys held) {
+        this.held = held;
         this.subscriber = subscriber;
         this.caller = caller;
         this.overlay = new GrayOverlay(grayReleases, subscriber);
@@ -69,6 +74,29 @@ final class SubscriptionView {
                     .forEach(rule -> text.append('\n').append(rule));
         }
         return hash(text.toString());
+    }
+
+    /** See {@link SubscriptionCursor.Held#origin}. */
+    long origin(DataTree tree) {
+        ZNode history = tree.node(ConfigKey.historyPath(subscriber.namespace()));
+        return history == null ? 0 : history.ctime();
+    }
+
+    /** Returns what a subscriber holds that is current at this tree. Must not run on an event loop. */
+    SubscriptionCursor.Held heldAt(DataTree tree, KeyIndex index) {
+        ZNode namespace = new ConfigTree(tree).namespaceNode(subscriber.namespace());
+        List<String> keys = namespace == null ? List.of() : index.page(namespace, "", Integer.MAX_VALUE).keys();
+        return new SubscriptionCursor.Held(
+                origin(tree), HeldKeys.of(keys.stream().filter(this::includes).toList()).sample());
+    }
+
+    /** @throws ProblemException if the subscriber holds keys that it may not read, or that the cluster has lost */
+    void checkHeldKeys(DataTree tree) {
+        String namespace = subscriber.namespace();
+        Withheld reason = held.check(tree, namespace, key -> caller.canReadKey(namespace, key));
+        if (reason != null) {
+            throw ProblemException.withheld(reason, namespace);
+        }
     }
 
     private boolean includes(String key) {
@@ -112,6 +140,7 @@ final class SubscriptionView {
      * @param from the cursor of the previous page, or {@link SubscriptionCursor#NONE}
      */
     JsonObject snapshot(ConfigReader reader, DataTree tree, KeyIndex index, SubscriptionCursor from) {
+        checkHeldKeys(tree);
         long scope = scope(tree);
         boolean first = from.afterKey().isEmpty() || from.scope() != scope || from.zxid() > tree.zxid();
         String after = first ? "" : from.afterKey();
@@ -141,8 +170,8 @@ final class SubscriptionView {
             }
         }
         SubscriptionCursor next =
-                new SubscriptionCursor(first ? tree.zxid() : from.zxid(), scope, first && last.isEmpty(), last);
-        JsonObject response = response(reader, next, first, page);
+                new SubscriptionCursor(first ? tree.zxid() : from.zxid(), scope, first && last.isEmpty(), last, null);
+        JsonObject response = response(reader, next.complete() ? next.with(heldAt(tree, index)) : next, first, page);
         return first ? response.put("namespaceExists", namespace != null) : response;
     }
 }

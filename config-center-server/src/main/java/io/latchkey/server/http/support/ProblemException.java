@@ -2,6 +2,7 @@ package io.latchkey.server.http.support;
 
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.ValidationIssue;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.lock.ForcedReleases;
 import io.latchkey.server.replica.NotServingException;
 import io.latchkey.server.replica.OverloadedException;
@@ -255,6 +256,20 @@ public final class ProblemException extends RuntimeException {
                 "not-serving",
                 "Server unavailable",
                 "the server has no leader or is still synchronizing; nothing was changed, so retry");
+    }
+
+    /** A subscriber holds keys that it may no longer read, or that the cluster has lost. */
+    public static ProblemException withheld(Withheld reason, String namespace) {
+        return reason == Withheld.DENIED
+                ? notAllowed("permission denied: the client may no longer read keys of '" + namespace
+                        + "' that it has received; grant 'read config:" + namespace
+                        + "' or the previous rule, or restart the client without those keys")
+                : of(
+                        503,
+                        "data-lost",
+                        "Data lost",
+                        "the cluster has lost data: keys of '" + namespace + "' are missing but were not deleted;"
+                                + " restore a backup, publish them again, or restart the client without those keys");
     }
 
     public static ProblemException overloaded(String detail) {

@@ -50,6 +50,7 @@ public final class AccessStore {
     private static final Cache<ZNode, User> PARSED_USERS = byIdentity().build();
     private static final Cache<ZNode, Role> PARSED_ROLES = byIdentity().build();
     private static final Cache<ZNode, Token> PARSED_TOKENS = byIdentity().build();
+    private static final Cache<ZNode, Long> LAST_ROLE_CHANGE = byIdentity().build();
     private static final Cache<ZNode, AccessPolicy> POLICIES =
             byIdentity().maximumSize(4).build();
 
@@ -127,6 +128,23 @@ public final class AccessStore {
     /** Returns how many times the role was written, or 0 if it does not exist or is an unmodified built-in role. */
     public static int versionOfRole(DataTree tree, String name) {
         return version(tree, ROLES, name);
+    }
+
+    /** Returns the zxid of the last change that may have altered the rules of an identity, or 0. */
+    public static long rulesChangedAt(DataTree tree, Identity identity) {
+        ZNode roles = tree.node(ROLES);
+        ZNode user = identity.kind() == Identity.IdentityType.USER ? tree.node(USERS + "/" + identity.name()) : null;
+        return Math.max(
+                roles == null ? 0 : LAST_ROLE_CHANGE.get(roles, AccessStore::lastChildChange),
+                user == null ? 0 : user.mzxid());
+    }
+
+    private static long lastChildChange(ZNode parent) {
+        return parent.childNames().stream()
+                .map(parent::child)
+                .filter(Objects::nonNull)
+                .mapToLong(ZNode::mzxid)
+                .reduce(parent.pzxid(), Math::max);
     }
 
     private static int version(DataTree tree, String parent, String name) {
