@@ -1,5 +1,6 @@
 package io.latchkey.client;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -29,5 +30,13 @@ public interface ConfigListener {
      */
     default CompletionStage<?> checkHealth(ConfigView view) {
         return CompletableFuture.completedStage(null);
+    }
+
+    /**
+     * Returns the keys that the application already uses, for example from an earlier view. A view that is opened with
+     * this listener does not load while one of them is denied or lost. Called once, on the thread that opens the view.
+     */
+    default Set<String> heldKeys() {
+        return Set.of();
     }
 }

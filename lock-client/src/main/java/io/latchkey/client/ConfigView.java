@@ -68,8 +68,8 @@ public interface ConfigView extends AutoCloseable {
      *
      * @param atMost the maximum time to wait
      * @return this view
-     * @throws ServiceUnavailableException if the wait times out, also because the client lacks read permission, or the
-     *     client is closed
+     * @throws ServiceUnavailableException if the wait times out or the client is closed. A missing read permission
+     *     fails the first call immediately; further calls wait for it to be granted
      * @throws InterruptedException if the thread is interrupted
      */
     ConfigView ready(Duration atMost) throws InterruptedException;

@@ -25,6 +25,7 @@ import io.latchkey.client.internal.watch.TreeWatches;
 import io.latchkey.client.session.Loop;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.HealthReport;
+import io.latchkey.protocol.ZPath;
 import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,6 +95,9 @@ public final class DefaultConfigView implements ConfigView {
     /** Keys with non-text values, each with the last value that was logged. */
     private final Map<String, Long> omittedKeys = new ConcurrentHashMap<>();
 
+    /** Whether {@link #ready} has failed because of a denial, so that further calls wait for the permission. */
+    private volatile boolean denialReported;
+
     private Loop.@Nullable Timer stuckCheckTimer; // Confined to the event loop.
     /** The zxid up to which the copy is complete. Confined to the event loop. */
     private long completed;
@@ -132,6 +136,12 @@ public final class DefaultConfigView implements ConfigView {
             ConfigListener listener,
             Executor executor) {
         DefaultConfigView view = new DefaultConfigView(core, trees, prefix, options);
+        for (String key : listener.heldKeys()) {
+            ZPath.require(prefix.pathOf(key));
+            if (!view.overrides.containsKey(key)) {
+                view.store.expect(key);
+            }
+        }
         view.onChange(listener, executor);
         view.begin();
         return view;
@@ -219,7 +229,7 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public ConfigView ready(Duration atMost) throws InterruptedException {
         core.checkMayBlock();
-        CompletableFuture<Void> waited = store.ready.copy();
+        CompletableFuture<Void> waited = denialReported ? store.ready.copy() : store.ready.acceptEither(staleness.firstDenial(), nothing -> {});
         try {
             core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
         } catch (RuntimeException e) {
@@ -234,6 +244,12 @@ public final class DefaultConfigView implements ConfigView {
             }
             throw e;
         }
+        Optional<StaleCause> denial = staleCause();
+        if (denial.isPresent() && !store.ready.isDone()) {
+            denialReported = true;
+            throw new ServiceUnavailableException("configuration " + prefix() + ": " + denial.get().message());
+        }
+        core.await(store.ready.copy()); // The view may have been closed, or be about to load.
         return this;
     }
 

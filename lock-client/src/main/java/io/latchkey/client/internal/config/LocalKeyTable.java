@@ -43,7 +43,7 @@ final class LocalKeyTable {
     private volatile long zxid;
     private volatile @Nullable Instant snapshotTime;
     private boolean updated;
-    /** The keys of the snapshot file with their zxids, until the initial load. */
+    /** The keys that the application had before this copy, with their zxids, until the initial load. */
     private final Map<String, Long> savedKeys = new HashMap<>();
 
     private volatile ConfigView.State state = ConfigView.State.LOADING;
@@ -86,6 +86,11 @@ final class LocalKeyTable {
     /** Records the keys of the snapshot file, which count as held even if the copy does not serve them. */
     void expect(List<SnapshotEntry> saved) {
         saved.stream().filter(key -> !isGray(key.version())).forEach(key -> savedKeys.put(key.name(), key.zxid()));
+    }
+
+    /** Records a key that the application already uses. */
+    void expect(String key) {
+        savedKeys.putIfAbsent(key, 0L);
     }
 
     /** Returns the keys of the copy and of its snapshot file, except the given ones, with the zxids of their values. */

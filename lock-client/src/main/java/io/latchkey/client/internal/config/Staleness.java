@@ -7,6 +7,7 @@ import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +24,7 @@ final class Staleness {
     private ConfigSnapshotFile.@Nullable Contents saved;
 
     private volatile @Nullable StaleCause withheld;
+    private final CompletableFuture<Void> firstDenial = new CompletableFuture<>();
 
     /** Reads the snapshot file on the calling thread. */
     Staleness(ZkSession session, KeyPath prefix, LocalKeyTable store, @Nullable SnapshotPersister snapshots) {
@@ -55,6 +57,11 @@ final class Staleness {
         return withheld != null;
     }
 
+    /** Completes on the first denial, after any snapshot has been loaded. */
+    CompletableFuture<Void> firstDenial() {
+        return firstDenial;
+    }
+
     void denied() {
         String resource = prefix.root().equals("/config") ? "config:" + prefix.key() : "path:" + prefix.path();
         String fix = "; grant 'read " + resource + "' to its role, and check the znode ACLs";
@@ -64,6 +71,7 @@ final class Staleness {
                         ? "permission denied: the client may not read '" + prefix.key() + "'" + fix
                         : "permission denied: the client may no longer read keys of '" + prefix.key()
                                 + "' that it has received" + fix + startOver));
+        firstDenial.complete(null);
     }
 
     void dataLost() {
