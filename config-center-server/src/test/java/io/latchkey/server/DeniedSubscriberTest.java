@@ -11,7 +11,6 @@ import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -94,13 +93,13 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
         ConfigView anonymous = open(options());
         for (ConfigView denied : List.of(view, anonymous)) {
             awaitCause(denied, DENIED);
-            assertThatThrownBy(() -> denied.ready(Duration.ofMillis(1)))
+            assertThatThrownBy(() -> denied.ready(Waiting.BOUND))
                     .isInstanceOf(ServiceUnavailableException.class)
-                    .hasMessageContaining("read config:shop");
+                    .hasMessageContaining("read config:shop").hasMessageNotContaining("within");
             assertThat(denied.state()).isEqualTo(ConfigView.State.LOADING);
         }
         rule("read shop/db/");
-        awaitLive(view, Map.of("db/url", "prod"));
+        assertThat(view.ready(Waiting.BOUND).keys()).containsExactly("db/url");
         admin.ok("PUT", "access/roles/anonymous", "{\"rules\":[\"read shop/\"]}");
         awaitLive(view, VALUES);
         awaitLive(anonymous, VALUES);

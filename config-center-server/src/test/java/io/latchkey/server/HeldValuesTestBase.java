@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +33,7 @@ abstract class HeldValuesTestBase {
     final ApiUser admin = new ApiUser(nodes, "admin");
     final int port = Ports.free();
     private final List<ConfigClient> clients = new ArrayList<>();
+    private int sequence;
 
     /** The subscribers' access token, or empty in an open cluster. */
     String token = "";
@@ -52,7 +52,7 @@ abstract class HeldValuesTestBase {
         settings.put(Settings.CLIENT_PORT, Integer.toString(clientPort));
         settings.put(Settings.HTTP_ADMIN_KEY, ApiUser.ADMIN_KEY);
         nodes.start(1, dir.resolve(data), settings);
-        nodes.awaitAll();
+        EmbeddedNodes.until("the server is ready", () -> nodes.http(1, "GET", "/readyz").statusCode() == 200);
     }
 
     interface Change {
@@ -128,7 +128,7 @@ abstract class HeldValuesTestBase {
     }
 
     private HttpResponse<String> subscribe(JsonObject body) {
-        body.put("id", UUID.randomUUID().toString()).put("sequence", 1).put("instance", "script");
+        body.put("id", body.containsKey("closed") ? "one-time-check" : "the-subscription").put("sequence", ++sequence).put("instance", "script");
         return EmbeddedNodes.send(
                 1,
                 request("/subscriptions")

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.DataTree;
@@ -237,6 +238,7 @@ public final class DeliveryTable {
     private List<SubscriberEntry> restricted(DataTree tree, String namespace, Collection<SubscriberEntry> entries) {
         AccessPolicy policy = access.of(tree);
         Map<SubscriberIdentity, Predicate<String>> readable = new HashMap<>();
+        Map<List<Object>, Boolean> permitted = new HashMap<>();
         List<SubscriberEntry> restricted = new ArrayList<>(entries.size());
         for (SubscriberEntry entry : entries) {
             SubscriberIdentity identity = entry.subscriber().identity();
@@ -249,9 +251,14 @@ public final class DeliveryTable {
             List<RejectedValue> refused = ack.refused().stream()
                     .filter(each -> subscriber.subscribesTo(each.key()))
                     .toList();
+            String path = subscriber.prefix().isEmpty()
+                    ? ConfigKey.namespacePath(namespace)
+                    : new ConfigKey(namespace, subscriber.prefix()).path();
+            boolean current =
+                    permitted.computeIfAbsent(List.of(identity, path), same -> identity.mayReadUnder(policy, path));
             restricted.add(new SubscriberEntry(
                     subscriber,
-                    new DeliveryAck(ack.presence(), ack.sinceMs(), ack.zxid(), ack.tookMicros(), refused),
+                    new DeliveryAck(ack.presence(), ack.sinceMs(), current ? ack.zxid() : 0, ack.tookMicros(), refused),
                     entry.server()));
         }
         return restricted;

@@ -51,6 +51,14 @@ public record SubscriberIdentity(
                 : ByteBuffer.wrap(Sha256.of(name() + "\n" + chosen)).getLong();
     }
 
+    /** Returns whether the roles of this identity allow it to read anything at or under a znode. */
+    boolean mayReadUnder(AccessPolicy policy, String path) {
+        if (clientPortCaller != null) {
+            return new ReadScopeCache().scope(policy, clientPortCaller).of(path) != Visibility.NOTHING;
+        }
+        return principal == null || policy.allowsAnyUnder(principal, Action.READ, Resource.path(path));
+    }
+
     /** Returns a test of whether this identity may read a key of the namespace. */
     Predicate<String> readableKeys(DataTree tree, AccessPolicy policy, String namespace) {
         Identity identity = principal;

@@ -100,6 +100,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
 
     @Test
     void a_subscriber_has_no_delivery_status_for_a_key_that_an_acl_hides() throws Exception {
+        publish("acl", "open");
         publish("acl", "secret");
         server.submit(new Request.SetAcl(
                 "/config/acl/secret", List.of(new Acl(Acl.ALL, new Id("digest", "other:x"))), Request.ANY_VERSION));

@@ -164,8 +164,9 @@ public final class DeliveryRoutes {
                 releases.newest() + 1,
                 1,
                 release -> release.items().stream().anyMatch(item -> subscriber.subscribesTo(item.key())));
+        // Even without a release, an instance whose values are withheld must not count as current.
         return last.isEmpty()
-                ? LastChange.NONE
+                ? new LastChange(1, 0)
                 : new LastChange(last.get(0).zxid(), last.get(0).timeMs());
     }
 
