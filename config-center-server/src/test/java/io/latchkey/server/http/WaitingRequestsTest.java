@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many waiting requests of one default Java client, which uses HTTP/2 with TLS and otherwise HTTP/1.1. */
 class WaitingRequestsTest {
@@ -54,8 +53,8 @@ class WaitingRequestsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void responses_that_become_ready_together_all_arrive(boolean tls) throws Exception {
+    @CsvSource({"true, 2000", "true, 20000", "false, 20000"})
+    void responses_that_become_ready_together_all_arrive(boolean tls, int valueBytes) throws Exception {
         int count = 400;
         try (HttpTestServer server = start(tls, 2 * count)) {
             server.publish("app", "rules", "none");
@@ -64,7 +63,7 @@ class WaitingRequestsTest {
             Waiting.until(
                     "all polls wait", () -> server.get("/api/v1/cluster").body().contains("\"httpWaiting\":" + count));
 
-            String value = "a".repeat(20_000);
+            String value = "a".repeat(valueBytes);
             server.publish("app", "rules", value);
 
             for (var poll : polls) {
