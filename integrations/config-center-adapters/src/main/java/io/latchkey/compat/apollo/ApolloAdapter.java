@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.common.DeliveredKeys;
 import io.latchkey.compat.common.PropertyDocument;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -43,7 +44,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -79,14 +80,17 @@ public final class ApolloAdapter implements CompatAdapter {
         // The signature is verified here, against the latest tree.
         return List.of(
                 of("/services/config", this::servers),
-                of("/configs" + PLACE, request -> configuration(request, found -> reply(request, found))),
+                of("/configs" + PLACE, request -> configuration(request, (found, keys) -> reply(request, found, keys))),
                 of(
                         "/configfiles/json" + PLACE,
-                        request -> configuration(request, found -> ApiResponse.ok(json(found)))),
+                        request -> configuration(request, (found, keys) -> ApiResponse.ok(json(found)))),
                 of(
                         "/configfiles/raw" + PLACE,
-                        request -> configuration(request, found -> TextRenderer.raw(request.pathParam("name"), found))),
-                of("/configfiles" + PLACE, request -> configuration(request, TextRenderer::properties)),
+                        request -> configuration(
+                                request, (found, keys) -> TextRenderer.raw(request.pathParam("name"), found))),
+                of(
+                        "/configfiles" + PLACE,
+                        request -> configuration(request, (found, keys) -> TextRenderer.properties(found))),
                 of("/notifications/v2", this::notifications));
     }
 
@@ -175,8 +179,11 @@ public final class ApolloAdapter implements CompatAdapter {
 
     // Values.
 
-    /** @param form renders the values for the client */
-    private void configuration(ApiRequest request, Function<Map<String, String>, ApiResponse> form) {
+    /** @param keys the {@link DeliveredKeys#suffix} of the release key */
+    private record Content(Map<String, String> values, String keys) {}
+
+    /** @param form renders the components of a {@link Content} for the client */
+    private void configuration(ApiRequest request, BiFunction<Map<String, String>, String, ApiResponse> form) {
         String application = application(request.pathParam("application"));
         String cluster = request.pathParam("cluster");
         String name = request.pathParam("name");
@@ -185,7 +192,10 @@ public final class ApolloAdapter implements CompatAdapter {
         request.respond(contents.syncedTree().compose(tree -> {
             ClientDescriptor requester = identifyClient(request, tree, application);
             Map<CandidateNamespace, ClientNamespaceView> seen = new LinkedHashMap<>();
-            CandidateNamespace.of(new ConfigTree(tree), own, plain).forEach(place -> {
+            List<CandidateNamespace> places = CandidateNamespace.of(new ConfigTree(tree), own, plain);
+            DeliveredKeys.parse(request.query("releaseKey"))
+                    .requireAvailable(tree, requester.caller(), namespaces(places));
+            places.forEach(place -> {
                 ClientNamespaceView namespace = contents.namespace(tree, place.namespace(), requester);
                 if (namespace != null && namespace.isVisible()) {
                     seen.put(place, namespace);
@@ -200,19 +210,29 @@ public final class ApolloAdapter implements CompatAdapter {
                     .map(each -> requester.asSubscriber(each.name()))
                     .filter(contents.polling::isPolling)
                     .toList();
-            Callable<Map<String, String>> work = () -> {
-                Map<String, String> found = find(seen, plain);
+            Callable<Content> work = () -> {
+                Map<String, String> found = find(seen, plain, requester.caller());
                 if (found == null) {
                     throw ProblemException.notFound("'" + name + "' was found neither in application '" + application
                             + "' nor as a public namespace");
                 }
-                return found;
+                DeliveredKeys keys = DeliveredKeys.of(
+                        tree,
+                        requester.caller(),
+                        namespaces(seen.keySet()),
+                        (namespace, each) -> places.stream()
+                                .anyMatch(place -> place.namespace().equals(namespace) && place.covers(plain, each)));
+                return new Content(found, keys.suffix());
             };
             return compute(plain, seen.values(), work).map(found -> {
                 listening.forEach(subscriber -> contents.polling.acknowledge(subscriber, tree.zxid()));
-                return form.apply(found);
+                return form.apply(found.values(), found.keys());
             });
         }));
+    }
+
+    private static List<String> namespaces(Collection<CandidateNamespace> places) {
+        return places.stream().map(CandidateNamespace::namespace).distinct().toList();
     }
 
     /** A file is a single value, so it is served however large its namespace is. */
@@ -227,14 +247,15 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     /** Returns the first namespace with content, layered over the shared one, or null if it never existed. */
-    private @Nullable Map<String, String> find(Map<CandidateNamespace, ClientNamespaceView> seen, String name) {
+    private @Nullable Map<String, String> find(
+            Map<CandidateNamespace, ClientNamespaceView> seen, String name, AuthenticatedCaller caller) {
         Map<String, String> own = Map.of();
         Map<String, String> shared = Map.of();
         boolean known = false;
         for (Map.Entry<CandidateNamespace, ClientNamespaceView> each : seen.entrySet()) {
             CandidateNamespace.Extent extent = each.getKey().extent();
             ClientNamespaceView namespace = each.getValue();
-            known |= extent != CandidateNamespace.Extent.PART || everExisted(namespace, name);
+            known |= extent != CandidateNamespace.Extent.PART || everExisted(namespace, name, caller);
             if (extent == CandidateNamespace.Extent.SHARED) {
                 shared = values(namespace, name, extent);
             } else if (own.isEmpty()) {
@@ -265,15 +286,15 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     /** Clients keep their values on a 404, so deleting the last key must produce an empty result instead. */
-    private static boolean everExisted(ClientNamespaceView namespace, String name) {
+    private static boolean everExisted(ClientNamespaceView namespace, String name, AuthenticatedCaller caller) {
         return new ConfigTree(namespace.tree())
                 .deleted(namespace.name()).stream()
                         .anyMatch(gone ->
-                                ApolloNameResolver.covers(name, gone.key().key()));
+                                ApolloNameResolver.covers(name, gone.key().key()) && caller.canReadKey(gone.key()));
     }
 
-    private static ApiResponse reply(ApiRequest request, Map<String, String> found) {
-        String releaseKey = TokenFormat.hash(new TreeMap<>(found).toString());
+    private static ApiResponse reply(ApiRequest request, Map<String, String> found, String keys) {
+        String releaseKey = TokenFormat.hash(new TreeMap<>(found).toString()) + keys;
         return releaseKey.equals(request.query("releaseKey"))
                 ? NOT_MODIFIED
                 : ApiResponse.ok(new JsonObject()
@@ -341,11 +362,8 @@ public final class ApolloAdapter implements CompatAdapter {
                     ? last > 0
                     : last < since || (last != since && RestoreMarker.invalidatesCache(tree, since));
             String name = ApolloNameResolver.stripExtension(requested);
-            Predicate<CandidateNamespace> concerned = place -> contents.hasChanged(
-                    tree,
-                    place.namespace(),
-                    since,
-                    key -> place.extent() != CandidateNamespace.Extent.PART || ApolloNameResolver.covers(name, key));
+            Predicate<CandidateNamespace> concerned =
+                    place -> contents.hasChanged(tree, place.namespace(), since, key -> place.covers(name, key));
             if (startsOver || (since > 0 && all.stream().anyMatch(concerned))) {
                 changed.put(requested, last);
             }

@@ -23,6 +23,11 @@ record CandidateNamespace(String namespace, Extent extent) {
         SHARED
     }
 
+    /** Returns whether a key of this namespace belongs to the requested name. */
+    boolean covers(String name, String key) {
+        return extent != Extent.PART || ApolloNameResolver.covers(name, key);
+    }
+
     /**
      * Returns the candidate namespaces. The first with content wins, layered over the shared one.
      *

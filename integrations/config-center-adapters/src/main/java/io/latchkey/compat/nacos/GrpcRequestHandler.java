@@ -2,6 +2,7 @@ package io.latchkey.compat.nacos;
 
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpAuthenticator;
 import io.latchkey.server.http.support.HttpLoopContext;
@@ -161,6 +162,11 @@ record GrpcRequestHandler(
     }
 
     private Future<JsonObject> read(GrpcCall call, RequestContext context) {
+        ListenedKey held = call.client().listened(NacosKey.of(call.body()));
+        // The read itself rejects and audits a denial.
+        if (held != null && NacosConfigService.withheld(context.tree(), context.client(), held) == Withheld.DATA_LOST) {
+            throw ProblemException.withheld(Withheld.DATA_LOST, held.key().namespace());
+        }
         NacosConfigService.NacosValue found = configs.read(
                 context.tree(), context.client(), NacosKey.of(call.body()).toConfigKey());
         return Future.succeededFuture(new JsonObject()
@@ -206,12 +212,22 @@ record GrpcRequestHandler(
         }
         List<ListenedKey> listened = call.listened();
         JsonArray changed = new JsonArray();
+        JsonObject response = new JsonObject().put(RESULT, SUCCESS).put("changedConfigs", changed);
         if (!Boolean.FALSE.equals(call.body().getValue("listen"))) {
             listened.forEach(each -> each.key().toConfigKey());
             call.client().listen(loop.latest(), context.client(), listened).forEach(key -> changed.add(key.json()));
+            long withheld = listened.stream()
+                    .filter(each -> NacosConfigService.withheld(context.tree(), context.client(), each) != null)
+                    .count();
+            if (withheld > 0 && withheld == changed.size()) {
+                return loop.view()
+                        .vertx()
+                        .timer(NacosConfigService.WITHHELD_PAUSE_MS)
+                        .map(response);
+            }
         } else {
             call.client().unlisten(listened);
         }
-        return Future.succeededFuture(new JsonObject().put(RESULT, SUCCESS).put("changedConfigs", changed));
+        return Future.succeededFuture(response);
     }
 }

@@ -273,17 +273,27 @@ public final class NacosAdapter implements CompatAdapter {
                 .compose(tree -> signIn.authenticate(request, tree).compose(caller -> {
                     ClientDescriptor requester = identifyClient(request, caller);
                     names.forEach(name -> contents.polling.touchOrRegister(requester.asSubscriber(name), 0));
-                    if (changed(tree, requester, listened).isEmpty()) {
+                    boolean withheld = listened.stream()
+                            .anyMatch(each -> NacosConfigService.withheld(tree, requester, each) != null);
+                    if (!withheld && changed(tree, requester, listened).isEmpty()) {
                         names.forEach(name -> contents.polling.acknowledge(requester.asSubscriber(name), tree.zxid()));
                     }
                     return contents.awaitChange(
                                     request,
                                     names,
                                     now -> !changed(now, requester, listened).isEmpty(),
-                                    waitMs)
-                            .map(now -> plain(
-                                    URLEncoder.encode(changed(now, requester, listened), StandardCharsets.UTF_8)));
+                                    withheld ? Math.min(waitMs, NacosConfigService.WITHHELD_PAUSE_MS) : waitMs)
+                            .map(now -> listenResponse(now, contents.reauthorize(requester, now), listened));
                 })));
+    }
+
+    /** A withheld key is reported as an error, which the client logs, once no other key has changed. */
+    private ApiResponse listenResponse(DataTree tree, ClientDescriptor requester, List<ListenedKey> listened) {
+        String changed = changed(tree, requester, listened);
+        if (changed.isEmpty()) {
+            listened.forEach(each -> NacosConfigService.requireAvailable(tree, requester, each));
+        }
+        return plain(URLEncoder.encode(changed, StandardCharsets.UTF_8));
     }
 
     private static long waitMs(@Nullable String header) {
@@ -294,7 +304,10 @@ public final class NacosAdapter implements CompatAdapter {
 
     /** Returns the keys for which the client has a different value, in the response format. */
     private String changed(DataTree tree, ClientDescriptor requester, List<ListenedKey> listened) {
-        return configs.changed(tree, requester, listened).stream()
+        List<ListenedKey> available = listened.stream()
+                .filter(each -> NacosConfigService.withheld(tree, requester, each) == null)
+                .toList();
+        return configs.changed(tree, requester, available).stream()
                 .map(NacosKey::toListenerResponse)
                 .collect(Collectors.joining());
     }

@@ -16,6 +16,8 @@ import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.config.write.WriteCondition;
+import io.latchkey.server.delivery.HeldKeys;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes configuration for Nacos clients, independently of their protocol. Confined to the event loop. */
 record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
+    /** Clients repeat a listen request without a pause while a key is {@link #withheld}, and time it out after 3 s. */
+    static final long WITHHELD_PAUSE_MS = 1_000;
+
     /**
      * A value as Nacos clients receive it.
      *
@@ -96,6 +101,23 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
             }
         }
         return changed;
+    }
+
+    /** Returns why the client must keep its value of a key instead of treating it as deleted, or null. */
+    static @Nullable Withheld withheld(DataTree tree, ClientDescriptor requester, ListenedKey listened) {
+        String namespace = listened.key().namespace();
+        return listened.md5().isEmpty()
+                ? null
+                : new HeldKeys(List.of(listened.key().name()))
+                        .check(tree, namespace, key -> requester.caller().canReadKey(namespace, key));
+    }
+
+    /** @throws ProblemException if the key is {@link #withheld} */
+    static void requireAvailable(DataTree tree, ClientDescriptor requester, ListenedKey listened) {
+        Withheld reason = withheld(tree, requester, listened);
+        if (reason != null) {
+            throw ProblemException.withheld(reason, listened.key().namespace());
+        }
     }
 
     /** Completes with false if the current value is not the one that the client expects. */

@@ -146,8 +146,14 @@ final class NacosGrpcConnection {
 
     /** Returns whether the client already listens to the key. */
     boolean isListening(NacosKey key) {
+        return listened(key) != null;
+    }
+
+    /** Returns what the client last reported for the key, or null if it does not listen to it. */
+    @Nullable
+    ListenedKey listened(NacosKey key) {
         NamespaceSubscription followed = namespaces.get(key.namespace());
-        return followed != null && followed.byName.containsKey(key.name());
+        return followed == null ? null : followed.byName.get(key.name());
     }
 
     /** Stops listening to the keys. */

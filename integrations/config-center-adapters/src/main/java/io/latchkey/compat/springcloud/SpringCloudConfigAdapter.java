@@ -5,12 +5,16 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.compat.common.ClientDescriptor;
 import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;
+import io.latchkey.compat.common.DeliveredKeys;
 import io.latchkey.compat.common.PropertyDocument;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.format.SyntaxValidator;
+import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.ProblemException;
@@ -101,13 +105,9 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         ClientDescriptor requester = identifyClient(request, sources);
         boolean asItIs = "false".equalsIgnoreCase(request.query("resolvePlaceholders"));
         request.respond(contents.syncedTree().compose(tree -> {
-            List<ClientNamespaceView> namespaces = new ArrayList<>();
-            for (String name : sources.namespaces()) {
-                ClientNamespaceView namespace = contents.namespace(tree, name, requester);
-                if (namespace != null) {
-                    namespaces.add(namespace);
-                }
-            }
+            List<ClientNamespaceView> namespaces = views(tree, sources, requester).values().stream()
+                    .filter(Objects::nonNull)
+                    .toList();
             for (ClientNamespaceView namespace : namespaces) {
                 for (String file : sources.files(key)) {
                     byte[] value = namespace.value(file);
@@ -122,6 +122,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                     }
                 }
             }
+            request.require(Action.READ, Resource.key(requester.application(), key));
             throw ProblemException.notFound(
                     "key '" + key + "' not found in any of " + String.join(", ", sources.namespaces()));
         }));
@@ -184,7 +185,11 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         ClientDescriptor requester = identifyClient(request, sources);
         WatchState state = WatchState.parse(request.header(STATE));
         Future<DataTree> tree = state == null ? contents.syncedTree() : changed(request, sources, requester, state);
-        request.respond(tree.compose(now -> reply(now, sources, contents.reauthorize(requester, now))));
+        request.respond(tree.compose(now -> {
+            ClientDescriptor current = contents.reauthorize(requester, now);
+            DeliveredKeys.parse(request.header(STATE)).requireAvailable(now, current.caller(), sources.namespaces());
+            return reply(now, sources, current);
+        }));
     }
 
     /** Returns the tree once it has a change that the client lacks, or the timeout elapses. */
@@ -216,24 +221,52 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 .orElse(0);
     }
 
-    private Future<ApiResponse> reply(DataTree tree, Sources sources, ClientDescriptor requester) {
+    /** Returns the readable namespaces, with null for those that do not exist. */
+    private Map<String, @Nullable ClientNamespaceView> views(
+            DataTree tree, Sources sources, ClientDescriptor requester) {
         Map<String, @Nullable ClientNamespaceView> namespaces = new LinkedHashMap<>();
         for (String name : sources.namespaces()) {
             ClientNamespaceView namespace = contents.namespace(tree, name, requester);
             if (namespace == null || namespace.isVisible()) {
                 namespaces.put(name, namespace);
             } else if (!name.matches(Sources.ALL + "(-.*)?")) {
-                return Future.failedFuture(ProblemException.notAllowed(
-                        "permission denied: these credentials cannot read the application's namespace '" + name + "'"));
+                throw ProblemException.notAllowed(
+                        "permission denied: these credentials cannot read the application's namespace '" + name + "'");
             }
+        }
+        return namespaces;
+    }
+
+    /** The client keeps one state for its requests with and without profiles, so this covers every profile. */
+    private static DeliveredKeys deliveredKeys(DataTree tree, Sources sources, AuthenticatedCaller caller) {
+        Set<String> applications = sources.applications();
+        List<String> namespaces = new ConfigTree(tree)
+                .namespaces().stream()
+                        .filter(name -> applications.stream()
+                                .anyMatch(each -> name.equals(each) || name.startsWith(each + "-")))
+                        .filter(name -> caller.canReadAnyUnder(Resource.namespace(name)))
+                        .toList();
+        return DeliveredKeys.of(tree, caller, namespaces, (namespace, key) -> true);
+    }
+
+    private Future<ApiResponse> reply(DataTree tree, Sources sources, ClientDescriptor requester) {
+        Map<String, @Nullable ClientNamespaceView> namespaces = views(tree, sources, requester);
+        if (namespaces.entrySet().stream()
+                .allMatch(each -> each.getValue() == null && HeldKeys.isUnknown(tree, each.getKey()))) {
+            namespaces.clear(); // The data may be lost. A client keeps an omitted source, but clears an empty one.
         }
         WatchState state = new WatchState(changedAt(tree, sources), WallClock.nowMs());
         return contents.compute(
                 namespaces.values().stream().filter(Objects::nonNull).toList(),
-                () -> ApiResponse.ok(json(sources, namespaces, state)));
+                () -> ApiResponse.ok(
+                        json(sources, namespaces, state, deliveredKeys(tree, sources, requester.caller()))));
     }
 
-    private JsonObject json(Sources sources, Map<String, @Nullable ClientNamespaceView> namespaces, WatchState state) {
+    private JsonObject json(
+            Sources sources,
+            Map<String, @Nullable ClientNamespaceView> namespaces,
+            WatchState state,
+            DeliveredKeys keys) {
         JsonArray list = new JsonArray();
         namespaces.forEach((name, namespace) -> {
             List<PropertyDocument> documents = namespace == null ? List.of() : contents.documents(namespace);
@@ -247,7 +280,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 .put("profiles", new JsonArray(sources.profiles()))
                 .put("label", null)
                 .put("version", Long.toString(state.changed()))
-                .put("state", state.toString())
+                .put("state", state + keys.suffix())
                 .put("propertySources", list);
     }
 
@@ -271,7 +304,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         /** An application that is shutting down waits for its request, as may its other scheduled tasks. */
         static final long HOLD_MS = 10_000;
 
-        private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})");
+        private static final Pattern FORM = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})(?:\\..*)?");
 
         /** Returns null if the state is absent or comes from another kind of server. */
         static @Nullable WatchState parse(@Nullable String text) {

@@ -85,7 +85,7 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
                 .isEqualTo(403);
         assertThat(get(path, createUserWithRules("beside", "read orders/pool.max"))
                         .statusCode())
-                .isEqualTo(404);
+                .isEqualTo(403);
         assertThat(get(path, createUserWithRules("reads", "read orders/db")).body())
                 .isEqualTo("secret-url");
     }

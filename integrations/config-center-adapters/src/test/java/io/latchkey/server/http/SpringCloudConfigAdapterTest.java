@@ -171,7 +171,7 @@ class SpringCloudConfigAdapterTest {
     }
 
     private static long issuedMs(String state) {
-        return Long.parseLong(state.substring(state.indexOf('.') + 1));
+        return Long.parseLong(state.split("\\.", -1)[1]);
     }
 
     @Test
