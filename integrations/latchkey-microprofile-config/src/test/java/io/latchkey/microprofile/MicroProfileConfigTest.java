@@ -103,6 +103,28 @@ class MicroProfileConfigTest {
     }
 
     @Test
+    void denied_namespace_fails_startup_unless_optional_and_loads_once_granted() throws Exception {
+        try (LatchkeyServer secured = LatchkeyServer.started()) {
+            secured.configClient("admin")
+                    .publish("shop/limit", "500")
+                    .toCompletableFuture()
+                    .join();
+            secured.addUser("ann", "correct horse", "admin");
+            secured.setRole("anonymous");
+            secured.setRole("shop", "read other/");
+            String[] settings = {
+                "latchkey.servers", secured.connectString(), "latchkey.token", secured.addToken("shop", "shop")
+            };
+            assertThatThrownBy(() -> config("shop", settings)).hasMessageContaining("read config:shop");
+
+            SmallRyeConfig config = config("optional:shop", settings);
+            secured.setRole("shop", "read shop/");
+            await(config, "limit", "500");
+            close(config);
+        }
+    }
+
+    @Test
     void application_reads_its_namespaces_and_receives_updates() throws Exception {
         SmallRyeConfig config = config("common, orders");
         assertThat(config.getValue("pool.max-size", int.class)).isEqualTo(20);

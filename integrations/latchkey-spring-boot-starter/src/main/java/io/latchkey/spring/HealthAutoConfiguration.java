@@ -3,12 +3,14 @@ package io.latchkey.spring;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.spring.internal.connection.LazyClient;
+import io.latchkey.spring.internal.election.ElectionLifecycle;
 import io.latchkey.spring.internal.refresh.ConfigWatchLifecycle;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -18,8 +20,8 @@ import org.springframework.context.annotation.Configuration;
 
 /**
  * Adds the {@code latchkey} health indicator if Actuator is on the class path. It is {@code DOWN} while a client in use
- * is disconnected, and its details list the keys that are not applied. Spring Boot 3 and 4 declare the indicator type
- * in different packages.
+ * is disconnected, and its details list stale imports, failed elections and the keys that are not applied.
+ * Spring Boot 3 and 4 declare the indicator type in different packages.
  */
 @AutoConfiguration(after = LatchkeyAutoConfiguration.class)
 @ConditionalOnExpression("${management.health.latchkey.enabled:${management.health.defaults.enabled:true}}")
@@ -27,8 +29,10 @@ public class HealthAutoConfiguration {
 
     @Bean
     Report latchkeyHealthReport(
-            ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigWatchLifecycle> configuration) {
-        return new Report(connections, configuration);
+            ObjectProvider<LazyClient<?>> connections,
+            ObjectProvider<ConfigWatchLifecycle> configuration,
+            ObjectProvider<ElectionLifecycle> elections) {
+        return new Report(connections, configuration, elections);
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -60,7 +64,10 @@ public class HealthAutoConfiguration {
     }
 
     /** The state of the connections and of the imported keys. */
-    record Report(ObjectProvider<LazyClient<?>> connections, ObjectProvider<ConfigWatchLifecycle> configuration) {
+    record Report(
+            ObjectProvider<LazyClient<?>> connections,
+            ObjectProvider<ConfigWatchLifecycle> configuration,
+            ObjectProvider<ElectionLifecycle> elections) {
         /** Returns the state of each client that is in use. */
         Map<String, ConnectionState> states() {
             Map<String, ConnectionState> states = new LinkedHashMap<>();
@@ -79,7 +86,10 @@ public class HealthAutoConfiguration {
             return states.isEmpty() ? "UNKNOWN" : allConnected ? "UP" : "DOWN";
         }
 
-        /** A key that is not applied does not affect the status, because the previous value stays in use. */
+        /**
+         * The details do not affect the status. The previous values stay in use, and a probe that restarted every denied
+         * instance would lose them.
+         */
         Map<String, Object> details(Map<String, ConnectionState> states) {
             Map<String, Object> details = new LinkedHashMap<>(states);
             for (WhyUnused kind : WhyUnused.values()) {
@@ -93,12 +103,18 @@ public class HealthAutoConfiguration {
                     details.put(kind.name().toLowerCase(Locale.ROOT), reasons);
                 }
             }
-            Map<String, String> unconfirmed = new TreeMap<>();
-            configuration.stream().map(ConfigWatchLifecycle::unconfirmed).forEach(unconfirmed::putAll);
-            if (!unconfirmed.isEmpty()) {
-                details.put("unconfirmed", unconfirmed);
-            }
+            putMerged(details, "unconfirmed", configuration.stream().map(ConfigWatchLifecycle::unconfirmed));
+            putMerged(details, "stale", configuration.stream().map(ConfigWatchLifecycle::stale));
+            putMerged(details, "failedElections", elections.stream().map(ElectionLifecycle::failures));
             return details;
+        }
+
+        private static void putMerged(Map<String, Object> details, String name, Stream<Map<String, String>> parts) {
+            Map<String, String> merged = new TreeMap<>();
+            parts.forEach(merged::putAll);
+            if (!merged.isEmpty()) {
+                details.put(name, merged);
+            }
         }
     }
 }

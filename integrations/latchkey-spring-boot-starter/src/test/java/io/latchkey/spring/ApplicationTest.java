@@ -129,7 +129,7 @@ class ApplicationTest {
     }
 
     /** Uses reflection, because the type is in a different package in each Spring Boot version. */
-    private static String health(ConfigurableApplicationContext context) throws Exception {
+    static String health(ConfigurableApplicationContext context) throws Exception {
         Object indicator = context.getBean("latchkeyHealthIndicator");
         Method health = indicator.getClass().getMethod("health");
         health.setAccessible(true);

@@ -3,7 +3,9 @@ package io.latchkey.spring.internal.connection;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.ServiceUnavailableException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ public final class LazyClient<C> implements AutoCloseable {
     private final Consumer<C> close;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile @Nullable CompletableFuture<C> attempt;
+    private volatile @Nullable Throwable lastFailure;
     private volatile boolean closed;
     private volatile boolean disabled;
 
@@ -109,12 +112,20 @@ public final class LazyClient<C> implements AutoCloseable {
         CompletableFuture<Void> over =
                 new CompletableFuture<Void>().completeOnTimeout(null, attemptTime.toMillis(), TimeUnit.MILLISECONDS);
         var unused = open().whenComplete((client, failure) -> {
+            lastFailure = failure;
             if (failure == null) {
                 then.accept(client);
             } else if (!closed) {
                 var unusedNext = over.thenRunAsync(() -> onceOpen(then));
             }
         });
+    }
+
+    /** Returns why the last attempt of {@link #onceOpen} failed. */
+    public Optional<String> failure() {
+        return Optional.ofNullable(lastFailure)
+                .map(each -> each instanceof CompletionException ? each.getCause() : each)
+                .map(Throwable::getMessage);
     }
 
     /** Returns the connection state, or null if the client has not been used. */

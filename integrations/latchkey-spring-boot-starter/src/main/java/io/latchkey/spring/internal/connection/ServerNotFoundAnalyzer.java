@@ -4,14 +4,15 @@ import io.latchkey.client.ServiceUnavailableException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Reports the configured servers when startup fails because none is reachable. */
+/** Reports the configured servers when startup fails because none is reachable, or an import is denied. */
 final class ServerNotFoundAnalyzer extends AbstractFailureAnalyzer<ServiceUnavailableException> {
     @Override
     protected FailureAnalysis analyze(Throwable rootFailure, ServiceUnavailableException cause) {
         return new FailureAnalysis(
                 "Latchkey: " + cause.getMessage(),
                 "Start the server, or set latchkey.servers to its address. If authentication fails, check"
-                        + " latchkey.token, or latchkey.user and latchkey.password. To start without a server, use"
+                        + " latchkey.token, or latchkey.user and latchkey.password. If permission is denied, add the"
+                        + " rule to the role with 'latchkey roles set'. To start without a server, use"
                         + " spring.config.import=optional:latchkey:NAMESPACE, and inject clients with an ObjectProvider.",
                 cause);
     }

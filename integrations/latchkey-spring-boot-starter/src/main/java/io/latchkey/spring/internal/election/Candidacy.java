@@ -7,6 +7,7 @@ import io.latchkey.client.LossReason;
 import io.latchkey.spring.Deposed;
 import io.latchkey.spring.Elected;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,11 @@ final class Candidacy implements LeadershipListener {
         this.jobs = jobs;
         this.context = context;
         this.stopTimeout = stopTimeout;
+    }
+
+    /** Adds the cause to the map if this candidate cannot join the queue. */
+    void reportFailure(Map<String, String> causes) {
+        election.failure().ifPresent(failure -> causes.put(election.name(), String.valueOf(failure.getMessage())));
     }
 
     void join() {

@@ -5,6 +5,8 @@ import io.latchkey.spring.Deposed;
 import io.latchkey.spring.internal.connection.LockClients;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
@@ -91,6 +93,13 @@ public final class ElectionLifecycle implements SmartLifecycle {
     @Override
     public boolean isRunning() {
         return running;
+    }
+
+    /** Returns the elections that this instance cannot join, with the causes. It keeps retrying. */
+    public Map<String, String> failures() {
+        Map<String, String> causes = new TreeMap<>();
+        candidacies.forEach(candidacy -> candidacy.reportFailure(causes));
+        return causes;
     }
 
     private static void whenAll(

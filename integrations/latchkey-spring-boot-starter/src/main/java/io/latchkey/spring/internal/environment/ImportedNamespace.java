@@ -44,7 +44,8 @@ public final class ImportedNamespace {
     /** Keys whose published value is not text or is malformed, with the reason. */
     private Map<String, String> unreadable = Map.of();
 
-    private Map<String, String> published = Map.of();
+    private volatile Map<String, String> published = Map.of();
+    private volatile List<NamespaceSource> committed = List.of();
     private volatile boolean startedGray;
 
     ImportedNamespace(LatchkeyResource resource, ReadTracker reads) {
@@ -70,7 +71,8 @@ public final class ImportedNamespace {
         for (PropertyDocument document : reader.documents(accepted)) {
             sources.put(document.name(), new NamespaceSource(this, document.name(), document));
         }
-        return List.copyOf(sources.values());
+        committed = List.copyOf(sources.values());
+        return committed;
     }
 
     /**
@@ -155,6 +157,11 @@ public final class ImportedNamespace {
         return startedGray;
     }
 
+    /** Returns the keys that {@link #read} saw last. Thread-safe. */
+    public Set<String> publishedKeys() {
+        return Set.copyOf(published.keySet());
+    }
+
     /** Returns whether no key is published. */
     boolean isEmpty() {
         return published.isEmpty() && unreadable.isEmpty();
@@ -224,13 +231,8 @@ public final class ImportedNamespace {
                 .toList());
         Collections.reverse(active);
         MutablePropertySources all = environment.getPropertySources();
-        for (NamespaceSource source : sources.values()) {
-            source.stage(null);
-            // Spring Cloud's refresh endpoint loads the import again and installs a source that nothing updates.
-            if (all.get(source.getName()) instanceof NamespaceSource other && isAbandoned(other)) {
-                all.replace(source.getName(), source);
-            }
-        }
+        sources.values().forEach(source -> source.stage(null));
+        reinstall(environment);
         Set<NamespaceSource> present = NamespaceSource.in(environment);
         NamespaceSource above = null;
         for (PropertyDocument document : active) {
@@ -243,6 +245,19 @@ public final class ImportedNamespace {
         }
     }
 
+    /**
+     * Restores the sources that Spring Cloud's refresh endpoint has replaced by loading the import again. Nothing updates
+     * its copies, and they lack the keys that are denied or lost. Thread-safe.
+     */
+    public void reinstall(ConfigurableEnvironment environment) {
+        MutablePropertySources all = environment.getPropertySources();
+        for (NamespaceSource source : committed) {
+            if (all.get(source.getName()) instanceof NamespaceSource other && isAbandoned(other)) {
+                all.replace(source.getName(), source);
+            }
+        }
+    }
+
     private boolean isAbandoned(NamespaceSource other) {
         return !other.namespace.equals(this) && !other.namespace.reads.hasContext();
     }
@@ -250,6 +265,7 @@ public final class ImportedNamespace {
     /** Shows the staged content to all threads. */
     public void commit() {
         sources.values().forEach(NamespaceSource::commit);
+        committed = List.copyOf(sources.values());
     }
 
     /** Removes empty sources. One that a library has wrapped stays, so that it is still wrapped if its file returns. */
@@ -266,6 +282,7 @@ public final class ImportedNamespace {
             }
             return unwrapped || !present.contains(source);
         });
+        committed = List.copyOf(sources.values());
     }
 
     /** Places a source, with any wrapper, after {@code above}. Returns the anchor for the next source. */

@@ -22,8 +22,8 @@ import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Loads a namespace during startup, over a short-lived connection. If no server is reachable, an optional import is
- * empty until the application connects. Spring Boot creates one loader for each application.
+ * Loads a namespace during startup, over a short-lived connection. An optional import that is unreachable or denied is
+ * empty until it can be read. Spring Boot creates one loader for each application.
  */
 public final class LatchkeyLoader implements ConfigDataLoader<LatchkeyResource> {
     /** The source that records lookups until the application context exists. */
@@ -106,7 +106,7 @@ public final class LatchkeyLoader implements ConfigDataLoader<LatchkeyResource> 
             if (!resource.optional) {
                 throw e;
             }
-            log.warn("Starting without " + resource + "; it is loaded when a server is reachable: " + e.getMessage());
+            log.warn("Starting without " + resource + "; it is loaded as soon as it can be read: " + e.getMessage());
             return namespace.load(null, log::warn);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -4,6 +4,7 @@ import io.latchkey.client.ConfigChange;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
+import io.latchkey.client.StaleCause;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.environment.ImportedKey;
 import io.latchkey.spring.internal.environment.ImportedNamespace;
@@ -12,6 +13,7 @@ import io.latchkey.spring.internal.health.CanaryHealthMonitor;
 import io.latchkey.spring.internal.status.KeyStatus;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * Watches the imported namespaces, runs the {@link Reconciler} on a dedicated thread, and reports the resulting statuses
@@ -93,6 +96,12 @@ public final class ConfigRefresher implements AutoCloseable {
 
         Watcher(ImportedNamespace namespace) {
             this.namespace = namespace;
+        }
+
+        /** The values were loaded through an earlier view. */
+        @Override
+        public Set<String> heldKeys() {
+            return namespace.publishedKeys();
         }
 
         @Override
@@ -211,6 +220,23 @@ public final class ConfigRefresher implements AutoCloseable {
         if (!unread.isEmpty()) {
             LOG.warn("Keys with unread properties: {}", unread);
         }
+    }
+
+    /** Returns the imports that receive no changes, with the causes. Thread-safe. */
+    Map<String, String> stale(LazyClient<ConfigClient> connection) {
+        Map<String, String> causes = new TreeMap<>();
+        for (ImportedNamespace namespace : reconciler.namespaces) {
+            ConfigView view = views.get(namespace);
+            Optional<String> cause =
+                    view == null ? connection.failure() : view.staleCause().map(StaleCause::message);
+            cause.ifPresent(message -> causes.put(namespace.resource.prefix, message));
+        }
+        return causes;
+    }
+
+    /** Keeps the accepted values in the environment after Spring Cloud has reloaded it. Thread-safe. */
+    void reinstall(ConfigurableEnvironment environment) {
+        reconciler.namespaces.forEach(namespace -> namespace.reinstall(environment));
     }
 
     /** Merges a per-view map, such as {@link ConfigView#refused}, under full key names. Thread-safe. */

@@ -22,6 +22,10 @@ import org.springframework.core.Ordered;
 
 /** Watches the imported namespaces, if there are any, from when all singletons exist until the application stops. */
 public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicationListener {
+    /** Spring Cloud publishes this event after it has reloaded the environment, and then rebinds the beans. */
+    private static final String ENVIRONMENT_CHANGED =
+            "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
+
     private final ConfigurableApplicationContext context;
     private final LazyClient<ConfigClient> connection;
     private final Consumer<ConfigView> onOpened;
@@ -68,10 +72,13 @@ public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicat
 
     @Override
     public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-        return type == ContextClosedEvent.class || type == ExitCodeEvent.class || type == ApplicationFailedEvent.class;
+        return type == ContextClosedEvent.class
+                || type == ExitCodeEvent.class
+                || type == ApplicationFailedEvent.class
+                || type.getName().equals(ENVIRONMENT_CHANGED);
     }
 
-    /** Other listeners can delay the shutdown. */
+    /** Other listeners can delay the shutdown, or read the reloaded environment. */
     @Override
     public int getOrder() {
         return Ordered.HIGHEST_PRECEDENCE;
@@ -90,7 +97,15 @@ public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicat
             current.reportUnhealthy(HealthReport.CRASHED + "the application exited with status " + exit.getExitCode());
         } else if (event instanceof ApplicationFailedEvent failed) {
             current.reportUnhealthy(StartupFailureReporter.reason(failed.getException()));
+        } else if (event.getClass().getName().equals(ENVIRONMENT_CHANGED)) {
+            current.reinstall(context.getEnvironment());
         }
+    }
+
+    /** Returns the imports that receive no changes, with the causes. */
+    public Map<String, String> stale() {
+        ConfigRefresher current = refresher;
+        return current == null ? Map.of() : current.stale(connection);
     }
 
     /** Returns the keys whose values are not in use, with the reasons. */
