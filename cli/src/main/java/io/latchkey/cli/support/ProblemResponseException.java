@@ -2,7 +2,7 @@ package io.latchkey.cli.support;
 
 import java.io.Serial;
 
-/** An error response that has no more specific exception. */
+/** An error response without a dedicated exception. */
 public final class ProblemResponseException extends CliException {
     @Serial
     private static final long serialVersionUID = 1L;
