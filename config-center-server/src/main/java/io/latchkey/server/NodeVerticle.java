@@ -405,6 +405,10 @@ public final class NodeVerticle extends VerticleBase {
                 machine.clock());
         return vertx.executeBlocking(components::http)
                 .onSuccess(settings -> {
+                    if (settings.adminKey() != null) {
+                        Path keyFile = config.settings().find(Settings.HTTP_ADMIN_KEY_FILE);
+                        AdminKeyFile.watch(vertx, settings.adminKey(), keyFile, attention);
+                    }
                     if (settings.tls() != null) {
                         settings.tls().watch(vertx);
                     } else if (!PeerAddress.isLoopback(settings.address())) {

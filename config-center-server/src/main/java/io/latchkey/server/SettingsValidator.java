@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems collects one line per problem; lines never contain secrets
  */
 public record SettingsValidator(ResolvedSettings settings, List<String> problems) {
-    private static final int SECRET_CHARS_MIN = 16;
+    static final int SECRET_CHARS_MIN = 16;
 
     public <T> T get(Setting<T> setting) {
         return settings.get(setting);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.ServerConfig;
-import io.latchkey.server.http.support.AdminKey;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.RemoteClusters;
 import io.latchkey.server.membership.MemberSpec;
@@ -275,12 +274,12 @@ class SettingsLoaderTest {
     void admin_key_is_read_inline_or_from_a_file_and_never_printed() throws Exception {
         assertThat(yaml("id: 1").http().adminKey()).isNull();
         assertThat(yaml("http: {adminKey: hush hush hush hush}").http().adminKey())
-                .isEqualTo(new AdminKey("hush hush hush hush"));
+                .matches(loaded -> loaded.matches("hush hush hush hush"));
         Path key = file("key", "hush hush, from a file\n");
         ResolvedSettings settings =
                 SettingsLoader.load(null, Map.of("LATCHKEY_HTTP_ADMIN_KEY_FILE", key.toString()), Map.of());
         ServerConfig config = ServerConfig.of(settings);
-        assertThat(config.http().adminKey()).isEqualTo(new AdminKey("hush hush, from a file"));
+        assertThat(config.http().adminKey()).matches(loaded -> loaded.matches("hush hush, from a file"));
         assertThat(config.toString() + EffectiveYaml.print(settings)).doesNotContain("hush");
         assertThat(EffectiveYaml.print(
                         SettingsLoader.load(null, Map.of(), Map.of(Settings.HTTP_ADMIN_KEY, "hush hush hush hush"))))
@@ -292,7 +291,7 @@ class SettingsLoaderTest {
     void byte_order_mark_is_stripped_from_key_and_password_files() throws Exception {
         Path secret = file("marked", "\uFEFFhush hush hush hush\r\n");
         assertThat(yaml("http: {adminKeyFile: " + secret + "}").http().adminKey())
-                .isEqualTo(new AdminKey("hush hush hush hush"));
+                .matches(loaded -> loaded.matches("hush hush hush hush"));
         ServerTls.Config tls = yaml("http: {tlsCertificate: " + file("store", "any") + ", tlsPasswordFile: " + secret
                         + "}")
                 .protection()

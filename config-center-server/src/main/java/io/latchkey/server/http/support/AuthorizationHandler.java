@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class AuthorizationHandler {
     private static final String VISITOR = "visitor";
     private static final String LOOP = "loop";
+    private static final long ADMIN_KEY_CHECK_MS = 1_000;
 
     private static final String SCHEME = "Bearer ";
     static final String CHALLENGE = SCHEME + "realm=\"latchkey\"";
@@ -111,9 +112,27 @@ public final class AuthorizationHandler {
         new RequestCredential(
                         context, endpoint, bindings, loop.config().limits().responseTimeoutMs())
                 .bind(authentication);
+        AdminKey key = loop.config().adminKey();
+        if (key != null && authentication.identity().equals(Identity.ADMIN_KEY)) {
+            endWhenReplaced(context, key);
+        }
         if (!context.response().ended()) {
             context.next();
         }
+    }
+
+    /** The admin key is not in the tree, so {@link CredentialBindings} cannot observe its replacement. */
+    private static void endWhenReplaced(RoutingContext context, AdminKey key) {
+        String presented = context.request()
+                .getHeader("Authorization")
+                .substring(SCHEME.length())
+                .strip();
+        long timer = context.vertx().setPeriodic(ADMIN_KEY_CHECK_MS, tick -> {
+            if (!key.matches(presented)) {
+                RequestCredential.of(context).revoke("the admin key was replaced; use the new key");
+            }
+        });
+        RequestLimiter.onComplete(context, () -> context.vertx().cancelTimer(timer));
     }
 
     private AuthenticatedCaller put(RoutingContext context, Endpoint endpoint, Authentication authentication) {

@@ -72,7 +72,7 @@ public final class RequestCredential {
         }
     }
 
-    private void revoke(String reason) {
+    void revoke(String reason) {
         if (revocation != null) {
             return;
         }
