@@ -142,7 +142,7 @@ http:
   #auditSyslogKey: /etc/latchkey/server.key
   #auditSyslogPasswordFile: /etc/latchkey/server.password
   # Number of older audit records to retain per category, in addition to the latest 10,000.
-  #auditKeep: {administration: 10000, namespaces: 5000, changes: 5000, sign-ins: 2000, reads: 5000}
+  #auditKeep: {administration: 10000, namespaces: 5000, changes: 5000, sign-ins: 2000, reads: 5000, denials: 2000}
   # Single sign-on with OpenID Connect. The identity provider redirects users back to this URL.
   #url: https://config.example:8080
   #oidcIssuer: https://login.example/realms/company

@@ -3626,7 +3626,7 @@ components:
         detail: {type: string, description: "Details of the change, without secrets, such as roles viewer -> admin"}
         zxid: {$ref: "#/components/schemas/Zxid"}
         number: {type: integer, format: int64, description: "Sequence number in the audit log, without gaps"}
-        kind: {type: string, description: "Retention category: administration, namespaces, changes, sign-ins or reads. A record evicts only records of the same category"}
+        kind: {type: string, description: "Retention category: administration, namespaces, changes, sign-ins, reads or denials. A record evicts only records of the same category"}
         keys: {type: array, items: {type: string}, description: "The keys of a gray release, a rollout or a large release. For a release, the target is the namespace followed by a slash"}
         release: {type: integer, description: The release that changed the keys}
         releaseKind: {type: string, enum: [CHANGE, ROLLBACK, OVERRIDE], description: The kind of that release}

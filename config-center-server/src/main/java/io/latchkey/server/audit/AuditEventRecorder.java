@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records events that do not modify the tree and are therefore invisible to {@link AuditWriteRule}: leader changes,
- * backups and failed sign-ins.
+ * backups, reads, denied writes and failed sign-ins.
  *
  * <p>Failed sign-ins are aggregated and written once a minute while they are rare. If they persist, one record covers
  * hours, so that days of password guessing cannot evict all other records. Counting is thread-safe.
@@ -49,6 +49,7 @@ public final class AuditEventRecorder {
 
     private final LongSupplier nanos;
     private final ReadAuditor reads;
+    private final DeniedWriteAuditor deniedWrites;
     private final AtomicReference<FailedSignIns> refused = new AtomicReference<>(FailedSignIns.NONE);
     /** The time at which the last record would have been written if every record had waited for its interval. */
     private final AtomicLong paidUntilNanos;
@@ -57,11 +58,20 @@ public final class AuditEventRecorder {
     public AuditEventRecorder(LongSupplier nanos) {
         this.nanos = nanos;
         this.reads = new ReadAuditor(nanos);
+        this.deniedWrites = new DeniedWriteAuditor(nanos);
         this.paidUntilNanos = new AtomicLong(nanos.getAsLong());
     }
 
     public ReadAuditor reads() {
         return reads;
+    }
+
+    public DeniedWriteAuditor deniedWrites() {
+        return deniedWrites;
+    }
+
+    private Future<?> writePending(LocalTreeView view) {
+        return Future.join(reads.audit(view), deniedWrites.audit(view));
     }
 
     /**
@@ -73,14 +83,13 @@ public final class AuditEventRecorder {
         refused.updateAndGet(counted -> counted.plus(name, known, address, entryPoint));
     }
 
-    /** Writes the aggregated failures if they are due, and the audited reads. Call on the view's event loop. */
+    /** Writes the aggregated failures if they are due, and the pending records. Call on the view's event loop. */
     public Future<?> flush(LocalTreeView view) {
         if (!view.state().serving()) {
             return Future.succeededFuture();
         }
-        Future<?> notified = reads.audit(view)
-                .onFailure(
-                        e -> log.warn("cannot write read audit records; retrying at the next flush: {}", e.toString()));
+        Future<?> notified = writePending(view)
+                .onFailure(e -> log.warn("cannot write audit records; retrying at the next flush: {}", e.toString()));
         FailedSignIns due = drainDue();
         return due.count() == 0
                 ? notified
@@ -88,14 +97,14 @@ public final class AuditEventRecorder {
                         .compose(done -> notified);
     }
 
-    /** Writes the pending reads before the server stops. Never fails. Call on the view's event loop. */
+    /** Writes the pending records before the server stops. Never fails. Call on the view's event loop. */
     public Future<?> flushBeforeStop(LocalTreeView view) {
         if (!view.state().serving()) {
             return Future.succeededFuture();
         }
         // The second write includes the reads during the first.
-        return Timeouts.within(view.vertx(), STOP_TIMEOUT_MS, reads.audit(view).compose(written -> reads.audit(view)))
-                .onFailure(e -> log.warn("cannot write read audit records before stopping: {}", e.toString()))
+        return Timeouts.within(view.vertx(), STOP_TIMEOUT_MS, writePending(view).compose(written -> writePending(view)))
+                .onFailure(e -> log.warn("cannot write audit records before stopping: {}", e.toString()))
                 .otherwiseEmpty();
     }
 

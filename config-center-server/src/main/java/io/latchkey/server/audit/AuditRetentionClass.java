@@ -23,7 +23,9 @@ public enum AuditRetentionClass {
     /** The tokens and sign-ins of all other users. */
     SIGN_INS("sign-ins", 2_000),
     /** Reads in namespaces that have read auditing enabled. */
-    READS("reads", 5_000);
+    READS("reads", 5_000),
+    /** Writes that were denied, which require no permission at all. */
+    DENIALS("denials", 2_000);
 
     private final String externalName;
     private final int defaultLimit;
@@ -50,6 +52,8 @@ public enum AuditRetentionClass {
         String target = record.target();
         if (record.action().equals("read")) {
             return READS;
+        } else if (DeniedWriteAuditor.isDenial(record)) {
+            return DENIALS;
         } else if (target.equals("session")
                 || target.startsWith("token ")
                 || target.equals("user " + record.principal())) {

@@ -5,9 +5,12 @@ import io.latchkey.protocol.OpCode;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
+import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.ReadScopeCache;
+import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.RequestMetadata;
+import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.AccessRules;
@@ -250,6 +253,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     /** @param sinceNanos the arrival time, on a monotonic clock */
     void respond(int xid, ClientRequest.Ordered request, Committed committed, long sinceNanos) {
         Result result = committed.result();
+        auditIfDenied(request, result);
         if (request.op() == OpCode.RECONFIG && result instanceof Result.Updated r) {
             byte[] text = loop.server.reconfigurations.membership.zooKeeperText(committed.tree());
             long zxid =
@@ -276,6 +280,19 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
                     "quota",
                     "Rejecting a write of " + connection.address
                             + ": the data limit, a namespace limit or a hard quota is reached; see 'latchkey memory'");
+        }
+    }
+
+    private void auditIfDenied(ClientRequest.Ordered request, Result result) {
+        Resource target = DeniedWrite.target(request.request(), result);
+        PasswordChecker signIns = loop.server.signIn.passwords();
+        if (target != null && signIns != null) {
+            signIns.audit()
+                    .deniedWrites()
+                    .record(
+                            RequestAttribution.of(caller()),
+                            target,
+                            request.op().name());
         }
     }
 

@@ -4,6 +4,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 
 import io.latchkey.server.audit.AuditRecord;
 import io.latchkey.server.audit.AuditTrail;
+import io.latchkey.server.audit.DeniedWriteAuditor;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.release.Release;
@@ -227,11 +228,12 @@ public final class TimelineRoutes {
         return names || keys ? json.put("detail", "") : json;
     }
 
-    /** Returns the part of a record about namespaces or keys that the caller may see, or null. */
+    /** Returns the part of a record about namespaces, keys, locks or znodes that the caller may see, or null. */
     private static @Nullable AuditRecord visibleRecord(AuthenticatedCaller caller, AuditRecord record) {
         String name = record.configuration();
         if (name == null) {
-            return record;
+            Resource denied = DeniedWriteAuditor.deniedResource(record);
+            return denied == null || caller.isAllowed(Action.READ, denied) ? record : null;
         }
         Resource about = new Resource(Resource.ResourceType.CONFIG, name);
         boolean known = name.contains("/") ? caller.isAllowed(Action.READ, about) : caller.canReadAnyUnder(about);

@@ -103,6 +103,7 @@ public final class ApiRequest {
     public void require(Action verb, Resource target) {
         AccessDecision decision = caller().decide(verb, target);
         if (!decision.allowed()) {
+            AttemptedWrite.set(context, endpoint, target);
             throw ProblemException.notAllowed(decision.reason());
         }
     }

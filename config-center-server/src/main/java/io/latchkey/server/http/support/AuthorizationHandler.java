@@ -158,10 +158,12 @@ public final class AuthorizationHandler {
         }
         RequiredPermission need = endpoint.permission();
         if (need.kind() == RequiredPermission.Coverage.SIGNED_IN) {
+            AttemptedWrite.set(context, endpoint, Resource.ENSEMBLE);
             return;
         }
         AuthenticatedCaller caller = put(context, endpoint, authentication);
         Resource target = need.target().apply(new ApiRequest(context, endpoint));
+        AttemptedWrite.set(context, endpoint, target);
         AccessDecision decision = caller.decide(need.verb(), target);
         boolean some =
                 need.kind() == RequiredPermission.Coverage.SOME && policy.allowsAnyUnder(identity, need.verb(), target);

@@ -48,6 +48,9 @@ public final class Responses {
     }
 
     public static void fail(RoutingContext context, ProblemException problem) {
+        if (problem.status() == 403) {
+            AttemptedWrite.recordDenial(context);
+        }
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             return;

@@ -178,7 +178,7 @@ final class Verifier {
     private void verifyAudit(Namespace namespace, String key, String zxid, Namespace.Release expected) {
         String where = "the audit record of " + namespace.name + "/" + key;
         JsonObject record =
-                run.inspect("/api/v1/access/audit?limit=6&key=" + namespace.name + "/" + key).list("records").stream()
+                run.inspect("/api/v1/access/audit?limit=30&key=" + namespace.name + "/" + key).list("records").stream()
                         .filter(each -> each.getString("zxid").equals(zxid)
                                 && each.getString("target").startsWith("config:"))
                         .findFirst()
