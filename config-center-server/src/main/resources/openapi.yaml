@@ -3004,8 +3004,10 @@ paths:
       tags: [access]
       operationId: revokeToken
       x-permission: authenticated
-      summary: Revoke a token and all tokens created with it, immediately on all servers
+      summary: Revoke a token and the tokens that end with it, immediately on all servers
+      description: Application tokens do not end with a login (a personal token). Its `createdTokens` in the token list names them.
       parameters:
+        - {name: withTokens, in: query, description: "For a login, also revoke its `createdTokens`", schema: {type: boolean, default: false}}
         - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
       responses:
         "204": {description: Revoked}
@@ -3593,6 +3595,10 @@ components:
         user: {type: [string, "null"], description: "The user that a personal token authenticates as, or null for an application token"}
         roles: {type: array, items: {type: string}}
         madeBy: {type: string}
+        createdTokens:
+          type: array
+          items: {type: string}
+          description: In the token list, for a login, the IDs of the valid application tokens that its user created during its lifetime, and of their descendants
         endsWith: {type: [string, "null"], description: ID of the token that created this token and limits its lifetime}
         madeMs: {type: integer, format: int64}
         expiresMs: {type: [integer, "null"], format: int64, description: "Expiry time. For personal tokens of SSO users, each SSO sign-in extends it"}

@@ -1,5 +1,6 @@
 package io.latchkey.cli.access;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -11,6 +12,7 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.TokenStore;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +25,9 @@ public final class LogoutCommand extends ClientCommand {
     @Mixin
     private final ApiOptions api = new ApiOptions();
 
+    @Mixin
+    private final LoginTokensOption created = new LoginTokensOption();
+
     @Override
     protected int run() throws InterruptedException {
         TokenStore logins = api.signIn().logins();
@@ -32,11 +37,31 @@ public final class LogoutCommand extends ClientCommand {
                 out().println("you are not signed in to " + node);
                 continue;
             }
-            revoke(api.client(ClientCredentials.token(login.token())), login.id());
+            signOut(api.client(ClientCredentials.token(login.token())), login.id());
             logins.remove(login.id());
             out().println("signed out " + login.user() + " from " + node);
         }
         return ExitCode.OK;
+    }
+
+    private void signOut(ApiClient client, String id) throws InterruptedException {
+        JsonNode before;
+        try {
+            before = client.send("GET", AdminCommand.TOKENS, Map.of(), null);
+        } catch (AuthenticationRequiredException e) {
+            if (created.isGiven()) {
+                throw new CliException(
+                        "nothing was revoked: the login has expired or was revoked; run 'latchkey login', and"
+                                + " then 'latchkey tokens revoke ID' for each application token");
+            }
+            return;
+        }
+        if (created.isGiven()) {
+            client.send("DELETE", created.path(id), Map.of(), null);
+        } else {
+            revoke(client, id);
+        }
+        created.note(before, List.of(id)).ifPresent(this::printNote);
     }
 
     /** Revokes a token. It is not an error if the token is already invalid. */

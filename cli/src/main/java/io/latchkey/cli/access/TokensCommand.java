@@ -1,13 +1,14 @@
 package io.latchkey.cli.access;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.cli.support.KeyName;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -15,7 +16,7 @@ import picocli.CommandLine.Parameters;
         description = "Manage access tokens for applications.",
         subcommands = {ListTokensCommand.class, CreateTokenCommand.class, TokensCommand.RevokeToken.class},
         footer = {
-            "  latchkey tokens create billing --role service --expires 90d > billing.token",
+            "  latchkey tokens create billing --role service:billing --expires 90d > billing.token",
             "  latchkey get billing/rate --token-file billing.token",
             "  latchkey tokens list",
             "  latchkey tokens list --non-expiring --unused 90d --orphaned     candidates for revocation",
@@ -34,6 +35,9 @@ public final class TokensCommand extends CommandGroup {
                 description = "Token ID, as shown by 'latchkey tokens list'; not the secret.")
         private List<String> ids = List.of();
 
+        @Mixin
+        private final LoginTokensOption created = new LoginTokensOption();
+
         @Override
         protected CommandResult execute() throws InterruptedException {
             if (ids.stream().anyMatch(id -> id.startsWith("lk_"))) {
@@ -42,12 +46,14 @@ public final class TokensCommand extends CommandGroup {
                         "nothing was revoked: pass the token ID from 'latchkey tokens list', not the secret. Other users of"
                                 + " this machine can see command arguments");
             }
+            JsonNode before = send("GET", TOKENS, null);
             for (String id : ids) {
-                send("DELETE", TOKENS + "/" + KeyName.encode(id), null);
+                send("DELETE", created.path(id), null);
                 if (!asJson()) {
                     out().println("revoked " + id);
                 }
             }
+            created.note(before, ids).ifPresent(this::printNote);
             return CommandResult.NONE;
         }
     }

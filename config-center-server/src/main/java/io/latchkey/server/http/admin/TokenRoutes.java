@@ -6,6 +6,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AttemptedWrite;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.DerivedToken;
@@ -23,6 +24,7 @@ import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
+import io.latchkey.server.security.authz.TokenLineage;
 import io.latchkey.server.security.authz.User;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -39,6 +41,7 @@ public record TokenRoutes(HttpLoopContext loop) {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String UNUSED_DAYS = "unusedDays";
     private static final String ORPHANED = "orphaned";
+    private static final String WITH_TOKENS = "withTokens";
     /** The response field, and the deprecated alias of the query parameter {@link #ORPHANED}. */
     private static final String MAKER_GONE = "makerGone";
 
@@ -61,7 +64,8 @@ public record TokenRoutes(HttpLoopContext loop) {
                         DELETE,
                         TOKENS + "/{token}",
                         RequiredPermission.checkedByHandler(Action.ADMINISTER),
-                        this::revoke));
+                        this::revoke,
+                        WITH_TOKENS));
     }
 
     private static boolean isAdministrator(AuthenticatedCaller caller) {
@@ -78,6 +82,7 @@ public record TokenRoutes(HttpLoopContext loop) {
         loop.read(request, tree -> {
             AccessPolicy policy = loop.policy(tree);
             UnusedTokenFinder census = new UnusedTokenFinder(tree, policy, loop.wallClockMs());
+            TokenLineage lineage = new TokenLineage(policy);
             JsonArray tokens = new JsonArray();
             policy.tokens().stream()
                     .filter(token -> isAdministrator(caller)
@@ -92,6 +97,11 @@ public record TokenRoutes(HttpLoopContext loop) {
                     .forEach(found -> tokens.add(json(found.token(), found.endMs())
                             .put("lastUsedMs", found.state().lastUsedMs())
                             .put(UNUSED_DAYS, found.state().unusedDays())
+                            .put(
+                                    "createdTokens",
+                                    new JsonArray(lineage.createdDuring(found.token()).stream()
+                                            .map(Token::id)
+                                            .toList()))
                             .put(MAKER_GONE, found.state().makerGone())));
             return ApiResponse.ok(new JsonObject().put("tokens", tokens));
         });
@@ -183,6 +193,7 @@ public record TokenRoutes(HttpLoopContext loop) {
     }
 
     private void revoke(ApiRequest request) {
+        boolean withTokens = request.isTrue(WITH_TOKENS);
         String id = request.pathParam("token");
         AuthenticatedCaller caller = request.caller();
         request.respond(loop.changeAccess(request, change -> {
@@ -192,10 +203,14 @@ public record TokenRoutes(HttpLoopContext loop) {
                                             && token.madeBy()
                                                     .equals(caller.identity().toString()));
                     if (!own && !isAdministrator(caller)) {
+                        AttemptedWrite.recordDenial(request.context());
                         throw AccessChangeException.conflict(
                                 "an access token can be revoked only by its holder, its creator or an administrator");
                     }
                     change.removeToken(id);
+                    if (withTokens) {
+                        change.removeTokensCreatedDuring(id);
+                    }
                 })
                 .map(tree -> ApiResponse.noContent()));
     }

@@ -344,6 +344,14 @@ public final class AccessChange {
         remove(List.of(token));
     }
 
+    /** Removes the application tokens that may have been created with a login. */
+    public void removeTokensCreatedDuring(String loginId) {
+        Token login = policy.token(loginId);
+        if (login != null) {
+            remove(families.createdDuring(login));
+        }
+    }
+
     private void remove(List<Token> tokens) {
         families.withDescendants(tokens).forEach(token -> requests.remove(AccessStore.TOKENS, token.id()));
     }

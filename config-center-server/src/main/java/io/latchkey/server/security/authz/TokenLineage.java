@@ -18,6 +18,7 @@ public final class TokenLineage {
     private final AccessPolicy policy;
     private final Collection<Token> tokens;
     private final Map<String, List<Token>> bySource = new HashMap<>();
+    private final Map<String, List<Token>> applicationTokensByCreator = new HashMap<>();
 
     public TokenLineage(AccessPolicy policy) {
         this.policy = policy;
@@ -25,6 +26,11 @@ public final class TokenLineage {
         for (Token token : tokens) {
             bySource.computeIfAbsent(token.source(), source -> new ArrayList<>())
                     .add(token);
+            if (token.user().isEmpty()) {
+                applicationTokensByCreator
+                        .computeIfAbsent(token.madeBy(), creator -> new ArrayList<>())
+                        .add(token);
+            }
         }
     }
 
@@ -48,6 +54,20 @@ public final class TokenLineage {
                 .filter(token -> !token.ended() && token.user().isEmpty())
                 .filter(token -> rootCreator(token).equals(creator))
                 .toList();
+    }
+
+    /**
+     * Returns the valid application tokens that may have been created with a login, and their descendants. A token does
+     * not record its login, so these are all that the user created during the login's lifetime.
+     *
+     * @param login a personal token; for any other token, the result is empty
+     */
+    public List<Token> createdDuring(Token login) {
+        List<Token> created = applicationTokensByCreator.getOrDefault(login.user(), List.of()).stream()
+                .filter(token -> token.madeMs() >= login.madeMs())
+                .filter(token -> !login.ended() || token.madeMs() <= login.expiresMs())
+                .toList();
+        return withDescendants(created).stream().filter(token -> !token.ended()).toList();
     }
 
     /** Returns the creator of the token's root ancestor. */
