@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
         description = "Create an access token and print it to standard output.%nThe token is shown only once; servers"
                 + " store only its hash.",
         footer = {
-            "  (umask 077; latchkey tokens create billing --role service --expires 90d > billing.token)",
-            "  latchkey tokens create ci --role editor --expires 12h",
-            "  latchkey tokens create old-device --role viewer --expires never",
-            "  latchkey tokens create shop --role service --apollo"
+            "  (umask 077; latchkey tokens create billing --role service:billing --expires 90d > billing.token)",
+            "  latchkey tokens create ci --role editor:billing --expires 12h",
+            "  latchkey tokens create old-device --role viewer:devices --expires never",
+            "  latchkey tokens create shop --role service:shop --apollo"
         })
 final class CreateTokenCommand extends AdminCommand {
     @Parameters(paramLabel = "NAME", description = "Name that identifies the token in listings.")
@@ -38,7 +38,7 @@ final class CreateTokenCommand extends AdminCommand {
             hideParamSyntax = true,
             paramLabel = "ROLE[,ROLE...]",
             description =
-                    "Role to grant, such as service (read configuration, acquire locks); see 'latchkey roles list'."
+                    "Role to grant, such as service:orders (read that namespace, acquire locks); see 'latchkey roles list'."
                             + " Repeatable.")
     private List<String> roles = List.of();
 

@@ -84,7 +84,7 @@ public final class UsersCommand extends CommandGroup {
                 "  latchkey users add ann --role admin                 the first user; run on a server's machine",
                 "  latchkey users add ben --role editor:orders --role service",
                 "  latchkey users add ci --role viewer --password-file secret",
-                "  latchkey users add billing --role service --no-password    authenticates with a certificate"
+                "  latchkey users add billing --role service:billing --no-password    uses a certificate"
             })
     static final class AddUser extends UserCommand {
         @Parameters(paramLabel = "NAME", description = "User name.")

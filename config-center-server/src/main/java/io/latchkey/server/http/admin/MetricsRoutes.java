@@ -232,6 +232,13 @@ public final class MetricsRoutes {
                 memorySeries.add(namespaceLabels(name), quota.usedFraction(tree, name));
             }
         }
+        // The alert must also work for a scraper that may read neither values nor namespace names.
+        tree.namespaceUses().keySet().stream()
+                .filter(name -> !caller.canReadAnyUnder(Resource.namespace(name))
+                        && !NamespaceQuota.hasExplicitLimit(tree, name))
+                .mapToDouble(name -> quota.usedFraction(tree, name))
+                .max()
+                .ifPresent(fullest -> memorySeries.add(namespaceLabels("(unreadable)"), fullest));
     }
 
     /** Prometheus on Kubernetes overwrites {@code namespace} with the pod's, so the name is exported under two labels. */

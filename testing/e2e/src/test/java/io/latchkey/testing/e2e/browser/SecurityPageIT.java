@@ -107,7 +107,7 @@ class SecurityPageIT {
                     .contains("signed in to " + api + " as ann until", "created user ben with roles: editor")
                     .contains("yes: role editor allows: write config:")
                     .containsPattern("ann +127.0.0.1 +http +make +config:orders/pool.max +done");
-            assertThat(dir.resolve("billing.token")).content().startsWith("lk_").hasLineCount(1);
+            assertThat(dir.resolve("orders.token")).content().startsWith("lk_").hasLineCount(1);
             assertSignInOnAllServers(cluster);
         }
     }
