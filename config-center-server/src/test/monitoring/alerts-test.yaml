@@ -418,6 +418,25 @@ tests:
               summary: "The certificate of b expires in 2d 0h 0m 0s (peers.tlsCertificate)"
               description: "Replace the certificate file; the server reloads it automatically. Servers cannot connect to each other with an expired peer certificate."
 
+  - name: an expiring token raises one alert for the cluster, and a token that is rotated on schedule none
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_token_expiry_seconds{job="latchkey",instance="a",token="k3v9x2ab",secret="current"}', values: "174600x60"}
+      - {series: 'latchkey_token_expiring{job="latchkey",instance="a",token="k3v9x2ab",secret="current"}', values: "1x60"}
+      - {series: 'latchkey_token_expiry_seconds{job="latchkey",instance="b",token="k3v9x2ab",secret="current"}', values: "174600x60"}
+      - {series: 'latchkey_token_expiring{job="latchkey",instance="b",token="k3v9x2ab",secret="current"}', values: "1x60"}
+      - {series: 'latchkey_token_expiry_seconds{job="latchkey",instance="a",token="renewing",secret="current"}', values: "174600x60"}
+      - {series: 'latchkey_token_expiring{job="latchkey",instance="a",token="renewing",secret="current"}', values: "0x60"}
+    alert_rule_test:
+      - alertname: LatchkeyTokenExpires
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: latchkey, token: k3v9x2ab, secret: current}
+            exp_annotations:
+              runbook_url: "https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeytokenexpires"
+              summary: "The current secret of access token k3v9x2ab expires in 2d 0h 0m 0s"
+              description: "Instances that still use it will lose their locks and stop receiving configuration. Run 'latchkey status' for the next step."
+
   - name: a rollback raises one alert for the cluster immediately, and for an hour
     interval: 1m
     input_series:

@@ -251,3 +251,16 @@ groups:
           description: >-
             Replace the certificate file; the server reloads it automatically. Servers cannot connect to each other
             with an expired peer certificate.
+      - alert: LatchkeyTokenExpires
+        expr: >-
+          min by (job, namespace, token, secret) (latchkey_token_expiry_seconds and latchkey_token_expiring == 1)
+          - time()
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeytokenexpires
+          summary: >-
+            The {{ $labels.secret }} secret of access token {{ $labels.token }} expires in {{ $value |
+            humanizeDuration }}
+          description: >-
+            Instances that still use it will lose their locks and stop receiving configuration. Run 'latchkey status'
+            for the next step.

@@ -44,6 +44,7 @@ import io.latchkey.server.rollout.RolloutDriver;
 import io.latchkey.server.security.account.AdminBootstrap;
 import io.latchkey.server.security.account.CredentialReaper;
 import io.latchkey.server.security.account.SessionReaper;
+import io.latchkey.server.security.account.TokenExpiryLog;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.Settings;
@@ -442,6 +443,7 @@ public final class NodeVerticle extends VerticleBase {
         lazyView.setEager(false);
         HistoryPruner.schedule(vertx, context, lazyView);
         SessionReaper.start(vertx, lazyView, components.bindsSessions(features));
+        TokenExpiryLog.start(vertx, lazyView, passwords().tokens());
         WebhookDispatcher.start(vertx, machine.clock(), lazyView, webhooks);
         RolloutDriver.start(
                 vertx,

@@ -150,9 +150,14 @@ final class ClientAuthenticator {
         }
         Authentication here = loop.policy().authenticate(token, WallClock.nowMs());
         // This server may lag behind the one that created the token.
-        return here != null
-                ? Future.succeededFuture(here)
-                : loop.view().sync().map(tree -> loop.policy().authenticate(token, WallClock.nowMs()));
+        return here != null ? Future.succeededFuture(here) : loop.view().sync().map(tree -> tokenAfterSync(token));
+    }
+
+    private @Nullable Authentication tokenAfterSync(TokenFormat token) {
+        PasswordChecker checker = loop.server.signIn.passwords();
+        return checker == null
+                ? loop.policy().authenticate(token, WallClock.nowMs())
+                : checker.tokenRejections().authenticate(loop.policy(), token, address, WallClock.nowMs());
     }
 
     private Future<@Nullable Authentication> password(String name, String password) {

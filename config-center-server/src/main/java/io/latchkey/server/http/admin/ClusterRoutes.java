@@ -94,7 +94,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("pending", status.pending())
                 .put("divergences", status.past().divergences())
                 .put("lastDivergence", status.past().lastDivergence())
-                .put("attention", HealthRoutes.alerts(loop, status))
+                .put("attention", HealthRoutes.alerts(loop, status, request.caller()))
                 .put("sessions", tree.sessions().size())
                 .put("nodes", tree.nodeCount())
                 .put("dataBytes", tree.dataBytes())

@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.GET;
 import io.latchkey.server.config.namespace.NamespaceQuota;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -47,7 +48,7 @@ public record HealthRoutes(HttpLoopContext loop) {
     }
 
     /** Returns the alerts that need an operator. Restarting this server would not resolve them. */
-    static JsonArray alerts(HttpLoopContext loop, EngineStatus status) {
+    static JsonArray alerts(HttpLoopContext loop, EngineStatus status, AuthenticatedCaller caller) {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
         Set<String> attention = new LinkedHashSet<>();
@@ -74,6 +75,7 @@ public record HealthRoutes(HttpLoopContext loop) {
         for (ServerTls port : loop.dependencies().certificates(loop.config()).values()) {
             Stream.ofNullable(port.alert()).forEach(attention::add); // Ports may share a certificate.
         }
+        attention.addAll(new TokenHealth(loop, tree).alerts(caller));
         attention.addAll(new WebhookHealth(tree).alerts(loop.wallClockMs(), loop::unsupportedReason));
         attention.addAll(loop.dependencies().alerts().active());
         return new JsonArray(List.copyOf(attention));
@@ -128,7 +130,7 @@ public record HealthRoutes(HttpLoopContext loop) {
                     .put("phase", state.phase().name())
                     .put("leader", state.leader())
                     .put("lastDivergence", status.past().lastDivergence())
-                    .put("attention", alerts(loop, status));
+                    .put("attention", alerts(loop, status, request.caller()));
         }
         request.respond(new ApiResponse(state.serving() ? 200 : 503, Map.of(), json));
     }

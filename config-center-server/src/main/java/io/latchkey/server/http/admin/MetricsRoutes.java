@@ -139,7 +139,7 @@ public final class MetricsRoutes {
         text.gauge(
                         "latchkey_attention",
                         "Number of active warnings. /readyz?verbose lists them.",
-                        HealthRoutes.alerts(loop, status).size())
+                        HealthRoutes.alerts(loop, status, request.caller()).size())
                 .gauge(
                         "latchkey_audit_file_failing",
                         "1 if the audit log cannot be written to http.auditFile.",
@@ -176,6 +176,7 @@ public final class MetricsRoutes {
         }
         NamespaceQuota quota = NamespaceQuota.of(cluster.dataBytesMax(tree));
         writeNamespaces(text, tree, request.caller(), quota);
+        new TokenHealth(loop, tree).write(text);
         new WebhookHealth(tree).write(text);
         writeAccounts(text, loop.dependencies().ledger().accounts());
         loop.locks()

@@ -54,7 +54,7 @@ public final class HttpAuthenticator {
         if (policy().isOpen()) {
             return Future.succeededFuture(Authentication.of(Identity.ANYBODY));
         } else if (startsWith(sent, BEARER)) {
-            return token(sent.substring(BEARER.length()).strip());
+            return token(sent.substring(BEARER.length()).strip(), request);
         } else if (startsWith(sent, BASIC)) {
             return password(sent.substring(BASIC.length()).strip(), request);
         }
@@ -77,7 +77,7 @@ public final class HttpAuthenticator {
         return header != null && header.regionMatches(true, 0, scheme, 0, scheme.length());
     }
 
-    private Future<Authentication> token(String text) {
+    private Future<Authentication> token(String text, HttpServerRequest request) {
         AdminKey key = loop.config().adminKey();
         if (key != null && key.matches(text)) {
             return Future.succeededFuture(Authentication.of(Identity.ADMIN_KEY));
@@ -93,7 +93,10 @@ public final class HttpAuthenticator {
         return here != null
                 ? Future.succeededFuture(recordUse(here))
                 : synced().compose(tree -> {
-                    Authentication there = loop.policy(tree).authenticate(token, loop.wallClockMs());
+                    String address = loop.config().proxies().clientAddress(request);
+                    Authentication there = loop.passwords()
+                            .tokenRejections()
+                            .authenticate(loop.policy(tree), token, address, loop.wallClockMs());
                     return there != null
                             ? Future.succeededFuture(recordUse(there))
                             : rejection("access token " + token.id()

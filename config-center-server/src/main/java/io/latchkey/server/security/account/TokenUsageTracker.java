@@ -43,6 +43,11 @@ public final class TokenUsageTracker {
         }
     }
 
+    /** Returns the epoch day of a token's last use on this server, which may not be written yet, or 0. */
+    long lastUseDay(String tokenId) {
+        return days.getOrDefault(tokenId, 0L);
+    }
+
     /** Writes the new observations. Call on the view's event loop. */
     public Future<?> flush(LocalTreeView view) {
         if (!view.state().serving() || !changed.compareAndSet(true, false)) {

@@ -46,6 +46,7 @@ public final class PasswordChecker {
     private final SignInThrottle throttle = new SignInThrottle();
     private final AuditEventRecorder audit = new AuditEventRecorder(System::nanoTime);
     private final TokenUsageTracker tokens = new TokenUsageTracker();
+    private final TokenRejections tokenRejections = new TokenRejections();
     private final Cache<String, String> verifiedCache =
             Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
 
@@ -216,6 +217,10 @@ public final class PasswordChecker {
     /** Returns the tracker of token usage. */
     public TokenUsageTracker tokens() {
         return tokens;
+    }
+
+    public TokenRejections tokenRejections() {
+        return tokenRejections;
     }
 
     /** Returns the source of token and session secrets. */

@@ -71,7 +71,9 @@ final class NacosAuthenticator {
             authentication = Future.succeededFuture(
                     text == null
                             ? AccessStore.authenticateSession(tree, token, policy)
-                            : policy.authenticate(text, loop.wallClockMs()));
+                            : loop.passwords()
+                                    .tokenRejections()
+                                    .authenticate(policy, text, caller.address(), loop.wallClockMs()));
         } else if (name != null && password != null) {
             authentication =
                     credentials.password(name, password, caller.address()).map(known -> known);
