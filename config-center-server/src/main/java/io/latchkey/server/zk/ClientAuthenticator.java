@@ -125,7 +125,12 @@ final class ClientAuthenticator {
         PasswordChecker checker = loop.server.signIn.passwords();
         return checker == null
                 ? Future.succeededFuture()
-                : checker.verifyThrottled(attempt(name), loop.policy(), this::latestPolicy, comparison)
+                : checker.verifyThrottled(
+                                attempt(name),
+                                loop.policy(),
+                                this::latestPolicy,
+                                comparison,
+                                rejectedBy -> !checker.saslSecrets().matches(begun, response))
                         .map(result -> {
                             User user = user(result);
                             SaslDigest.VerifiedResponse proved = signed.get();

@@ -163,7 +163,12 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     AccessPolicy policy() {
         DataTree tree = view().tree();
         if (tree != rightsTree) {
-            policy = access.of(tree);
+            AccessPolicy current = access.of(tree);
+            PasswordChecker signIns = server.signIn.passwords();
+            if (current != policy && signIns != null) {
+                signIns.saslSecrets().observe(current);
+            }
+            policy = current;
             rightsTree = tree;
         }
         return policy;

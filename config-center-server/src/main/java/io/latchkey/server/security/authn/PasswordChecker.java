@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -25,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies and hashes passwords for all ports of a server, on two dedicated threads. A correct password is cached under
- * a per-process key until the user changes; otherwise a mass reconnect would take minutes. Thread-safe.
+ * a per-process key until the user changes; otherwise a mass reconnect would take minutes.
+ *
+ * <p>Only new guesses are throttled. An instance that retries an outdated password learns nothing from it, and must not
+ * lock out the instances that share its address. Thread-safe.
  */
 public final class PasswordChecker {
     private static final int THREADS = 2;
@@ -49,6 +53,16 @@ public final class PasswordChecker {
     private final TokenRejections tokenRejections = new TokenRejections();
     private final Cache<String, String> verifiedCache =
             Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
+
+    /** The stored hash that a password did not match. Per address, so that timing does not reveal other clients' attempts. */
+    private final Cache<String, String> rejectedCache =
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
+
+    /** The stored hash that a password matched, per address. */
+    private final Cache<String, String> acceptedCache =
+            Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
+
+    private final RecentSaslSecrets saslSecrets = new RecentSaslSecrets();
 
     /** @param rounds {@link PasswordHash#ROUNDS}, or fewer in tests */
     public PasswordChecker(Vertx vertx, int rounds) {
@@ -114,22 +128,38 @@ public final class PasswordChecker {
             SignInAttempt by, String password, AccessPolicy policy, Supplier<Future<AccessPolicy>> newest) {
         String memory = memory(by.name(), password);
         User known = policy.user(by.name());
-        if (known != null && stored(known).equals(verifiedCache.getIfPresent(memory))) {
+        String attempt = by.address() + " " + memory;
+        // A throttled address must not test its guesses against passwords that other addresses have cached.
+        String verified = isThrottled(by) ? acceptedCache.getIfPresent(attempt) : verifiedCache.getIfPresent(memory);
+        if (known != null && stored(known).equals(verified)) {
+            acceptedCache.put(attempt, stored(known));
             return Future.succeededFuture(new Result(Outcome.RIGHT, known));
         }
         if (password.length() > PASSWORD_MAX) {
             return Future.succeededFuture(new Result(Outcome.WRONG, null));
         }
-        return verifyThrottled(by, policy, newest, then -> {
+        Comparison comparison = then -> {
             String stored = stored(then.user(by.name()));
+            if (stored.equals(rejectedCache.getIfPresent(attempt))) {
+                return Future.succeededFuture(false);
+            }
             int roundsInAll = Math.max(rounds, then.passwordRounds);
             return work(() -> PasswordHash.matches(password, stored, roundsInAll, hashing) && !stored.equals(dummyHash))
                     .onSuccess(right -> {
                         if (right != null && right) {
                             verifiedCache.put(memory, stored);
+                            acceptedCache.put(attempt, stored);
                         }
                     });
+        };
+        return verifyThrottled(by, policy, newest, comparison, rejectedBy -> {
+            String stored = stored(rejectedBy.user(by.name()));
+            return !stored.equals(rejectedCache.asMap().put(attempt, stored));
         });
+    }
+
+    private boolean isThrottled(SignInAttempt by) {
+        return throttle.waitMs(by.name(), by.address(), by.nowMs()) > 0;
     }
 
     private String stored(@Nullable User user) {
@@ -141,33 +171,45 @@ public final class PasswordChecker {
      *
      * @param newest supplies the latest committed policy, because this server may not yet have applied a new user or
      *     password; called only if the local check fails
+     * @param isNewGuess called once with the policy that rejected the attempt; returns whether the attempt counts toward
+     *     the throttle
      */
     public Future<Result> verifyThrottled(
-            SignInAttempt by, AccessPolicy policy, Supplier<Future<AccessPolicy>> newest, Comparison comparison) {
-        if (throttle.waitMs(by.name(), by.address(), by.nowMs()) > 0) {
+            SignInAttempt by,
+            AccessPolicy policy,
+            Supplier<Future<AccessPolicy>> newest,
+            Comparison comparison,
+            Predicate<AccessPolicy> isNewGuess) {
+        if (isThrottled(by)) {
             return Future.succeededFuture(new Result(Outcome.TOO_MANY, null));
         }
         User user = policy.user(by.name());
         return comparison
                 .matches(policy)
                 .compose(right -> right == null || right
-                        ? Future.succeededFuture(recordOutcome(by, user, right))
+                        ? Future.succeededFuture(recordOutcome(by, policy, right, isNewGuess))
                         : newest.get().otherwise(policy).compose(then -> {
                             User now = then.user(by.name());
                             return Objects.equals(now, user)
-                                    ? Future.succeededFuture(recordOutcome(by, user, false))
-                                    : comparison.matches(then).map(rightNow -> recordOutcome(by, now, rightNow));
+                                    ? Future.succeededFuture(recordOutcome(by, then, false, isNewGuess))
+                                    : comparison
+                                            .matches(then)
+                                            .map(rightNow -> recordOutcome(by, then, rightNow, isNewGuess));
                         }));
     }
 
-    private Result recordOutcome(SignInAttempt by, @Nullable User user, @Nullable Boolean right) {
+    private Result recordOutcome(
+            SignInAttempt by, AccessPolicy policy, @Nullable Boolean right, Predicate<AccessPolicy> isNewGuess) {
+        User user = policy.user(by.name());
         if (right == null) {
             return new Result(Outcome.BUSY, null);
         } else if (right) {
             throttle.succeeded(by.name(), by.address());
             return new Result(Outcome.RIGHT, user);
         }
-        throttle.failed(by.name(), by.address(), by.nowMs());
+        if (isNewGuess.test(policy)) {
+            throttle.failed(by.name(), by.address(), by.nowMs());
+        }
         audit.recordFailedSignIn(by.name(), user != null, by.address(), by.channel());
         return new Result(Outcome.WRONG, null);
     }
@@ -207,6 +249,10 @@ public final class PasswordChecker {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has HMAC with SHA-256", e);
         }
+    }
+
+    public RecentSaslSecrets saslSecrets() {
+        return saslSecrets;
     }
 
     /** Returns the recorder of failed sign-ins. */

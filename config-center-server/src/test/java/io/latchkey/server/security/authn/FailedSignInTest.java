@@ -13,6 +13,7 @@ import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,11 +69,48 @@ class FailedSignInTest {
                             from("10.0.0.1"),
                             policy,
                             () -> Future.succeededFuture(policy),
-                            then -> Future.succeededFuture(false))))
+                            then -> Future.succeededFuture(false),
+                            rejectedBy -> true)))
                     .isEqualTo(Outcome.WRONG);
         }
         assertThat(checkWith(policy, policy)).isEqualTo(Outcome.TOO_MANY);
         assertThat(outcome(checker.check(from("10.0.0.2"), PASSWORD, policy, () -> Future.succeededFuture(policy))))
                 .isEqualTo(Outcome.RIGHT);
+    }
+
+    private Future<Result> attempt(String address, String password) {
+        return checker.check(from(address), password, policy, () -> Future.succeededFuture(policy));
+    }
+
+    @Test
+    void instances_that_retry_the_old_password_do_not_lock_out_the_new_one() {
+        for (int round = 0; round < 3; round++) {
+            List<Future<Result>> retries = Stream.generate(() -> attempt("10.0.0.1", "old horse"))
+                    .limit(30)
+                    .toList();
+            assertThat(retries).allMatch(retry -> outcome(retry) == Outcome.WRONG);
+        }
+
+        assertThat(outcome(attempt("10.0.0.1", PASSWORD))).isEqualTo(Outcome.RIGHT);
+        assertThat(checker.audit().drainDue().count()).isEqualTo(90);
+    }
+
+    @Test
+    void password_that_was_deployed_before_the_change_works_after_it() {
+        AccessPolicy before = with("old horse");
+        assertThat(checkWith(before, before)).isEqualTo(Outcome.WRONG);
+        assertThat(checkWith(before, policy)).isEqualTo(Outcome.RIGHT);
+    }
+
+    @Test
+    void throttled_address_is_accepted_only_if_it_has_presented_the_password_before() {
+        assertThat(outcome(attempt("10.0.0.1", PASSWORD))).isEqualTo(Outcome.RIGHT);
+        for (int i = 0; i < 5; i++) {
+            assertThat(outcome(attempt("10.0.0.1", "guess " + i))).isEqualTo(Outcome.WRONG);
+            assertThat(outcome(attempt("10.0.0.2", "guess " + i))).isEqualTo(Outcome.WRONG);
+        }
+
+        assertThat(outcome(attempt("10.0.0.1", PASSWORD))).isEqualTo(Outcome.RIGHT);
+        assertThat(outcome(attempt("10.0.0.2", PASSWORD))).isEqualTo(Outcome.TOO_MANY);
     }
 }

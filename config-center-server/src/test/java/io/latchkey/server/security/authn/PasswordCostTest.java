@@ -62,7 +62,7 @@ class PasswordCostTest {
                     Map.of());
             int expected = Math.max(SETTING, highest) + 1;
             for (String name : List.of("old", "dear", "off", "program", "nobody")) {
-                assertThat(cost(policy, name, "wrong horse", Outcome.WRONG))
+                assertThat(cost(policy, name, "wrong horse " + highest, Outcome.WRONG))
                         .as(name)
                         .isEqualTo(expected);
             }

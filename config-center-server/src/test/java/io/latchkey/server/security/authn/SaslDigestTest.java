@@ -3,9 +3,12 @@ package io.latchkey.server.security.authn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.security.authn.SaslDigest.VerifiedResponse;
+import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.User;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
@@ -99,5 +102,19 @@ class SaslDigestTest {
         String old = SaslDigest.secret(user, password).split(" ")[0];
         assertThat(old).hasSize(24);
         assertThat(server.check(kazoo(user, password), name -> old)).isNotNull();
+    }
+
+    @Test
+    void previous_password_is_distinguished_from_a_guess() throws Exception {
+        RecentSaslSecrets recent = new RecentSaslSecrets();
+        for (String password : List.of("first", "second", "third", "third")) {
+            User ann = new User("ann", null, SaslDigest.secret("ann", password), List.of(), false);
+            recent.observe(new AccessPolicy(Map.of("ann", ann), Map.of(), Map.of()));
+        }
+        SaslDigest exchange = new SaslDigest("a-nonce");
+
+        assertThat(recent.matches(exchange, kazoo("ann", "second"))).isTrue();
+        assertThat(recent.matches(exchange, kazoo("ann", "first"))).isFalse();
+        assertThat(recent.matches(exchange, kazoo("ben", "second"))).isFalse();
     }
 }
