@@ -4,6 +4,8 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.SubscriberEntry;
+import io.latchkey.server.delivery.SubscriberPresence;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,9 +36,29 @@ final class RolloutEvaluator {
 
         /** The last tree in which its keys and namespace were found unchanged. */
         private long checkedZxid;
+        /** The disconnected clients that had no report in the last round. */
+        private Set<Long> uninvolved = Set.of();
 
         Driven(EvidenceCollector collector) {
             this.collector = collector;
+        }
+
+        /**
+         * Reports reflect the current permissions. A process that had already ended when its role gained access to the
+         * keys is omitted, because it would appear as a canary that has just exited.
+         */
+        List<ProcessReport> reports(List<SubscriberEntry> subscriptions, GrayRelease gray) {
+            List<ProcessReport> reports = ProcessReport.of(subscriptions, gray).stream()
+                    .filter(each -> each.isConnected() || each.status().isHarm() || !uninvolved.contains(each.id()))
+                    .toList();
+            uninvolved = new HashSet<>();
+            for (SubscriberEntry entry : subscriptions) {
+                if (entry.receipt().presence() != SubscriberPresence.CONNECTED) {
+                    uninvolved.add(entry.subscriber().client());
+                }
+            }
+            reports.forEach(each -> uninvolved.remove(each.id()));
+            return reports;
         }
 
         Rollout rollout(RolloutStore store, RolloutIndex.Entry entry) {
@@ -130,10 +152,10 @@ final class RolloutEvaluator {
             }
             state.checkedZxid = round.tree().zxid();
         }
-        return RolloutPolicy.decide(rollout, observe(round, store, rollout, state.collector));
+        return RolloutPolicy.decide(rollout, observe(round, store, rollout, state));
     }
 
-    private Observation observe(Round round, RolloutStore store, Rollout rollout, EvidenceCollector collector) {
+    private Observation observe(Round round, RolloutStore store, Rollout rollout, Driven state) {
         GrayRelease gray = grayReleases.of(round.tree(), rollout.namespace()).stream()
                 .filter(release -> release.number() == rollout.gray())
                 .findFirst()
@@ -141,10 +163,10 @@ final class RolloutEvaluator {
         boolean restored = store.isRestored(rollout.number());
         Evidence evidence = gray == null || restored
                 ? Evidence.NONE
-                : collector.observe(
+                : state.collector.observe(
                         rollout,
                         gray.zxid(),
-                        ProcessReport.of(deliveries.withDeparted(round.tree(), rollout.namespace()), gray),
+                        state.reports(deliveries.withDeparted(round.tree(), rollout.namespace()), gray),
                         round.nowMs(),
                         round.faultMs());
         return new Observation(round, restored, gray == null ? null : gray.audience(), timeouts, evidence);
