@@ -14,15 +14,16 @@ import java.util.Random;
 
 /** Changes roles, and revokes and replaces credentials. */
 final class AccessOperations {
+    private static final List<Actor> MANAGED = List.of(Actor.BOB, Actor.CAL, Actor.EVE, Actor.BOT);
+
     static final List<Operation> ALL = List.of(
-            new Operation("change role", 10, AccessOperations::changeRole),
+            new Operation("change role", 10, (run, random) -> changeRole(run, random, Run.pick(random, MANAGED))),
             new Operation("revoke", 3, AccessOperations::revoke),
             new Operation("reinstate", 14, AccessOperations::reinstate));
 
     private static final String ACCESS = "/api/v1/access";
     private static final String PASSWORD = "correct horse battery";
     private static final List<String> ALL_NAMESPACES = List.of("shop", "bank");
-    private static final List<Actor> MANAGED = List.of(Actor.BOB, Actor.CAL, Actor.EVE, Actor.BOT);
 
     private AccessOperations() {}
 
@@ -106,8 +107,7 @@ final class AccessOperations {
         return true;
     }
 
-    private static void changeRole(Run run, Random random) {
-        Actor actor = Run.pick(random, MANAGED);
+    static void changeRole(Run run, Random random, Actor actor) {
         List<String> reads = new ArrayList<>();
         List<String> writes = new ArrayList<>();
         List<String> administers = new ArrayList<>();

@@ -52,7 +52,7 @@ final class Coverage {
                     "EXISTS|GET_CHILDREN2?|GET_ALL_CHILDREN_NUMBER|GET_EPHEMERALS|MULTI_READ|CHECK",
                     "passes the same read filter as GET_DATA"),
             entry(
-                    "(CHECK|REMOVE|SET)_WATCHES2?|ADD_WATCH|FOLLOW|UNFOLLOW|TAKEN",
+                    "(CHECK|REMOVE|SET)_WATCHES2?|ADD_WATCH|UNFOLLOW|TAKEN",
                     "the simulator checks watches and pushed changes"),
             entry("ACQUIRE|REJOIN|TAKE_PERMITS", "the simulator and the fault test check locks and elections"),
             entry(

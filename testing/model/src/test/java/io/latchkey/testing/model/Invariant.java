@@ -35,6 +35,8 @@ enum Invariant {
     REPORTS_TRUSTED,
     /** A revoked credential holds and acquires nothing. */
     REVOKED,
+    /** A Java view that may no longer read one of its keys keeps all its values, and reports the denial. */
+    LAST_VALUES_KEPT,
     /** Restoring or deleting a namespace, or undoing its deletion, atomically ends its rollouts and schedules. */
     ENDS_WITH_NAMESPACE,
     /** After a backup is restored, rollouts and schedules are paused until a user resumes them. */

@@ -19,6 +19,7 @@ JavaWriteOperations.ALL,
                     RolloutControlOperations.ALL,
                     NamespaceOperations.ALL,
                     ReadOperations.ALL,
+JavaSubscriber.ALL,
                     AccessOperations.ALL,
                     EnvironmentOperations.ALL)
             .flatMap(List::stream)
