@@ -30,7 +30,8 @@ public record ConfigKey(String namespace, String key) {
     public static @Nullable ConfigKey fromHistoryPath(String path) {
         int start = HISTORY.length() + 1;
         int slash = path.startsWith(HISTORY + "/") && ZPath.isZnodePath(path) ? path.indexOf('/', start) : -1;
-        String key = slash == path.lastIndexOf('/') && slash > 0 ? HistoryKeyEncoder.keyOf(path.substring(slash + 1)) : null;
+        String key =
+                slash == path.lastIndexOf('/') && slash > 0 ? HistoryKeyEncoder.keyOf(path.substring(slash + 1)) : null;
         return key == null ? null : new ConfigKey(path.substring(start, slash), key);
     }
 

@@ -176,14 +176,21 @@ class WriteParityTest extends AuthenticatedServerTestBase {
     void only_one_of_several_releases_creates_a_value_on_a_folder() {
         join(owner.publish("race/db/url", "1"));
         List<CompletionStage<Boolean>> releases = IntStream.range(0, 20)
-                .mapToObj(i -> owner.release().put("race/db", "v" + i, ABSENT).publish().thenApply(zxid -> true))
+                .mapToObj(i -> owner.release()
+                        .put("race/db", "v" + i, ABSENT)
+                        .publish()
+                        .thenApply(zxid -> true))
                 .toList();
-        assertThat(releases.stream().map(WriteParityTest::outcome)).containsOnly("A", "C").containsOnlyOnce("A");
+        assertThat(releases.stream().map(WriteParityTest::outcome))
+                .containsOnly("A", "C")
+                .containsOnlyOnce("A");
     }
 
     @Test
     void release_deletes_many_values_with_hidden_children() {
-        List<ConfigKey> keys = IntStream.range(0, 20).mapToObj(i -> new ConfigKey("many", "db" + i)).toList();
+        List<ConfigKey> keys = IntStream.range(0, 20)
+                .mapToObj(i -> new ConfigKey("many", "db" + i))
+                .toList();
         prepare(new Row("", "", List.of("=1", "/hidden=1")), keys);
         try (ConfigClient client = connect(token("write many/"))) {
             ConfigRelease release = client.release();
@@ -197,7 +204,8 @@ class WriteParityTest extends AuthenticatedServerTestBase {
     void declared_author_cannot_replace_the_authenticated_identity() {
         for (String author : List.of("ann", "ann" + " ".repeat(300))) {
             join(owner.publish("signed/key", author, PublishOptions.always().withAuthor(author)));
-            assertThat(HttpTestServer.json(get("/api/v1/namespaces/signed/keys/key", admin)).getString("author"))
+            assertThat(HttpTestServer.json(get("/api/v1/namespaces/signed/keys/key", admin))
+                            .getString("author"))
                     .matches("ann +\\(token .+\\)");
         }
     }
@@ -205,7 +213,8 @@ class WriteParityTest extends AuthenticatedServerTestBase {
     @Test
     void guard_is_checked_even_if_a_release_changes_nothing() {
         LockGuard lost = new LockGuard("door", "/locks/door/gone");
-        assertThatThrownBy(() -> join(owner.release().remove("orders/none").guard(lost).publish()))
+        assertThatThrownBy(() ->
+                        join(owner.release().remove("orders/none").guard(lost).publish()))
                 .hasCauseInstanceOf(LeaseLostException.class);
         try (ConfigClient client = connect(token("write orders/"))) {
             assertThatThrownBy(() -> join(client.publish("orders/none", "1", lost)))
@@ -227,10 +236,13 @@ class WriteParityTest extends AuthenticatedServerTestBase {
         PublishOptions options = new PublishOptions(write.expected(), null, null, "");
         return switch (route) {
             case SINGLE ->
-                outcome(write.value() == null
-                        ? client.remove(name(key), options)
-                        : client.publish(name(key), write.value(), options).thenApply(version -> version > 0));
-            case RELEASE -> outcome(add(client.release(), name(key), write).publish().thenApply(zxid -> zxid > 0));
+                outcome(
+                        write.value() == null
+                                ? client.remove(name(key), options)
+                                : client.publish(name(key), write.value(), options)
+                                        .thenApply(version -> version > 0));
+            case RELEASE ->
+                outcome(add(client.release(), name(key), write).publish().thenApply(zxid -> zxid > 0));
             case HTTP -> sendHttp(token, key, write);
         };
     }
@@ -239,7 +251,9 @@ class WriteParityTest extends AuthenticatedServerTestBase {
         if (write.value() == null) {
             return write.expected() == ANY ? release.remove(key) : release.remove(key, write.expected());
         }
-        return write.expected() == ANY ? release.put(key, write.value()) : release.put(key, write.value(), write.expected());
+        return write.expected() == ANY
+                ? release.put(key, write.value())
+                : release.put(key, write.value(), write.expected());
     }
 
     private static String outcome(CompletionStage<Boolean> applied) {
@@ -248,7 +262,9 @@ class WriteParityTest extends AuthenticatedServerTestBase {
         } catch (CompletionException e) {
             String message = e.getCause().getMessage();
             assertThat(message).doesNotContain("hidden");
-            return e.getCause() instanceof ConfigConflictException ? "C" : message.contains("permission denied") ? "D" : message;
+            return e.getCause() instanceof ConfigConflictException
+                    ? "C"
+                    : message.contains("permission denied") ? "D" : message;
         }
     }
 
@@ -289,7 +305,8 @@ class WriteParityTest extends AuthenticatedServerTestBase {
 
     private void putRole(String name, List<String> rules) {
         JsonObject role = new JsonObject().put("rules", new JsonArray(rules));
-        assertThat(put("/api/v1/access/roles/" + name, role, admin).statusCode()).isEqualTo(200);
+        assertThat(put("/api/v1/access/roles/" + name, role, admin).statusCode())
+                .isEqualTo(200);
     }
 
     /** @param role the name of a role, or a list of rules */

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.history;
 
+import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ChangeType;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.NamespaceSettings;
@@ -7,9 +8,8 @@ import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.TraceContext;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.Submission.Note;
-import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Submission.Note;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;

@@ -147,7 +147,8 @@ final class EditAttempt {
 
     private void onConditionFailed(KeyEdit edit, KeyNodes nodes) {
         if (nodes.hasValue(edit.key())) {
-            conflict(edit, edit.condition() instanceof KeyCondition.Absent ? "it exists" : "it has a different version");
+            conflict(
+                    edit, edit.condition() instanceof KeyCondition.Absent ? "it exists" : "it has a different version");
         } else if (!release && edit.deletes() && !nodes.hasHistory(edit.key())) {
             // Unlike a release, a single deletion can report that there is no such key.
             requireWritable(List.of(edit), () -> then.accept(Applied.NOTHING));
@@ -161,7 +162,8 @@ final class EditAttempt {
         if (outcome.code() == ResultCode.OK) {
             Object reply = outcome.reply();
             then.accept(new Applied(outcome.zxid(), reply instanceof NodeStat stat ? stat.version() : 0));
-        } else if (outcome.code() == ResultCode.NOT_EMPTY && folders.add(edit.key().path())) {
+        } else if (outcome.code() == ResultCode.NOT_EMPTY
+                && folders.add(edit.key().path())) {
             readAndPlan(); // At most once per key.
         } else if (OTHER_STATE.contains(outcome.code())) {
             retry(edit, outcome.code());
@@ -175,7 +177,8 @@ final class EditAttempt {
             readAndPlan();
         } else if (cause == ResultCode.CONNECTION_LOST) {
             otherwise.accept(sender.failure(edit.key(), ResultCode.UNAVAILABLE));
-        } else if (cause == ResultCode.NO_NODE && !core.options().servers().chroot().isEmpty()) {
+        } else if (cause == ResultCode.NO_NODE
+                && !core.options().servers().chroot().isEmpty()) {
             fail(edit, "the chroot of the connect string must exist, or the client must have permission to create it");
         } else {
             fail(edit, "giving up after repeated conflicts with concurrent creations and deletions");

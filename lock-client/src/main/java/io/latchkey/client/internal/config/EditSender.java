@@ -55,7 +55,8 @@ final class EditSender {
             if (!sent.ok()) {
                 then.accept(new Outcome(sent.code(), last, null, sent.zxid()));
             } else if (sent.get().code() == ResultCode.OK) {
-                then.accept(new Outcome(ResultCode.OK, last, sent.get().replies().get(steps.size() - 1), sent.zxid()));
+                then.accept(
+                        new Outcome(ResultCode.OK, last, sent.get().replies().get(steps.size() - 1), sent.zxid()));
             } else {
                 Step failed = steps.get(sent.get().failedIndex());
                 boolean lost = failed.purpose() == Purpose.GUARD && sent.get().code() == ResultCode.NO_NODE;
@@ -84,8 +85,8 @@ final class EditSender {
     LatchkeyException failure(Outcome outcome) {
         KeyPath key = outcome.step().edit().key();
         return outcome.code() == ResultCode.NO_AUTH && outcome.step().purpose() == Purpose.GUARD
-                ? new LatchkeyException("key " + key.key() + ": " + outcome.code().description()
-                        + "; the client must have read permission on the guarding lock")
+                ? new LatchkeyException("key " + key.key() + ": "
+                        + outcome.code().description() + "; the client must have read permission on the guarding lock")
                 : failure(key, outcome.code());
     }
 
@@ -101,11 +102,13 @@ final class EditSender {
                         + core.session().lastError());
             case CLOSED -> new ServiceUnavailableException(subject + "the client has been closed");
             case NO_AUTH ->
-                new LatchkeyException(subject + code.description()
-                        + ": the client lacks write permission on the key, or the namespace requires review or a rollout");
+                new LatchkeyException(
+                        subject + code.description()
+                                + ": the client lacks write permission on the key, or the namespace requires review or a rollout");
             case BAD_ARGUMENTS ->
-                new LatchkeyException(subject + code.description()
-                        + ": a value is too large or does not match its declared format; see the server log for details");
+                new LatchkeyException(
+                        subject + code.description()
+                                + ": a value is too large or does not match its declared format; see the server log for details");
             default -> new LatchkeyException(subject + code.description());
         };
     }

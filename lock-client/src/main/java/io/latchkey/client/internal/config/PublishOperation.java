@@ -85,7 +85,8 @@ public final class PublishOperation {
                 .submit(
                         ZkRequest.nodeExists(history, null),
                         null,
-                        outcome -> result.complete(!outcome.ok() || outcome.get().mzxid() >= applied.zxid()));
+                        outcome ->
+                                result.complete(!outcome.ok() || outcome.get().mzxid() >= applied.zxid()));
     }
 
     /** Completes the result with the version that the write created. */
@@ -127,8 +128,7 @@ public final class PublishOperation {
             if (outcome.ok() || outcome.code() == ResultCode.NO_NODE) {
                 then.accept(outcome);
             } else if (outcome.code() == ResultCode.UNAVAILABLE) {
-                versionUnknown(
-                        result, outcome.code().toString()); // The request timeout for a connection has elapsed.
+                versionUnknown(result, outcome.code().toString()); // The request timeout for a connection has elapsed.
             } else {
                 core.retryIfTransient(
                         outcome.code(),

@@ -15,7 +15,14 @@ import io.latchkey.protocol.FieldReader;
  * @param children the number of children
  */
 public record NodeStat(
-        long czxid, long mzxid, long ctimeMillis, long mtimeMillis, int version, long ephemeralOwner, int dataLength, int children) {
+        long czxid,
+        long mzxid,
+        long ctimeMillis,
+        long mtimeMillis,
+        int version,
+        long ephemeralOwner,
+        int dataLength,
+        int children) {
     static NodeStat read(FieldReader in) {
         long czxid = in.readLong();
         long mzxid = in.readLong();

@@ -20,8 +20,8 @@ final class JavaSubscriber {
     static final List<Operation> ALL = List.of(new Operation("Java view", 8, JavaSubscriber::subscribe));
 
     private static final int CHANGES = 8;
-    private static final List<List<Operation>> WRITES = List.of(
-            KeyOperations.ALL, JavaWriteOperations.ALL, RawWriteOperations.ALL, GrayOperations.ALL);
+    private static final List<List<Operation>> WRITES =
+            List.of(KeyOperations.ALL, JavaWriteOperations.ALL, RawWriteOperations.ALL, GrayOperations.ALL);
 
     private final Run run;
     private final Actor actor;
@@ -50,7 +50,8 @@ final class JavaSubscriber {
                 .application(Instance.APPLICATION)
                 .owner("view-" + run.nextId());
         labels.forEach(options::label);
-        run.trace.add("    " + attempt.actor.userName() + " opens a view of " + attempt.namespace.name + " with " + labels);
+        run.trace.add(
+                "    " + attempt.actor.userName() + " opens a view of " + attempt.namespace.name + " with " + labels);
         try (ConfigClient client = ConfigClient.connect(options.build());
                 ConfigView view = client.view(attempt.namespace.name)) {
             JavaSubscriber subscriber = new JavaSubscriber(attempt, labels, view);
@@ -70,7 +71,8 @@ final class JavaSubscriber {
     /** Deleting or purging a namespace can advance the clock. */
     private static Operation nextWrite(Run run, Random random) {
         boolean noRollouts = run.namespaces.stream().allMatch(each -> each.rollouts.isEmpty());
-        return Run.pick(random, noRollouts && random.nextInt(4) == 0 ? NamespaceOperations.ALL : Run.pick(random, WRITES));
+        return Run.pick(
+                random, noRollouts && random.nextInt(4) == 0 ? NamespaceOperations.ALL : Run.pick(random, WRITES));
     }
 
     private void verify() {
@@ -102,6 +104,8 @@ final class JavaSubscriber {
     private Observation observe() {
         ConfigView.State state = view.state();
         return new Observation(
-                state, view.staleCause().map(StaleCause::kind), state == ConfigView.State.LOADING ? Map.of() : view.snapshot());
+                state,
+                view.staleCause().map(StaleCause::kind),
+                state == ConfigView.State.LOADING ? Map.of() : view.snapshot());
     }
 }

@@ -65,7 +65,10 @@ final class JavaWriteOperations {
         PublishOptions options = publishOptions(random, expected);
         attempt.rejectIf(conflicts(namespace, key, expected), Rejection.VERSION_MISMATCH);
         Integer version = send(
-                attempt, Map.of(key, value), expected, client -> client.publish(namespace.name + "/" + key, value, options));
+                attempt,
+                Map.of(key, value),
+                expected,
+                client -> client.publish(namespace.name + "/" + key, value, options));
         if (version != null) {
             Invariant.OUTCOMES.checkEquals(namespace.version(key), version, "the published version");
         }
@@ -118,14 +121,19 @@ final class JavaWriteOperations {
 
     /** Returns the result after applying the changes to the model, or null if the write was rejected. */
     private static <T> T send(
-            Attempt attempt, Map<String, String> changes, Object expected, Function<ConfigClient, CompletionStage<T>> write) {
+            Attempt attempt,
+            Map<String, String> changes,
+            Object expected,
+            Function<ConfigClient, CompletionStage<T>> write) {
         Namespace namespace = attempt.namespace;
         Map<String, String> effective = new TreeMap<>(changes);
         effective.keySet().removeIf(key -> changes.get(key) == null && namespace.value(key) == null);
         attempt.writes(changes.keySet()).delivers(effective, RawWriteOperations.clientPortOrigin(namespace));
-        String request = "    " + attempt.actor.userName() + " writes " + changes + " in " + namespace.name + " expecting " + expected;
+        String request = "    " + attempt.actor.userName() + " writes " + changes + " in " + namespace.name
+                + " expecting " + expected;
         T result;
-        try (ConfigClient client = ModelServer.await(ConfigClient.connectAsync(options(attempt).build()))) {
+        try (ConfigClient client =
+                ModelServer.await(ConfigClient.connectAsync(options(attempt).build()))) {
             result = ModelServer.await(write.apply(client));
         } catch (CompletionException e) {
             Throwable failure = e.getCause();

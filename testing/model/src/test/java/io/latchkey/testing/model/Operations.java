@@ -12,14 +12,14 @@ final class Operations {
     private static final List<Operation> ALL = Stream.of(
                     KeyOperations.ALL,
                     RawWriteOperations.ALL,
-JavaWriteOperations.ALL,
+                    JavaWriteOperations.ALL,
                     DraftOperations.ALL,
                     GrayOperations.ALL,
                     RolloutOperations.ALL,
                     RolloutControlOperations.ALL,
                     NamespaceOperations.ALL,
                     ReadOperations.ALL,
-JavaSubscriber.ALL,
+                    JavaSubscriber.ALL,
                     AccessOperations.ALL,
                     EnvironmentOperations.ALL)
             .flatMap(List::stream)

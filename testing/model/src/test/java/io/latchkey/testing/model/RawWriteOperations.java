@@ -51,8 +51,7 @@ final class RawWriteOperations {
         Namespace namespace = attempt.namespace;
         String key = Run.pick(random, namespace.keys);
         Map<String, String> changes = change(run, random, namespace, key);
-        creates(attempt, key)
-                .delivers(changes, clientPortOrigin(namespace));
+        creates(attempt, key).delivers(changes, clientPortOrigin(namespace));
         String path = namespace.znode(key);
         byte[] data = changes.get(key) == null ? null : changes.get(key).getBytes(StandardCharsets.UTF_8);
         Op op = data == null

@@ -20,13 +20,18 @@ class RoleRepairTest {
             instance.close();
             JsonObject plan = Run.body(Map.of("pool.max", "1")).put("steps", new JsonArray().add("all"));
             String rollout = shop.path() + "/rollouts/"
-                    + run.inspect("POST", shop.path() + "/rollouts", plan).json().getInteger("number");
-            assertThat(new Instance(run, Actor.BOB, shop, Map.of("zone", "a")).poll()).isTrue();
+                    + run.inspect("POST", shop.path() + "/rollouts", plan)
+                            .json()
+                            .getInteger("number");
+            assertThat(new Instance(run, Actor.BOB, shop, Map.of("zone", "a")).poll())
+                    .isTrue();
 
             for (int round = 0; round < 12; round++) {
                 List<String> rules = round % 2 == 0 ? List.of() : List.of("read shop/");
                 JsonObject role = new JsonObject().put("rules", new JsonArray(rules));
-                assertThat(run.inspect("PUT", "/api/v1/access/roles/of-cal", role).isSuccess()).isTrue();
+                assertThat(run.inspect("PUT", "/api/v1/access/roles/of-cal", role)
+                                .isSuccess())
+                        .isTrue();
                 run.server.clock.advance(2_000);
             }
 
