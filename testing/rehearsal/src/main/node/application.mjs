@@ -35,6 +35,18 @@ async function cycle(name, millis, acquire) {
   }
 }
 
+/** @param {string} key */
+async function publish(key) {
+  for (;;) {
+    await pause(200);
+    const start = clock();
+    await client.publish(`status/${key}`, String(start)).then(
+      () => record("WROTE", start, clock(), "publish", key),
+      (error) => record("FAILED", start, clock(), "publish", error),
+    );
+  }
+}
+
 const client = new Client();
 process.on("SIGTERM", () => client.close().then(() => process.exit(0)));
 const view = await client.view("orders").ready();
@@ -42,6 +54,7 @@ setInterval(() => {
   record("READ", clock(), clock(), `${view.get("pool.max-size", "10")}/${view.get("pool.timeout", "5s")}`, view.state);
 }, 50);
 await Promise.all([
+  publish(ownLock),
   cycle("orders/report", 10, () => client.lock("orders/report").acquire()),
   cycle("dispatcher", 10, () => client.election("dispatcher").campaign()),
   cycle(ownLock, Infinity, () => client.lock(ownLock).acquire()),

@@ -38,8 +38,19 @@ def cycle(name: str, seconds: float, acquire: Callable[[], latchkey.Lease]) -> N
             record("FAILED", called, time.monotonic_ns(), name, repr(error))
 
 
+def publish(key: str) -> None:
+    while not stopping.wait(0.2):
+        start = time.monotonic_ns()
+        try:
+            client.publish(f"status/{key}", str(start))
+            record("WROTE", start, time.monotonic_ns(), "publish", key)
+        except Exception as error:
+            record("FAILED", start, time.monotonic_ns(), "publish", repr(error))
+
+
 with latchkey.Client() as client:
     view = client.view("orders").ready()
+    threading.Thread(target=publish, args=[sys.argv[1]], daemon=True).start()
     for work in (
         ("orders/report", 0.01, client.lock("orders/report").acquire),
         ("dispatcher", 0.01, client.election("dispatcher").campaign),

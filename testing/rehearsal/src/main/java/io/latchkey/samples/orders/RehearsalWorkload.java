@@ -1,5 +1,6 @@
 package io.latchkey.samples.orders;
 
+import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.client.Leadership;
 import io.latchkey.spring.CurrentLock;
@@ -26,12 +27,16 @@ class RehearsalWorkload {
 
     @Bean
     static ApplicationRunner startWorkload(
-            RehearsalWorkload proxy, ConfigValue<PoolProperties> pool, HealthIndicator latchkeyHealthIndicator) {
+            RehearsalWorkload proxy,
+            ConfigClient config,
+            ConfigValue<PoolProperties> pool,
+            HealthIndicator latchkeyHealthIndicator) {
         return arguments -> {
+            String dedicatedLock = arguments.getNonOptionArgs().get(0);
+            Workload.publish(config, dedicatedLock);
             Workload.repeat(
                     "orders", () -> Workload.read(() -> describe(pool.get()), state(latchkeyHealthIndicator.health())));
-            for (String name :
-                    List.of(Workload.SHARED_LOCK, arguments.getNonOptionArgs().get(0))) {
+            for (String name : List.of(Workload.SHARED_LOCK, dedicatedLock)) {
                 Workload.repeat(name, () -> proxy.work(name));
             }
         };

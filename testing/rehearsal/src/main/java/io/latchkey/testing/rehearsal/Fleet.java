@@ -49,9 +49,10 @@ final class Fleet {
         }
     }
 
-    /** Waits until every application has acquired the shared lock, has been elected, and holds its dedicated lock. */
-    void awaitLocks(long since) throws InterruptedException {
+    /** Waits until every application has acquired the shared lock, has been elected, has published, and holds its dedicated lock. */
+    void awaitCalls(long since) throws InterruptedException {
         for (Application application : withClient()) {
+            expect(invariants.recovery, application, since, "publish", seen -> seen.kind() == Kind.WROTE);
             for (String name : List.of(Workload.SHARED_LOCK, Workload.ELECTION, application.dedicatedLock())) {
                 expect(
                         invariants.recovery,

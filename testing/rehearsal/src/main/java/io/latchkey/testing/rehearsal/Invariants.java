@@ -105,8 +105,7 @@ final class Invariants {
                 if (seen.end() < step.start() || seen.end() >= step.end()) {
                     continue;
                 }
-                if (seen.kind() == Kind.LOST
-                        || (seen.kind() == Kind.FAILED && step.operation().impact == Impact.NONE)) {
+                if (seen.isFailure() && !isAllowed(seen, step.operation().impact)) {
                     result.violation(seen.end(), "during " + step.operation() + ": " + seen);
                 } else if (isTurn(seen) && !step.deployed().contains(seen.application())) {
                     Long previous = lastTurns.put(List.of(seen.application(), seen.subject()), seen.end());
@@ -126,8 +125,18 @@ final class Invariants {
         return result;
     }
 
+    private static boolean isAllowed(Observation failure, Impact impact) {
+        return switch (impact) {
+            case NONE -> false;
+            case UNANSWERED_PUBLISH -> failure.subject().equals(Workload.PUBLISH);
+            case INTERRUPTION -> failure.kind() == Kind.FAILED;
+            case OUTAGE -> true;
+        };
+    }
+
     private static boolean isTurn(Observation seen) {
-        return seen.kind() == Kind.HELD
-                && Set.of(Workload.SHARED_LOCK, Workload.ELECTION).contains(seen.subject());
+        return !seen.isFailure()
+                && Set.of(Workload.SHARED_LOCK, Workload.ELECTION, Workload.PUBLISH)
+                        .contains(seen.subject());
     }
 }

@@ -5,11 +5,13 @@ import java.util.regex.Pattern;
 
 /** One line of an application's output. Times are nanoseconds since the start of the run. */
 record Observation(String application, Kind kind, long start, long end, String subject, String detail) {
-    private static final Pattern LINE = Pattern.compile("@ (READ|HELD|LOST|FAILED) (\\d+) (\\d+) (\\S+) (.*)");
+    private static final Pattern LINE = Pattern.compile("@ (READ|WROTE|HELD|LOST|FAILED) (\\d+) (\\d+) (\\S+) (.*)");
 
     enum Kind {
         /** The subject is the values in use, and the detail is the state of the view. */
         READ,
+        /** A publish succeeded. */
+        WROTE,
         /** The subject, a lock or an election, was held from start to end. The detail is the fencing token. */
         HELD,
         /** As {@link #HELD}, but the lease was no longer valid at the end. */

@@ -8,7 +8,7 @@ import java.util.Random;
 
 /** A routine operation, or a mishap with its repair. {@link Operator} performs it. */
 enum Operation {
-    UPGRADE(Impact.NONE),
+    UPGRADE(Impact.UNANSWERED_PUBLISH),
     PUBLISH(Impact.NONE),
     ROLL_BACK(Impact.NONE),
     DELETE_KEY(Impact.NONE),
@@ -25,10 +25,12 @@ enum Operation {
     STOP_MAJORITY(Impact.OUTAGE),
     START_EMPTY(Impact.OUTAGE);
 
-    /** What an operation may do to locks and elections. */
+    /** What an operation may do to the calls of applications. */
     enum Impact {
         /** No call fails, and no lock is lost. */
         NONE,
+        /** As {@link #NONE}, except that a released server stops without answering a publish that is in flight. */
+        UNANSWERED_PUBLISH,
         /** Calls may fail briefly, but no lock is lost. */
         INTERRUPTION,
         /** Calls may fail and locks may be lost until the repair. */

@@ -51,7 +51,7 @@ final class Operator {
     void setUp() throws IOException, InterruptedException {
         cluster.create();
         setRules(READ_RULE, LOCK_RULES);
-        cluster.run("latchkey put orders/pool.timeout 30s && mkdir backups");
+        cluster.run("latchkey put orders/pool.timeout 30s && latchkey put status/created true && mkdir backups");
         cluster.run(
                 "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >metrics.token");
         put();
@@ -113,7 +113,7 @@ final class Operator {
         }
         for (Application application : fleet.applications) {
             deploy(application);
-            fleet.awaitLocks(transcript.now());
+            fleet.awaitCalls(transcript.now());
         }
     }
 
@@ -157,7 +157,7 @@ final class Operator {
         fleet.awaitStale(start, DENIED);
         // This value is published to the applications only by the repair.
         cluster.run("latchkey put orders/pool.max-size " + ++lastSize);
-        fleet.awaitLocks(transcript.now());
+        fleet.awaitCalls(transcript.now());
         long repaired = allow(lastSize);
         setRules(READ_RULE, LOCK_RULES);
         fleet.awaitValues(repaired, values(lastSize));
@@ -224,17 +224,17 @@ final class Operator {
     private void verifyDuringMishap() throws IOException, InterruptedException {
         long start = transcript.now();
         verify();
-        fleet.awaitLocks(start + MISHAP_TIME.toNanos());
+        fleet.awaitCalls(start + MISHAP_TIME.toNanos());
     }
 
     /** Checks that every application gets its locks and receives a new value. */
     private void verify() throws IOException, InterruptedException {
-        fleet.awaitLocks(transcript.now());
+        fleet.awaitCalls(transcript.now());
         fleet.awaitValues(put(), values(lastSize));
     }
 
     private void setRules(String read, String lock) throws IOException, InterruptedException {
-        cluster.run("latchkey roles set orders " + read + " " + lock);
+        cluster.run("latchkey roles set orders 'write status/' " + read + " " + lock);
     }
 
     /** Publishes a new value, and returns the time from which applications may use it. */

@@ -30,6 +30,7 @@ public final class PlainApplication {
 
         ConfigView view = config.view("orders").ready(Duration.ofSeconds(10));
         Workload.repeat("orders", () -> Workload.read(() -> pool(view.snapshot()), view.state()));
+        Workload.publish(config, args[0]);
         for (String name : List.of(Workload.SHARED_LOCK, args[0])) {
             Workload.repeat(name, () -> {
                 try (LockLease lease = locks.lock(name).acquire()) {

@@ -1,5 +1,6 @@
 package io.latchkey.testing.rehearsal.application;
 
+import io.latchkey.client.ConfigClient;
 import io.latchkey.client.FencingToken;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -8,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The work of an application, which is the same in every language. It reads two keys, takes turns with the other
+ * The work of an application, which is the same in every language. It reads two keys, publishes one, takes turns with the other
  * applications on one lock and in one election, and holds a dedicated lock for as long as it runs.
  *
  * <p>It prints each observation as {@code @ KIND START END SUBJECT DETAIL}. Times are nanoseconds of Linux's monotonic
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
 public final class Workload {
     public static final String SHARED_LOCK = "orders/report";
     public static final String ELECTION = "dispatcher";
+    public static final String PUBLISH = "publish";
 
     private static final long CHECK_MILLIS = 50;
     private static final long REPEAT_MILLIS = 200;
@@ -41,6 +43,17 @@ public final class Workload {
         } catch (Exception e) {
             record("FAILED", start, System.nanoTime(), subject, e);
         }
+    }
+
+    /** Publishes a key of the namespace {@code status} repeatedly. */
+    public static void publish(ConfigClient client, String key) {
+        repeat(PUBLISH, () -> {
+            long start = System.nanoTime();
+            client.publish("status/" + key, Long.toString(start))
+                    .toCompletableFuture()
+                    .get();
+            record("WROTE", start, System.nanoTime(), PUBLISH, key);
+        });
     }
 
     /** Records the values in use, and whether the client considers them current. */
