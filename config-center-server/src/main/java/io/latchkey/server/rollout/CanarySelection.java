@@ -181,6 +181,11 @@ final class CanarySelection {
         }
     }
 
+    /** Selects a canary's name for the identity of this process instead. */
+    void transferTo(ProcessReport successor) {
+        identities.put(successor.instance(), successor.identity());
+    }
+
     /**
      * Selects the next process of the application that starts under a new name. A canary that must be restarted may return
      * under any name, and has to find the values when it starts.

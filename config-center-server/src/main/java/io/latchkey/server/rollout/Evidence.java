@@ -7,16 +7,18 @@ import java.util.List;
  *
  * @param applications sorted by name
  * @param starting the instances that have loaded the values and have not started yet, the earliest first
+ * @param namesakes the connected processes that are disregarded because another identity owns their name
  * @param settled whether a grace period has elapsed since the last cluster fault
  * @param sinceTransitionMs the time since the rollout's latest transition
  */
 record Evidence(
         List<ApplicationEvidence> applications,
         List<StartupFilter.Starting> starting,
+        List<ProcessReport> namesakes,
         boolean settled,
         long sinceTransitionMs,
         Hold hold) {
-    static final Evidence NONE = new Evidence(List.of(), List.of(), false, 0, Hold.UNOBSERVED);
+    static final Evidence NONE = new Evidence(List.of(), List.of(), List.of(), false, 0, Hold.UNOBSERVED);
 
     enum Hold {
         /** There is no hold, or the leader has not seen all of it. */

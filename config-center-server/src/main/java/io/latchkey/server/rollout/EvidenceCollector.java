@@ -57,12 +57,15 @@ final class EvidenceCollector {
         }
 
         Map<String, List<ProcessReport>> byApplication = new HashMap<>();
+        List<ProcessReport> namesakes = new ArrayList<>();
         for (ProcessReport report : startups.processes(reports, nowMs, settled && !first)) {
             // An impostor must neither hold up a step nor stand in for a canary.
             if (report.selected() || !report.namesake()) {
                 byApplication
                         .computeIfAbsent(report.application(), any -> new ArrayList<>())
                         .add(report);
+            } else if (report.isConnected()) {
+                namesakes.add(report);
             }
         }
         byApplication.keySet().forEach(name -> track(name, rollout, nowMs));
@@ -99,7 +102,7 @@ final class EvidenceCollector {
                 .filter(each ->
                         !rollout.spec().plan().exclude().contains(each.report().application()))
                 .toList();
-        return new Evidence(applications, starting, settled, nowMs - transitionMs, hold);
+        return new Evidence(applications, starting, namesakes, settled, nowMs - transitionMs, hold);
     }
 
     private void track(String application, Rollout rollout, long nowMs) {

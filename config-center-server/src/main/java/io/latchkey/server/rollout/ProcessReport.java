@@ -83,6 +83,11 @@ public record ProcessReport(
                 0, name, "", false, "", true, true, false, false, SubscriberPresence.LOST, Status.OFFLINE, "", "");
     }
 
+    /** Returns the name that the process reports, without the identity that marks a namesake. */
+    String instance() {
+        return namesake ? name.substring(0, name.lastIndexOf(" (")) : name;
+    }
+
     public boolean isConnected() {
         return presence == SubscriberPresence.CONNECTED;
     }

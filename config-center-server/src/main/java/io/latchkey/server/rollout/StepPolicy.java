@@ -65,6 +65,11 @@ final class StepPolicy {
         } else if (rollout.step() == 0) {
             return evidence.instances() == 0 ? awaitInstances() : paused ? resume() : advance();
         }
+        List<ProcessReport> successors = CanarySuccessors.find(seen, audience);
+        if (!successors.isEmpty()) {
+            successors.forEach(selection::transferTo);
+            return withSelection(rollout);
+        }
         List<String> silent = canaries(each -> each.isCanaryWith(Status.PENDING)
                 && each.statusMs() >= seen.timeouts().timeoutMs());
         if (!silent.isEmpty()) {

@@ -6,6 +6,8 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.delivery.RejectedValue;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
@@ -16,12 +18,20 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reports count only for the identity that sent them, and only for the keys that it may read and was sent. */
 class SubscriberIdentityTest extends AuthenticatedServerTestBase {
     private static final String API = "/api/v1/namespaces/";
+
+    @Override
+    Map<Setting<?>, String> settings() {
+        return Map.of(Settings.CLIENT_ROLLOUT_GRACE_MS, "2000");
+    }
 
     /** One HTTP subscription. */
     private final class Subscriber {
@@ -139,6 +149,36 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
         JsonObject rollout = read("early/rollouts/1");
         assertThat(rollout.getString("state")).isEqualTo("running");
         assertThat(describe(rollout.getJsonArray("instances"), "state")).doesNotContain("rejected");
+    }
+
+    private String token(String name, String role) {
+        JsonObject request = new JsonObject().put("name", name).put("roles", List.of(role));
+        return "Bearer "
+                + new JsonObject(post("/api/v1/access/tokens", request, admin).body()).getString("token");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"renamed, shop-2, service", "narrowed, shop, service:narrowed"})
+    void a_canary_regains_its_place_with_another_token(String namespace, String name, String role) throws Exception {
+        publish(namespace, "pool");
+        Subscriber unrelated = new Subscriber(namespace, "shop-1", token("reports", "viewer"));
+        Subscriber restarted = new Subscriber(namespace, "shop-1", token(name, role));
+        Subscriber canary = new Subscriber(namespace, "shop-1", token("shop", "service"));
+        canary.poll();
+        JsonObject start = new JsonObject(
+                "{\"steps\":[\"1\"],\"holdMs\":3600000,\"changes\":[{\"key\":\"pool\",\"value\":\"twenty\"}]}");
+        post(API + namespace + "/rollouts", start, admin);
+        Waiting.until("the canary has the value", () -> canary.poll().contains("twenty"));
+        canary.close();
+
+        Waiting.until("the restarted canary has the value", () -> {
+            assertThat(unrelated.poll()).doesNotContain("twenty");
+            return restarted.poll().contains("twenty");
+        });
+        Waiting.until("the hold starts", () -> {
+            restarted.poll();
+            return read(namespace + "/rollouts/1").containsKey("holdRemainingMs");
+        });
     }
 
     @Test

@@ -34,6 +34,15 @@ public record Identity(IdentityType kind, String name) {
         return new Identity(IdentityType.TOKEN, id);
     }
 
+    /** Returns the user, token or admin key with this {@link #id}. */
+    public static Identity parse(String id) {
+        String prefix = token("").id();
+        if (id.startsWith(prefix)) {
+            return token(id.substring(prefix.length()));
+        }
+        return canonicalId(id).equals(ADMIN_KEY_ID) ? ADMIN_KEY : user(id);
+    }
+
     /**
      * Returns the current {@link #id} for one that any release has stored. Call it before comparing a stored identity.
      * No user can have the legacy ID, because user names contain no spaces.
