@@ -3012,6 +3012,48 @@ paths:
       responses:
         "204": {description: Revoked}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/access/tokens/{token}/rotate:
+    post:
+      tags: [access]
+      operationId: rotateToken
+      x-permission: authenticated
+      summary: Give a token a new secret and expiry under the same ID
+      description: >-
+        The caller must be the token's creator or an administrator, and must be allowed to create such a token. A token
+        cannot rotate itself or a token that it ends with. An expired token can be rotated while it is listed. If the
+        response is lost, repeat the request. Requires feature level 6.
+      parameters:
+        - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                overlapMs: {type: integer, format: int64, minimum: 0, default: 86400000, description: "How long the previous secrets stay valid, but never beyond their current expiry. 0 invalidates them immediately"}
+                expiresInMs: {type: integer, format: int64, minimum: 0, description: "Lifetime from now. If omitted or 0, the token's previous lifetime applies. The limits for creating a token apply"}
+                neverExpires: {type: boolean, default: false, description: Keep the token valid until it is revoked. Use instead of `expiresInMs`}
+      responses:
+        "200":
+          description: Rotated. The new secret is returned only in this response, in `token`
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Token"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/access/tokens/{token}/overlap:
+    delete:
+      tags: [access]
+      operationId: endTokenOverlap
+      x-permission: authenticated
+      summary: Invalidate a token's previous secrets, immediately on all servers
+      description: Revokes the sessions and leases that have not presented the current secret. The caller must be the token's creator or an administrator.
+      parameters:
+        - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
+      responses:
+        "204": {description: Only the current secret is valid}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/access/explain:
     get:
       tags: [access]
@@ -3602,12 +3644,22 @@ components:
         endsWith: {type: [string, "null"], description: ID of the token that created this token and limits its lifetime}
         madeMs: {type: integer, format: int64}
         expiresMs: {type: [integer, "null"], format: int64, description: "Expiry time. For personal tokens of SSO users, each SSO sign-in extends it"}
+        rotatedMs: {type: [integer, "null"], format: int64, description: Time of the last rotation}
+        overlap:
+          type: [object, "null"]
+          description: Null unless a previous secret is still valid
+          required: [untilMs]
+          properties:
+            untilMs: {type: integer, format: int64, description: Expiry time of the last previous secret}
+            inUse: {type: boolean, description: "True if `sessions` is not 0 or `lastUsedMs` is within 15 seconds, and for 2 seconds after a rotation. Only in lists"}
+            sessions: {type: integer, description: Number of sessions and leases that have not presented the current secret. Only in lists}
+            lastUsedMs: {type: [integer, "null"], format: int64, description: "When any server last had a request or an open connection with a previous secret, to within 6 seconds. Only in lists"}
         expired: {type: boolean, description: True if the token has expired. Expired tokens are removed from the list after 30 days}
         lastUsedMs: {type: [integer, "null"], format: int64, description: Start of the day (UTC) on which the token was last used. Only in lists}
         unusedDays: {type: integer, description: Number of days since the last recorded use. Only in lists}
         makerGone: {type: boolean, description: "True if the creator was deleted, disabled or is inactive. Only in lists"}
-        limited: {type: boolean, description: True if the lifetime was shortened to that of the token used to create this one. Only in the creation response}
-        token: {type: string, description: The secret. Only in the creation response}
+        limited: {type: boolean, description: True if the lifetime was shortened to that of the token used to create this one. Only after creation or rotation}
+        token: {type: string, description: The secret. Only after creation or rotation}
     Decision:
       type: object
       required: [who, verb, target, allowed, some, because]

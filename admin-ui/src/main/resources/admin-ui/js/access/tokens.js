@@ -5,7 +5,7 @@ import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
 import { formatDateTime, t } from '../i18n.js';
-import { TOKEN_LIFETIMES, tokenRequest } from '../logic/access.js';
+import { OVERLAP_HOURS, rotationRequest, TOKEN_LIFETIMES, tokenRequest } from '../logic/access.js';
 import { toast } from '../state.js';
 import { AccessTable, roleBadges, RoleCheckboxes, RowAction, selectedRoles } from './shared.js';
 
@@ -27,6 +27,7 @@ export function TokensPanel({ roles }) {
   const [dialog, setDialog] = useState(/** @type {{kind: string, token?: any}|null} */ (null));
   const close = () => setDialog(null);
   const done = () => { close(); refresh(); };
+  const showSecret = token => { setDialog({ kind: 'made', token }); refresh(); };
   const revoke = async () => {
     await api.revokeToken(dialog?.token.id);
     toast(t('tokens.revoked', { name: dialog?.token.name }));
@@ -34,9 +35,13 @@ export function TokensPanel({ roles }) {
   const row = token => ({ key: token.id, cells: [
     token.name, html`<span class="mono">${token.id}</span>`, roleBadges(token.roles),
     html`${token.madeBy}${token.makerGone && html` <span class="badge warn">${t('tokens.gone')}</span>`}`, formatDateTime(token.madeMs),
-    token.expiresMs ? formatDateTime(token.expiresMs) : html`<span class="badge warn">${t('tokens.forever')}</span>`,
+    html`${token.expiresMs ? formatDateTime(token.expiresMs) : html`<span class="badge warn">${t('tokens.forever')}</span>`}
+      ${token.overlap && html`<${OverlapStatus} overlap=${token.overlap} />`}`,
     token.lastUsedMs ? new Date(token.lastUsedMs).toISOString().slice(0, 10) : '–',
-    html`<div class="row-actions"><${RowAction} name="revoke" of=${token.name} danger onClick=${() => setDialog({ kind: 'revoke', token })} /></div>`,
+    html`<div class="row-actions">
+      ${token.overlap && html`<${RowAction} name="endOverlap" of=${token.name} onClick=${() => setDialog({ kind: 'endOverlap', token })} />`}
+      <${RowAction} name="rotate" of=${token.name} onClick=${() => setDialog({ kind: 'rotate', token })} />
+      <${RowAction} name="revoke" of=${token.name} danger onClick=${() => setDialog({ kind: 'revoke', token })} /></div>`,
   ] });
   return html`
     <div class="heading"><h2>${t('access.tokens')}</h2>
@@ -47,10 +52,45 @@ export function TokensPanel({ roles }) {
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${answer && html`<${AccessTable} title=${t('access.tokens')} columns=${['token', 'id', 'roles', 'maker', 'made', 'expires', 'used', '']}
       rows=${[...answer.tokens].sort((a, b) => a.name.localeCompare(b.name)).map(row)} empty=${t(Object.keys(only).length ? 'tokens.none.only' : 'tokens.none')} />`}
-    ${dialog?.kind === 'make' && html`<${CreateTokenDialog} roles=${roles} onClose=${close} onMade=${token => { setDialog({ kind: 'made', token }); refresh(); }} />`}
+    ${dialog?.kind === 'make' && html`<${CreateTokenDialog} roles=${roles} onClose=${close} onMade=${showSecret} />`}
+    ${dialog?.kind === 'rotate' && html`<${RotateTokenDialog} token=${dialog.token} onClose=${close} onRotated=${showSecret} />`}
+    ${dialog?.kind === 'endOverlap' && html`<${ConfirmDialog} title=${t('tokens.endOverlap', { name: dialog.token.name })} danger
+      text=${t(dialog.token.overlap.inUse ? 'tokens.endOverlap.inUse' : 'tokens.endOverlap.text')} go=${t('access.endOverlap')}
+      act=${() => api.endTokenOverlap(dialog.token.id)} onClose=${done} />`}
     ${dialog?.kind === 'made' && html`<${CreatedTokenDialog} token=${dialog.token} onClose=${close} />`}
     ${dialog?.kind === 'revoke' && html`<${ConfirmDialog} title=${t('tokens.revoke', { name: dialog.token.name })} danger
       text=${t('tokens.revoke.text')} go=${t('access.revoke')} act=${revoke} onClose=${done} />`}`;
+}
+
+const lifetimeLabel = days => days ? t('tokens.days', { n: days }) : t('tokens.forever');
+
+function OverlapStatus({ overlap }) {
+  const unused = overlap.lastUsedMs ? t('tokens.previous.unusedSince', { time: formatDateTime(overlap.lastUsedMs) }) : t('tokens.previous.unused');
+  return html`<div class="quiet">${t('tokens.previous', { time: formatDateTime(overlap.untilMs) })}</div>
+    <span class=${overlap.inUse ? 'badge warn' : 'badge'}>${overlap.inUse ? t('tokens.previous.inUse') : unused}</span>`;
+}
+
+function RotateTokenDialog({ token, onClose, onRotated }) {
+  const { submit, busy, error } = useSubmit(event => {
+    const { overlap, life } = event.target.elements;
+    return api.rotateToken(token.id, rotationRequest(Number(overlap.value), life.value === 'same' ? null : Number(life.value)));
+  }, onRotated);
+  return html`<${Dialog} small title=${t('tokens.rotate', { name: token.name })} onClose=${onClose}>
+    <form onSubmit=${submit}>
+      <p>${t('tokens.rotate.text')}</p>
+      <label class="field"><span>${t('tokens.overlap')}</span>
+        <select name="overlap">${OVERLAP_HOURS.map(hours => html`<option value=${hours} selected=${hours === 24}>
+          ${hours ? t('tokens.overlap.hours', { n: hours }) : t('tokens.overlap.none')}</option>`)}</select></label>
+      <label class="field"><span>${t('tokens.life')}</span>
+        <select name="life"><option value="same">${t('tokens.life.same')}</option>
+          ${TOKEN_LIFETIMES.map(days => html`<option value=${days}>${lifetimeLabel(days)}</option>`)}</select></label>
+      ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
+      <div class="actions">
+        <button type="button" onClick=${onClose}>${t('cancel')}</button>
+        <button class="primary" type="submit" disabled=${busy}>${t('access.rotate')}</button>
+      </div>
+    </form>
+  </${Dialog}>`;
 }
 
 function CreateTokenDialog({ roles, onClose, onMade }) {
@@ -65,7 +105,7 @@ function CreateTokenDialog({ roles, onClose, onMade }) {
       <${RoleCheckboxes} all=${roles} />
       <label class="field"><span>${t('tokens.life')}</span>
         <select name="life" defaultValue="90">${TOKEN_LIFETIMES.map(days => html`<option value=${days} selected=${days === 90}>
-          ${days ? t('tokens.days', { n: days }) : t('tokens.forever')}</option>`)}</select></label>
+          ${lifetimeLabel(days)}</option>`)}</select></label>
       ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${onClose}>${t('cancel')}</button>
@@ -100,6 +140,7 @@ function CreatedTokenDialog({ token, onClose }) {
       <p>${t('tokens.once')}</p>
       <div class="row"><input id="token" ref=${field} class="mono" readonly aria-label=${t('access.token')} value=${token.token} />
         <button type="button" id="copy" onClick=${copy}>${t('tokens.copy')}</button></div>
+      ${token.overlap && html`<p>${t('tokens.previous', { time: formatDateTime(token.overlap.untilMs) })}</p>`}
       <p class="quiet">${t('tokens.use')} <code>Authorization: Bearer lk_…</code></p>
       <div class="actions"><button class="primary" type="submit">${t('tokens.done')}</button></div>
     </form>

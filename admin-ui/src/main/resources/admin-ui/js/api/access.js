@@ -24,6 +24,8 @@ export const removeRole = name => call('DELETE', inAccess('roles', name));
 /** @param {Record<string, string>} only filters; if empty, all tokens are returned */
 export const tokens = only => call('GET', `/access/tokens?${new URLSearchParams(only)}`);
 export const createToken = token => call('POST', '/access/tokens', json(token));
+export const rotateToken = (id, rotation) => call('POST', `${inAccess('tokens', id)}/rotate`, json(rotation));
+export const endTokenOverlap = id => call('DELETE', `${inAccess('tokens', id)}/overlap`);
 export const revokeToken = id => call('DELETE', inAccess('tokens', id));
 /** Checks a permission of `who`, or of the current user. */
 export const explain = (verb, target, who) =>

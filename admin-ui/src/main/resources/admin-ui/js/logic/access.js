@@ -114,7 +114,7 @@ export const parseAuditDetail = detail => detail.split(NEXT).map(piece => {
 });
 
 /** Action names in audit records. */
-export const ACTIONS = ['make', 'change', 'delete', 'expire', 'change ACL', 'override review', 'sign in', 'sign out', 'transfer', 'back up', 'read'];
+export const ACTIONS = ['make', 'change', 'delete', 'expire', 'rotate', 'end overlap', 'change ACL', 'override review', 'sign in', 'sign out', 'transfer', 'back up', 'read'];
 
 /**
  * Parses the URL's time filter into epoch milliseconds; 0 means unbounded. `day` is in local time.
@@ -128,5 +128,13 @@ export function parseTimeFilter(query) {
 /** In days; 0 means that the token never expires. */
 export const TOKEN_LIFETIMES = [1, 30, 90, 365, 0];
 
+export const OVERLAP_HOURS = [0, 1, 24, 168];
+
+/** @param {number} days 0 for a non-expiring token */
+const lifetime = days => days ? { expiresInMs: days * DAY_MS } : { neverExpires: true };
+
+/** Builds the request body that rotates a token. @param {number} overlapHours @param {number|null} days null for the previous lifetime */
+export const rotationRequest = (overlapHours, days) => ({ overlapMs: overlapHours * DAY_MS / 24, ...(days === null ? {} : lifetime(days)) });
+
 /** Builds the request body that creates a token. @param {string} name @param {string[]} roles @param {number} days */
-export const tokenRequest = (name, roles, days) => ({ name: name.trim(), roles, ...(days ? { expiresInMs: days * DAY_MS } : { neverExpires: true }) });
+export const tokenRequest = (name, roles, days) => ({ name: name.trim(), roles, ...lifetime(days) });

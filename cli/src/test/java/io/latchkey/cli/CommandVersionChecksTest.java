@@ -56,7 +56,9 @@ class CommandVersionChecksTest {
             roles set: none, since it shows no rules before
             roles remove: none, since it names the role
             tokens create: none, since it makes a new one
-            tokens revoke: none, since a token never changes
+            tokens end-overlap: none, since it applies to all previous secrets
+            tokens revoke: none, since it applies to all secrets of the token
+            tokens rotate: none, since the secret of a concurrent rotation gets the overlap too
             access close: none, since the port is to be shut whatever it allows
             access open: none, since it says what it will allow
             memory free: none, since it purges history only

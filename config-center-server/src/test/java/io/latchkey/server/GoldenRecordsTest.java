@@ -68,6 +68,23 @@ class GoldenRecordsTest {
                         .filter(line -> !line.matches("/latchkey/(rollouts/shop/[23]|gray/shop/4)[ /].*"))
                         .toList());
         assertMeaning("OVERRIDE");
+        assertTokenRotates();
+    }
+
+    /** Earlier releases ignore the added fields, and so accept only the new secret. */
+    private void assertTokenRotates() throws Exception {
+        String path = "access/tokens/"
+                + rows(ann.get("access/tokens"), "tokens", "id").get(0);
+        String before = records().get("/latchkey/" + path);
+        ann.ok("POST", path + "/rotate", "{}");
+        EmbeddedNodes.until(
+                "the rotation is visible", () -> !before.equals(records().get("/latchkey/" + path)));
+
+        String after = records().get("/latchkey/" + path);
+        assertThat(after).contains(new JsonObject(before).getString("hash"));
+        assertThat(mask(after))
+                .isEqualTo(mask(before)
+                        .replace("}", ",\"rotatedMs\":N,\"previous\":[{\"version\":0,\"hash\":\"X\",\"untilMs\":N}]}"));
     }
 
     @Test

@@ -60,7 +60,7 @@ final class CreateTokenCommand extends AdminCommand {
 
     /** Parses a duration, or the word for no expiry. */
     static final class LifetimeConverter implements ITypeConverter<Duration> {
-        private static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
+        static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
 
         @Override
         public Duration convert(String text) {

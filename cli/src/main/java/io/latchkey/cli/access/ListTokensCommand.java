@@ -49,11 +49,31 @@ final class ListTokensCommand extends AdminCommand {
     @Override
     protected CommandResult execute() throws InterruptedException {
         JsonNode answer = queryNode(TOKENS + query());
-        Table table = Table.of("ID, NAME, ROLES, CREATED BY, CREATED=madeMs, EXPIRES, LAST USED")
+        boolean overlaps = answer.findValues("overlap").stream().anyMatch(JsonNode::isObject);
+        Table table = Table.of("ID, NAME, ROLES, CREATED BY, CREATED=madeMs, EXPIRES, LAST USED"
+                        + (overlaps ? ", PREVIOUS SECRET" : ""))
                 .with("CREATED BY", ListTokensCommand::creator)
                 .with("EXPIRES", ListTokensCommand::expiry)
                 .with("LAST USED", ListTokensCommand::day);
+        if (overlaps) {
+            table = table.with("PREVIOUS SECRET", token -> previousSecret(token.path("overlap")));
+        }
         return new CommandResult(answer, table.rows(answer.path("tokens")));
+    }
+
+    private static String previousSecret(JsonNode overlap) {
+        if (!overlap.isObject()) {
+            return "";
+        }
+        String until = ", valid until " + Table.time(overlap.path("untilMs"));
+        long sessions = overlap.path("sessions").asLong();
+        if (sessions > 0) {
+            return "in use by " + sessions + (sessions == 1 ? " session" : " sessions") + until;
+        } else if (overlap.path("inUse").asBoolean()) {
+            return "in use" + until;
+        }
+        return (overlap.hasNonNull("lastUsedMs") ? "unused since " + Table.time(overlap.path("lastUsedMs")) : "unused")
+                + until;
     }
 
     private static String creator(JsonNode token) {

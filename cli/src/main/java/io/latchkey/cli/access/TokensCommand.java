@@ -14,12 +14,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tokens",
         description = "Manage access tokens for applications.",
-        subcommands = {ListTokensCommand.class, CreateTokenCommand.class, TokensCommand.RevokeToken.class},
+        subcommands = {
+            ListTokensCommand.class,
+            CreateTokenCommand.class,
+            RotateTokenCommand.class,
+            EndOverlapCommand.class,
+            TokensCommand.RevokeToken.class
+        },
         footer = {
             "  latchkey tokens create billing --role service:billing --expires 90d > billing.token",
             "  latchkey get billing/rate --token-file billing.token",
             "  latchkey tokens list",
             "  latchkey tokens list --non-expiring --unused 90d --orphaned     candidates for revocation",
+            "  latchkey tokens rotate billing --overlap 1h > billing.new",
             "  latchkey tokens revoke k3v9x2ab"
         })
 public final class TokensCommand extends CommandGroup {

@@ -30,6 +30,8 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             "change",
             "delete",
             "expire",
+            "rotate",
+            "end overlap",
             "change ACL",
             "override review",
             "sign in",

@@ -23,6 +23,7 @@ import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Context;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -221,7 +222,14 @@ public final class AuditWriteRule implements WriteRule {
             } else if (path.equals(Request.StoreMembers.PATH)) {
                 return "change";
             }
-            return action.equals("change") && hasEnded(path) ? "expire" : action;
+            Token was = action.equals("change") ? token(before, path) : null;
+            Token now = was == null ? null : token(after, path);
+            if (was == null || now == null) {
+                return action;
+            } else if (now.ended()) {
+                return "expire";
+            }
+            return now.rotatedMs() == was.rotatedMs() ? "end overlap" : "rotate";
         }
 
         List<JsonObject> all() {
@@ -269,10 +277,10 @@ public final class AuditWriteRule implements WriteRule {
                     && !by.entryPoint().equals("server");
         }
 
-        private boolean hasEnded(String path) {
-            Token token =
-                    path.startsWith(AccessStore.TOKENS + "/") ? access.of(after).token(ZPath.name(path)) : null;
-            return token != null && token.ended();
+        private @Nullable Token token(DataTree tree, String path) {
+            return path.startsWith(AccessStore.TOKENS + "/")
+                    ? AccessStore.read(tree).token(ZPath.name(path))
+                    : null;
         }
 
         private String detail(String path) {
@@ -290,7 +298,12 @@ public final class AuditWriteRule implements WriteRule {
                                 : NamespaceSettings.of(before, namespace).json(),
                         NamespaceSettings.of(after, namespace).json());
             }
-            return RecordDiff.ofAccessRecord(before, after, path);
+            String diff = RecordDiff.ofAccessRecord(before, after, path);
+            Token token = token(after, path);
+            return token == null || token.previous().isEmpty()
+                    ? diff
+                    : diff + (diff.isEmpty() ? "" : ", ") + "overlap until "
+                            + Instant.ofEpochMilli(token.overlapUntilMs());
         }
     }
 }

@@ -17,6 +17,7 @@ import io.latchkey.server.http.admin.MetricsRoutes;
 import io.latchkey.server.http.admin.OidcRoutes;
 import io.latchkey.server.http.admin.ServiceRoutes;
 import io.latchkey.server.http.admin.TimelineRoutes;
+import io.latchkey.server.http.admin.TokenRotationRoutes;
 import io.latchkey.server.http.admin.TokenRoutes;
 import io.latchkey.server.http.admin.TreeRoutes;
 import io.latchkey.server.http.admin.WebhookRoutes;
@@ -153,6 +154,7 @@ final class ApiRouter {
         endpoints.addAll(new OidcRoutes(loop).endpoints());
         endpoints.addAll(new AccessRoutes(loop, new UserRollouts(rollouts)::activeByUser).endpoints());
         endpoints.addAll(new TokenRoutes(loop).endpoints());
+        endpoints.addAll(new TokenRotationRoutes(loop).endpoints());
         endpoints.addAll(new WebhookRoutes(loop).endpoints());
         endpoints.addAll(new ClusterProxyRoutes(loop.config()).endpoints());
         endpoints.addAll(streams.endpoints());

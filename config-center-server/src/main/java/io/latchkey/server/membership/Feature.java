@@ -36,10 +36,12 @@ public enum Feature {
     /** Older servers would show a declined draft as waiting for review. */
     DRAFT_DECLINES(5, "declining a draft"),
     /** Older servers renew a session without checking its credential. */
-    SESSION_BINDING(5, "binding sessions to credentials");
+    SESSION_BINDING(5, "binding sessions to credentials"),
+    /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
+    TOKEN_ROTATION(6, "rotating an access token");
 
     /** The level that this release supports. */
-    public static final int SUPPORTED_LEVEL = SESSION_BINDING.level;
+    public static final int SUPPORTED_LEVEL = TOKEN_ROTATION.level;
 
     public final int level;
     final String description;

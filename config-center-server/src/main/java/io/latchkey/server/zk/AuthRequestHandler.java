@@ -93,12 +93,6 @@ final class AuthRequestHandler {
         return caller;
     }
 
-    /** Returns the client's authentication, or null. */
-    @Nullable
-    Authentication authentication() {
-        return authentication;
-    }
-
     /** See {@link SessionCredentials#isAwaitingOwner}. */
     boolean isAwaitingOwner() {
         return credentials != null && credentials.isAwaitingOwner();

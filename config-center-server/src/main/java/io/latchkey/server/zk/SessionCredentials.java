@@ -41,13 +41,26 @@ final class SessionCredentials {
 
     /** Adds a verified credential. Completes when the session is bound to it, and fails if that is impossible now. */
     Future<Void> add(Authentication credential) {
-        if (!connection.isOpen()) {
+        if (!connection.isOpen() || presented.stream().anyMatch(one -> one.supersedes(credential))) {
             return Future.succeededFuture();
-        } else if (presented.add(credential) && presented.size() > SessionBinding.CREDENTIALS_MAX) {
+        }
+        dropSecretsBefore(credential);
+        if (presented.add(credential) && presented.size() > SessionBinding.CREDENTIALS_MAX) {
             return tooMany();
         }
         watch(credential);
         return write();
+    }
+
+    /** A token's new secret replaces its earlier ones, so that the session outlasts them. */
+    private void dropSecretsBefore(Authentication credential) {
+        presented.removeIf(credential::supersedes);
+        unbindActions.forEach((earlier, unbind) -> {
+            if (credential.supersedes(earlier)) {
+                unbind.run();
+            }
+        });
+        unbindActions.keySet().removeIf(credential::supersedes);
     }
 
     private static Future<Void> tooMany() {
@@ -78,14 +91,12 @@ final class SessionCredentials {
         } else if (presented.stream().noneMatch(one -> binding.belongsTo(one.identity()))) {
             return Future.succeededFuture(); // A client with several credentials may send the owner's next.
         }
-        int count = binding.credentialsWith(presented).size();
-        if (count > SessionBinding.CREDENTIALS_MAX) {
+        Set<Authentication> all = binding.credentialsWith(presented);
+        if (all.size() > SessionBinding.CREDENTIALS_MAX) {
             return tooMany();
         }
-        binding.credentials().forEach(this::watch);
-        return binding.confirmed()
-                        && !awaitingOwner
-                        && count == binding.credentials().size()
+        all.forEach(this::watch);
+        return binding.confirmed() && !awaitingOwner && binding.credentials().containsAll(all)
                 ? Future.succeededFuture()
                 : submit(binding.confirm(processor.attachment(), presented));
     }

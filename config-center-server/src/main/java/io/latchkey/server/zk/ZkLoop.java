@@ -13,6 +13,7 @@ import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.server.security.account.CredentialBindings;
+import io.latchkey.server.security.account.TokenUsageTracker;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
@@ -128,7 +129,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         view = v;
         feeds = new SubscriptionDispatcher(
                 vertx, server.changes, v, new SubscriptionDispatcher.Host() {}); // See turnEnded().
-        credentials = CredentialBindings.attach(vertx, v);
+        PasswordChecker signIns = server.signIn.passwords();
+        TokenUsageTracker usage = signIns == null ? new TokenUsageTracker() : signIns.tokens();
+        credentials = CredentialBindings.attach(vertx, v, usage, WallClock::nowMs);
         v.addObserver(this);
         v.setEager(false);
         vertx.setPeriodic(sweepMs, id -> sweep());
@@ -539,23 +542,15 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         bindDeferredSessions();
         server.unrestoredWatches.removeEndedSessions(view().tree());
         if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
-            recordTokenUsage();
+            flushTokenUsage();
         }
     }
 
-    /** Records token usage, because clients stay connected with a token for months. */
-    private void recordTokenUsage() {
+    private void flushTokenUsage() {
         PasswordChecker signIns = server.signIn.passwords();
-        if (signIns == null || policy().isOpen()) {
-            return;
+        if (signIns != null && !policy().isOpen()) {
+            signIns.tokens().flush(view());
         }
-        for (ZkConnection connection : connections()) {
-            Authentication authentication = connection.isOpen() ? connection.processor.auth.authentication() : null;
-            if (authentication != null) {
-                recordUse(authentication);
-            }
-        }
-        signIns.tokens().flush(view());
     }
 
     /** Records that a credential is in use. */

@@ -95,6 +95,15 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
+    void rotating_a_token_requires_every_member_to_support_it() {
+        otherMemberHasLevel(Feature.TOKEN_ROTATION.level - 1);
+
+        assertThat(server.post("/api/v1/access/tokens/abcdefgh/rotate", new JsonObject())
+                        .body())
+                .contains("feature level 6");
+    }
+
+    @Test
     void rollout_policies_and_gates_require_every_member_to_support_them() {
         otherMemberHasLevel(4);
         JsonObject gated = changes(1, "2").put("steps", JsonArray.of("1", "gate"));

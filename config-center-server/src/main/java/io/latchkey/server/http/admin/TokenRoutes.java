@@ -15,9 +15,12 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.account.PreviousSecretUses;
+import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.account.UnusedTokenFinder;
 import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
@@ -33,12 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Access token endpoints. Users create their own tokens; administrators list and revoke all tokens. */
 public record TokenRoutes(HttpLoopContext loop) {
-    private static final String TOKENS = "/api/v1/access/tokens";
+    static final String TOKENS = "/api/v1/access/tokens";
     private static final String UNUSED_DAYS = "unusedDays";
     private static final String ORPHANED = "orphaned";
     private static final String WITH_TOKENS = "withTokens";
@@ -68,7 +70,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                         WITH_TOKENS));
     }
 
-    private static boolean isAdministrator(AuthenticatedCaller caller) {
+    static boolean isAdministrator(AuthenticatedCaller caller) {
         return caller.isAllowed(Action.ADMINISTER, Resource.ENSEMBLE);
     }
 
@@ -79,8 +81,10 @@ public record TokenRoutes(HttpLoopContext loop) {
         boolean orphaned = request.isTrue(ORPHANED) || request.isTrue(MAKER_GONE);
         int unusedDays = request.query(UNUSED_DAYS, 0, 1, TokenLifetimePolicy.DAYS_MAX);
         boolean all = !neverExpires && !orphaned && unusedDays == 0;
-        loop.read(request, tree -> {
-            AccessPolicy policy = loop.policy(tree);
+        loop.readInBackground(request, tree -> {
+            AccessPolicy policy = AccessStore.read(tree);
+            PreviousSecretUses uses = PreviousSecretUses.readFrom(tree);
+            Map<String, Long> sessions = SessionBinding.countOnPreviousSecrets(tree, policy);
             UnusedTokenFinder census = new UnusedTokenFinder(tree, policy, loop.wallClockMs());
             TokenLineage lineage = new TokenLineage(policy);
             JsonArray tokens = new JsonArray();
@@ -95,6 +99,7 @@ public record TokenRoutes(HttpLoopContext loop) {
                                             || (orphaned && found.state().makerGone())
                                             || (unusedDays > 0 && found.state().unusedDays() >= unusedDays))))
                     .forEach(found -> tokens.add(json(found.token(), found.endMs())
+                            .put("overlap", overlapWithUsage(found.token(), uses, sessions))
                             .put("lastUsedMs", found.state().lastUsedMs())
                             .put(UNUSED_DAYS, found.state().unusedDays())
                             .put(
@@ -107,9 +112,24 @@ public record TokenRoutes(HttpLoopContext loop) {
         });
     }
 
+    private @Nullable JsonObject overlapWithUsage(Token token, PreviousSecretUses uses, Map<String, Long> sessions) {
+        JsonObject overlap = overlap(token);
+        long count = sessions.getOrDefault(token.id(), 0L);
+        long lastUsedMs = uses.lastUsedMs(token);
+        return overlap == null
+                ? null
+                : overlap.put("inUse", count > 0 || uses.isInUse(token, loop.wallClockMs()))
+                        .put("sessions", count)
+                        .put("lastUsedMs", lastUsedMs == 0 ? null : lastUsedMs);
+    }
+
+    private static @Nullable JsonObject overlap(Token token) {
+        return token.previous().isEmpty() ? null : new JsonObject().put("untilMs", token.overlapUntilMs());
+    }
+
     private record ListedToken(Token token, long endMs, UnusedTokenFinder.TokenUsage state) {}
 
-    private static JsonObject json(Token token, long endMs) {
+    static JsonObject json(Token token, long endMs) {
         return new JsonObject()
                 .put("id", token.id())
                 .put("name", token.name())
@@ -119,6 +139,8 @@ public record TokenRoutes(HttpLoopContext loop) {
                 .put("endsWith", token.source().isEmpty() ? null : token.source())
                 .put("madeMs", token.madeMs())
                 .put("expiresMs", endMs == 0 ? null : endMs)
+                .put("rotatedMs", token.rotatedMs() == 0 ? null : token.rotatedMs())
+                .put("overlap", overlap(token))
                 .put("expired", token.ended());
     }
 
@@ -157,6 +179,7 @@ public record TokenRoutes(HttpLoopContext loop) {
         long nowMs = loop.wallClockMs();
         request.respond(loop.changeAccess(request, change -> {
                     PrivilegeEscalationGuard.requireGrantable(caller, change.policy(), roles);
+                    long limitMs = RequestedLifetime.limitMs(change.policy(), source, caller.authentication());
                     change.put(new Token(
                             text.id(),
                             name,
@@ -166,18 +189,19 @@ public record TokenRoutes(HttpLoopContext loop) {
                             caller.identity().toString(),
                             source,
                             nowMs,
-                            life.untilMs(change.policy(), lives, source, nowMs),
+                            life.untilMs(lives.defaultLifetimeMs(), limitMs, nowMs),
                             false));
                 })
                 .map(tree -> {
                     AccessPolicy policy = loop.policy(tree);
                     Token created = Objects.requireNonNull(policy.token(text.id()));
+                    long limitMs = RequestedLifetime.limitMs(policy, source, caller.authentication());
                     return new ApiResponse(
                             201,
                             Map.of(),
                             json(created, lives.effectiveExpiryMs(created, policy))
-                                    .put("limited", RequestedLifetime.isLimited(policy, created))
-                                    .put("token", derived == null ? text.text() : derived.secret(text.id())));
+                                    .put("limited", created.expiresMs() == limitMs)
+                                    .put("token", derived == null ? text.text() : derived.secret(text.id(), 0)));
                 }));
     }
 
@@ -185,7 +209,7 @@ public record TokenRoutes(HttpLoopContext loop) {
      * Returns the parent token, with which the new one ends. A user's application tokens survive logout, even if they
      * were created with a personal token.
      */
-    private static String source(AuthenticatedCaller caller, boolean personal) {
+    static String source(AuthenticatedCaller caller, boolean personal) {
         boolean ends = personal || caller.identity().kind() == Identity.IdentityType.TOKEN;
         return ends && caller.authentication().credentialType() == Authentication.CredentialType.TOKEN
                 ? caller.authentication().detail()
@@ -213,74 +237,5 @@ public record TokenRoutes(HttpLoopContext loop) {
                     }
                 })
                 .map(tree -> ApiResponse.noContent()));
-    }
-
-    /**
-     * The requested lifetime of a new token. A token cannot outlive its parent. A user's application tokens are not
-     * limited by the login used to create them.
-     *
-     * @param ms 0 if unspecified, or {@link #ENDLESS} for a non-expiring token
-     */
-    private record RequestedLifetime(long ms) {
-        static final String FIELD = "expiresInMs";
-        static final String NEVER = "neverExpires";
-
-        private static final long ENDLESS = Long.MAX_VALUE;
-        private static final long MAX_MS = TimeUnit.DAYS.toMillis(TokenLifetimePolicy.DAYS_MAX);
-        /** A lifetime that exceeds the limit by at most this much is clamped, to allow for request latency. */
-        private static final long CLAMP_TOLERANCE_MS = TimeUnit.MINUTES.toMillis(1);
-
-        /**
-         * The life that a request asks for.
-         *
-         * @param personal whether the token is for its creator; an excessive lifetime is then shortened, because the CLI requests the
-         *     same lifetime from every server
-         * @throws ProblemException if this server does not allow such a lifetime
-         */
-        static RequestedLifetime fromRequest(JsonObject body, TokenLifetimePolicy lives, boolean personal) {
-            long ms = body.getValue(FIELD, 0) instanceof Number life ? life.longValue() : -1;
-            boolean never = BodyFields.isTrue(body, NEVER);
-            if (ms < 0 || ms > MAX_MS) {
-                throw ProblemException.badRequest("\"" + FIELD + "\" must be a duration of at most " + MAX_MS
-                        + " ms; omit it to use the default lifetime");
-            } else if (never && ms != 0) {
-                throw ProblemException.badRequest("\"" + FIELD + "\" and \"" + NEVER + "\" are mutually exclusive");
-            }
-            long wishedMs = never ? ENDLESS : ms;
-            if (personal || wishedMs <= lives.maxLifetimeMs()) {
-                return new RequestedLifetime(Math.min(wishedMs, lives.maxLifetimeMs()));
-            }
-            throw ProblemException.conflict("the token lifetime must not exceed " + lives.daysMax()
-                    + " days (http.tokenDaysMax); request a shorter lifetime, or omit it to use the default");
-        }
-
-        /**
-         * When the new token expires, since 1970; 0 if it does not.
-         *
-         * @param source id of the token with which the new one ends; empty if there is none
-         * @throws ProblemException if that is too long
-         */
-        long untilMs(AccessPolicy policy, TokenLifetimePolicy lives, String source, long nowMs) {
-            Token own = expiringParent(policy, source);
-            long wishedEndMs = ms == ENDLESS ? ENDLESS : nowMs + (ms == 0 ? lives.defaultLifetimeMs() : ms);
-            if (own == null || wishedEndMs <= own.expiresMs()) {
-                return ms == ENDLESS ? 0 : wishedEndMs;
-            } else if (ms != 0 && ms != ENDLESS && wishedEndMs > own.expiresMs() + CLAMP_TOLERANCE_MS) {
-                throw ProblemException.outlivesCreator(Math.max(1, own.expiresMs() - nowMs));
-            }
-            return own.expiresMs();
-        }
-
-        /** Returns whether the token's lifetime was capped by its parent's expiry. */
-        static boolean isLimited(AccessPolicy policy, Token created) {
-            Token own = expiringParent(policy, created.source());
-            return own != null && own.expiresMs() == created.expiresMs();
-        }
-
-        /** Returns the parent token, or null if it does not expire. */
-        private static @Nullable Token expiringParent(AccessPolicy policy, String source) {
-            Token own = policy.token(source);
-            return own == null || own.expiresMs() == 0 ? null : own;
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.account.SessionBinding;
+import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
@@ -59,25 +60,43 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
         return session;
     }
 
-    /** Binds an unbound lease to the caller's credential. Completes with false if the leader rejects that. */
+    /**
+     * Binds a lease to the caller's credential if it is unbound, or bound to an earlier secret of the caller's token.
+     * Completes with false if the leader rejects that.
+     */
     Future<Boolean> bind(Session session) {
-        if (!caller.isAuthenticated()
-                || binding(session, loop.view().tree()) != null
-                || loop.unsupportedReason(Feature.SESSION_BINDING) != null) {
+        SessionBinding binding = binding(session, loop.view().tree());
+        boolean needed = binding == null
+                ? caller.isAuthenticated() && loop.unsupportedReason(Feature.SESSION_BINDING) == null
+                : binding.credentials().stream().anyMatch(caller.authentication()::supersedes);
+        if (!needed) {
             return Future.succeededFuture(true);
         }
-        return loop.submit(SessionBinding.create(session.id(), session.attachment(), List.of(caller.authentication())))
-                .map(committed -> !PendingLockRequest.failed(committed));
+        List<Authentication> presented = List.of(caller.authentication());
+        Submission write = binding == null
+                ? SessionBinding.create(session.id(), session.attachment(), presented)
+                : binding.confirm(session.attachment(), presented);
+        return loop.submit(write).map(committed -> !PendingLockRequest.failed(committed));
+    }
+
+    /** Returns the newer secret of the caller's token that the lease has moved to, or null. */
+    @Nullable
+    Authentication newerSecret(LeaseCredentials lease, DataTree tree) {
+        Session session = lease.findSession(tree);
+        SessionBinding binding = session == null ? null : binding(session, tree);
+        return binding == null ? null : binding.successorOf(caller.authentication());
     }
 
     private @Nullable SessionBinding binding(Session session, DataTree tree) {
         return SessionBinding.of(tree, loop.policy(tree), session.id());
     }
 
-    /** Returns whether the lease is bound to the very credential that the caller has sent. */
+    /** Returns whether the lease is bound to the credential that the caller has sent, or to its newer secret. */
     boolean isBoundToCaller(Session session) {
         SessionBinding binding = binding(session, loop.view().tree());
-        return binding != null && binding.credentials().contains(caller.authentication());
+        return binding != null
+                && (binding.credentials().contains(caller.authentication())
+                        || binding.successorOf(caller.authentication()) != null);
     }
 
     boolean isRevoked(Session session, DataTree tree) {

@@ -91,6 +91,7 @@ public final class PendingLockRequest {
     /** Starts the request and responds asynchronously. The wait slot is released when all work is done. */
     void start(LeaseCredentials lease) {
         RequestLimiter.onClose(request.context(), disconnected::tryComplete);
+        RequestCredential.of(request.context()).continueWith(tree -> sessions.newerSecret(lease, tree));
         sessions.find(lease)
                 .compose(this::keptAlive, failure -> {
                     respond(Future.failedFuture(failure));

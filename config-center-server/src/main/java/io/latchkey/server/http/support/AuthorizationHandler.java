@@ -39,7 +39,8 @@ public final class AuthorizationHandler {
         this.adapter = adapter;
         this.loop = loop;
         this.credentials = new HttpAuthenticator(loop);
-        this.bindings = CredentialBindings.attach(vertx, loop.view());
+        this.bindings =
+                CredentialBindings.attach(vertx, loop.view(), loop.passwords().tokens(), loop::wallClockMs);
     }
 
     /** Returns whether there are no users, in which case authentication is disabled. */

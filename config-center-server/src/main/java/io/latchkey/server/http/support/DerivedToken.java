@@ -12,5 +12,5 @@ public interface DerivedToken {
     void requireAvailable(boolean personal);
 
     /** Returns a token's secret, which is stable and identical on all servers. */
-    String secret(String tokenId);
+    String secret(String tokenId, long secretVersion);
 }

@@ -23,6 +23,7 @@ public final class RequestCredential {
     private final long writeGraceMs;
     private @Nullable Consumer<ProblemException> onRevoked;
     private @Nullable ProblemException revocation;
+    private CredentialBindings.Successor successor = CredentialBindings.Successor.NONE;
     private boolean started;
 
     RequestCredential(RoutingContext context, Endpoint endpoint, CredentialBindings registry, long writeGraceMs) {
@@ -40,8 +41,13 @@ public final class RequestCredential {
 
     void bind(Authentication credential) {
         if (credential.identity().kind() != Identity.IdentityType.NOBODY) {
-            RequestLimiter.onComplete(context, registry.bind(credential, this::revoke));
+            RequestLimiter.onComplete(context, registry.bind(credential, tree -> successor.in(tree), this::revoke));
         }
+    }
+
+    /** Lets the request outlast the secret that it was sent with, if its client presents a newer one in time. */
+    public void continueWith(CredentialBindings.Successor newerSecret) {
+        successor = newerSecret;
     }
 
     /**

@@ -47,6 +47,9 @@ public final class AccessChange {
      */
     public static final int PERSONAL_TOKENS_MAX = 100;
 
+    /** Keeps a token's znode small enough to be written at the data limit. */
+    public static final int PREVIOUS_SECRETS_MAX = 24;
+
     private static final int CLEANUP_BATCH_MAX = 100;
 
     private final DataTree tree;
@@ -334,14 +337,43 @@ public final class AccessChange {
         }
     }
 
+    /** Stores the result of {@link Token#rotate}. An expired token is subject to the same limits as a new one. */
+    public void putRotated(Token token) {
+        Token source = policy.token(token.source());
+        if (!token.source().isEmpty() && (source == null || source.ended())) {
+            throw AccessChangeException.conflict("token " + token.id() + " ends with token " + token.source()
+                    + ", which is no longer valid; rotate that token first, or create a new one");
+        } else if (token.previous().size() > PREVIOUS_SECRETS_MAX) {
+            throw AccessChangeException.conflict("a token must not have more than " + PREVIOUS_SECRETS_MAX
+                    + " valid previous secrets; run 'latchkey tokens end-overlap " + token.id()
+                    + "', and use a shorter overlap");
+        } else if (requireToken(token.id()).ended()) {
+            put(token);
+        } else {
+            requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token));
+        }
+    }
+
+    /** Invalidates the token's previous secrets that expire by that time. */
+    public void endOverlap(Token token, long timeMs) {
+        if (token.isOverlapDue(timeMs)) {
+            requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token.withoutSecretsDueBy(timeMs)));
+        }
+    }
+
     /** Revokes a token and all tokens created with it. */
     public void removeToken(String id) {
+        remove(List.of(requireToken(id)));
+    }
+
+    /** Returns the token, or rejects the change if it does not exist. */
+    public Token requireToken(String id) {
         Token token = policy.token(id);
         if (token == null) {
             throw AccessChangeException.missing(
                     "token '" + id + "' not found; the ID is the part between the first two underscores");
         }
-        remove(List.of(token));
+        return token;
     }
 
     /** Removes the application tokens that may have been created with a login. */
@@ -371,7 +403,7 @@ public final class AccessChange {
     }
 
     /**
-     * Ends expired tokens, the tokens created with them, and expired browser sessions. Ended tokens stay listed for a
+     * Ends expired tokens, the tokens created with them, overlaps and browser sessions. Ended tokens stay listed for a
      * while, so that users can see why an application is rejected.
      */
     public void endExpired(long nowMs, CredentialReaper.Limits limits) {
@@ -381,7 +413,12 @@ public final class AccessChange {
         families.usersWithoutRecordedSignIn().stream()
                 .limit(CLEANUP_BATCH_MAX)
                 .forEach(user -> startTrackingSignIns(user, nowMs));
-        for (Token token : families.withDescendants(due)) {
+        Set<Token> ending = families.withDescendants(due);
+        policy.tokens().stream()
+                .filter(token -> token.isOverlapDue(nowMs) && !ending.contains(token))
+                .limit(CLEANUP_BATCH_MAX)
+                .forEach(token -> endOverlap(token, nowMs));
+        for (Token token : ending) {
             if (!token.ended()) {
                 requests.store(AccessStore.TOKENS, token.id(), AccessStore.encode(token.end(nowMs)));
             }

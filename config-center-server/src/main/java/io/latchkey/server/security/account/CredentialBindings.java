@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,19 +36,36 @@ public final class CredentialBindings implements LoopObserver {
     /** The tree of the transaction that the view is applying and does not expose yet. */
     private @Nullable DataTree applying;
 
+    /** Finds the newer secret that an activity's client has presented in another request. */
+    public interface Successor {
+        Successor NONE = tree -> null;
+
+        @Nullable
+        Authentication in(DataTree tree);
+    }
+
     private CredentialBindings(LocalTreeView view) {
         this.view = view;
     }
 
-    /** Creates a registry that observes the view. Call on the view's event loop. */
-    public static CredentialBindings attach(Vertx vertx, LocalTreeView view) {
+    /**
+     * Creates a registry that observes the view. Call on the view's event loop.
+     *
+     * @param usage records the bound credentials as in use, because clients stay connected with a token for months
+     */
+    public static CredentialBindings attach(
+            Vertx vertx, LocalTreeView view, TokenUsageTracker usage, LongSupplier wallMs) {
         CredentialBindings registry = new CredentialBindings(view);
         view.addObserver(registry);
         view.addListener(batch -> registry.afterBatch());
         vertx.setPeriodic(CATCH_UP_MS, timer -> {
+            long nowMs = wallMs.getAsLong();
             if (!registry.bindings.isEmpty()) {
                 view.catchUp();
+                registry.leavePreviousSecrets();
+                registry.bindings.keySet().forEach(credential -> usage.recordUse(credential, nowMs));
             }
+            usage.previousSecrets().flush(view, registry.access, nowMs);
         });
         return registry;
     }
@@ -59,12 +77,17 @@ public final class CredentialBindings implements LoopObserver {
      * @return the action that removes the binding, which the caller must run when the activity ends
      */
     public Runnable bind(Authentication credential, Consumer<String> onRevoked) {
+        return bind(credential, Successor.NONE, onRevoked);
+    }
+
+    /** Binds an activity that continues with a newer secret of its token, once its client has presented one. */
+    public Runnable bind(Authentication credential, Successor successor, Consumer<String> onRevoked) {
         DataTree tree = applying == null ? view.tree() : applying;
         check(tree);
-        Binding binding = new Binding(credential, onRevoked);
+        Binding binding = new Binding(credential, successor, onRevoked);
         String reason = credential.invalidReason(tree, access.of(tree));
         if (reason == null) {
-            bindings.computeIfAbsent(credential, first -> new LinkedHashSet<>()).add(binding);
+            binding.add();
         } else {
             onRevoked.accept(reason);
         }
@@ -103,18 +126,48 @@ public final class CredentialBindings implements LoopObserver {
         for (Authentication credential : List.copyOf(bindings.keySet())) {
             String reason = credential.invalidReason(tree, policy);
             if (reason != null) {
-                List.copyOf(bindings.getOrDefault(credential, Set.of())).forEach(binding -> binding.revoke(reason));
+                boundTo(credential).forEach(binding -> binding.moveToSuccessor(tree, policy));
+                boundTo(credential).forEach(binding -> binding.revoke(reason));
             }
         }
     }
 
+    /** An activity that will outlast its secret must not count as a use of that secret. */
+    private void leavePreviousSecrets() {
+        DataTree tree = view.tree();
+        AccessPolicy policy = access.of(tree);
+        for (Authentication credential : List.copyOf(bindings.keySet())) {
+            if (credential.isPreviousSecret(policy)) {
+                boundTo(credential).forEach(binding -> binding.moveToSuccessor(tree, policy));
+            }
+        }
+    }
+
+    private List<Binding> boundTo(Authentication credential) {
+        return List.copyOf(bindings.getOrDefault(credential, Set.of()));
+    }
+
     private final class Binding {
-        private final Authentication credential;
+        private Authentication credential;
+        private final Successor successor;
         private final Consumer<String> onRevoked;
 
-        Binding(Authentication credential, Consumer<String> onRevoked) {
+        Binding(Authentication credential, Successor successor, Consumer<String> onRevoked) {
+            this.successor = successor;
             this.credential = credential;
             this.onRevoked = onRevoked;
+        }
+
+        void add() {
+            bindings.computeIfAbsent(credential, first -> new LinkedHashSet<>()).add(this);
+        }
+
+        void moveToSuccessor(DataTree tree, AccessPolicy policy) {
+            Authentication next = successor.in(tree);
+            if (next != null && next.supersedes(credential) && next.invalidReason(tree, policy) == null && remove()) {
+                credential = next;
+                add();
+            }
         }
 
         void revoke(String reason) {

@@ -73,7 +73,7 @@ public final class CredentialReaper {
     private boolean isAnyExpired(long nowMs) {
         AccessPolicy policy = access.of(view.tree());
         TokenLineage families = new TokenLineage(policy);
-        return policy.tokens().stream().anyMatch(token -> token.isPastRetention(nowMs))
+        return policy.tokens().stream().anyMatch(token -> token.isPastRetention(nowMs) || token.isOverlapDue(nowMs))
                 || !families.dueForExpiry(nowMs, limits.unseenDays()).isEmpty()
                 || !families.usersWithoutRecordedSignIn().isEmpty()
                 || !AccessStore.expiredSessions(view.tree(), nowMs, limits.idleMs(), 1)

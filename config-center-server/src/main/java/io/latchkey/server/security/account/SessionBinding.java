@@ -5,6 +5,7 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Token;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -19,8 +20,10 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +63,7 @@ public record SessionBinding(
         JsonArray stored = json.getJsonArray("credentials");
         List<Authentication> credentials = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {
-            credentials.add(decode(stored.getJsonObject(i)));
+            credentials.add(decode(stored.getJsonObject(i), policy, node.stat().mtime()));
         }
         return new SessionBinding(
                 sessionId,
@@ -118,11 +121,34 @@ public record SessionBinding(
         return new Submission(sessionId, attachment, Caller.SERVER, null, create);
     }
 
-    /** Returns the stored credentials and the given ones, without duplicates. */
+    /** Returns the stored credentials and the given ones, with only the newest secret of each token. */
     public Set<Authentication> credentialsWith(Collection<Authentication> more) {
         Set<Authentication> all = new LinkedHashSet<>(credentials);
         all.addAll(more);
+        List.copyOf(all).forEach(one -> all.removeIf(one::supersedes));
         return all;
+    }
+
+    /** Returns the newer secret of the same token that the session has presented, or null. */
+    public @Nullable Authentication successorOf(Authentication credential) {
+        return credentials.stream()
+                .filter(one -> one.supersedes(credential))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Counts the sessions and leases that depend on a previous secret, by token ID. Must not run on an event loop. */
+    public static Map<String, Long> countOnPreviousSecrets(DataTree tree, AccessPolicy policy) {
+        if (policy.tokens().stream().allMatch(token -> token.previous().isEmpty())) {
+            return Map.of();
+        }
+        return sessionIds(tree).stream()
+                .map(id -> of(tree, policy, id))
+                .filter(Objects::nonNull)
+                .filter(binding -> !binding.ended())
+                .flatMap(binding -> binding.credentials().stream())
+                .filter(credential -> credential.isPreviousSecret(policy))
+                .collect(Collectors.groupingBy(Authentication::detail, Collectors.counting()));
     }
 
     /** Returns the submission that confirms the session's current connection and adds its credentials. */
@@ -138,18 +164,37 @@ public record SessionBinding(
 
     private static byte[] encode(Collection<Authentication> credentials, boolean ended) {
         JsonArray all = new JsonArray();
-        credentials.forEach(one -> all.add(new JsonObject()
-                .put("kind", one.identity().kind().name())
-                .put("name", one.identity().name())
-                .put("type", one.credentialType().name())
-                .put("detail", one.detail())));
+        for (Authentication one : credentials) {
+            JsonObject json = new JsonObject()
+                    .put("kind", one.identity().kind().name())
+                    .put("name", one.identity().name())
+                    .put("type", one.credentialType().name())
+                    .put("detail", one.detail());
+            all.add(
+                    one.credentialType() == Authentication.CredentialType.TOKEN
+                            ? json.put("secretVersion", one.secretVersion())
+                            : json);
+        }
         return AccessStore.bytes(new JsonObject().put("credentials", all).put("ended", ended));
     }
 
-    private static Authentication decode(JsonObject json) {
+    private static Authentication decode(JsonObject json, AccessPolicy policy, long writtenMs) {
+        String detail = json.getString("detail");
+        Long version = json.getLong("secretVersion");
         return new Authentication(
                 new Identity(Identity.IdentityType.valueOf(json.getString("kind")), json.getString("name")),
                 Authentication.CredentialType.valueOf(json.getString("type")),
-                json.getString("detail"));
+                detail,
+                version == null ? versionAt(policy.token(detail), writtenMs) : version);
+    }
+
+    /** A server that was rolled back records no version, and accepts only the secret that is current at the time. */
+    private static long versionAt(@Nullable Token token, long timeMs) {
+        return token == null
+                ? 0
+                : token.secretVersions()
+                        .filter(version -> version <= timeMs)
+                        .max()
+                        .orElse(0);
     }
 }

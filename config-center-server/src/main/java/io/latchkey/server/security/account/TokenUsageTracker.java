@@ -21,8 +21,13 @@ public final class TokenUsageTracker {
 
     private final Map<String, Long> days = new ConcurrentHashMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
+    private final PreviousSecretTracker previousSecrets = new PreviousSecretTracker();
 
     public TokenUsageTracker() {}
+
+    PreviousSecretTracker previousSecrets() {
+        return previousSecrets;
+    }
 
     /**
      * Records that a credential was presented or is still in use by a connection. Ignores credentials other than
@@ -32,6 +37,7 @@ public final class TokenUsageTracker {
         if (authentication.credentialType() != Authentication.CredentialType.TOKEN) {
             return;
         }
+        previousSecrets.recordUse(authentication, nowMs);
         long today = TimeUnit.MILLISECONDS.toDays(nowMs);
         Long known = days.get(authentication.detail());
         if (known == null || known < today) {

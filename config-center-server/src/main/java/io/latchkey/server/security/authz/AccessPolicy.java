@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -136,12 +137,13 @@ public final class AccessPolicy {
     /** Authenticates a token. Returns null if it is unknown, revoked or expired, or if its user may not sign in. */
     public @Nullable Authentication authenticate(TokenFormat text, long nowMs) {
         Token token = tokens.get(text.id());
-        if (token == null || !text.hasHash(token.hash())) {
+        OptionalLong version = token == null ? OptionalLong.empty() : token.secretVersion(text);
+        if (token == null || version.isEmpty()) {
             return null;
         }
         Identity identity = token.user().isEmpty() ? Identity.token(token.id()) : Identity.user(token.user());
         return !token.isExpired(nowMs) && isValid(identity, nowMs)
-                ? new Authentication(identity, Authentication.CredentialType.TOKEN, token.id())
+                ? new Authentication(identity, Authentication.CredentialType.TOKEN, token.id(), version.getAsLong())
                 : null;
     }
 
@@ -214,12 +216,8 @@ public final class AccessPolicy {
 
     /** @param principal an {@link Identity} as named in audit records */
     public boolean isAdministrator(String principal) {
-        String token = Identity.token("").id();
-        Identity identity = principal.startsWith(token)
-                ? Identity.token(principal.substring(token.length()))
-                : Identity.user(principal);
-        return Identity.canonicalId(principal).equals(Identity.ADMIN_KEY.id())
-                || decide(identity, Action.ADMINISTER, Resource.ENSEMBLE).allowed();
+        return decide(Identity.parse(principal), Action.ADMINISTER, Resource.ENSEMBLE)
+                .allowed();
     }
 
     private boolean isAnonymousFree() {

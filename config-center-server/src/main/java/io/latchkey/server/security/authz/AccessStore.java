@@ -199,7 +199,13 @@ public final class AccessStore {
                 json.getString("source", sourceIn(madeBy)),
                 json.getLong("madeMs", 0L),
                 json.getLong("expiresMs", 0L),
-                json.getBoolean("ended", false));
+                json.getBoolean("ended", false),
+                json.getLong("rotatedMs", 0L),
+                json.getJsonArray("previous", new JsonArray()).stream()
+                        .map(JsonObject.class::cast)
+                        .map(secret -> new PreviousSecret(
+                                secret.getLong("version"), secret.getString("hash"), secret.getLong("untilMs")))
+                        .toList());
     }
 
     /** Derives the token's source from its creator, which is all that earlier releases record. */
@@ -237,7 +243,7 @@ public final class AccessStore {
     }
 
     public static byte[] encode(Token token) {
-        return bytes(new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("name", token.name())
                 .put("user", token.user())
                 .put("hash", token.hash())
@@ -246,7 +252,17 @@ public final class AccessStore {
                 .put("source", token.source())
                 .put("madeMs", token.madeMs())
                 .put("expiresMs", token.expiresMs())
-                .put("ended", token.ended()));
+                .put("ended", token.ended());
+        if (token.rotatedMs() != 0) {
+            JsonArray previous = new JsonArray();
+            token.previous()
+                    .forEach(secret -> previous.add(new JsonObject()
+                            .put("version", secret.version())
+                            .put("hash", secret.hash())
+                            .put("untilMs", secret.untilMs())));
+            json.put("rotatedMs", token.rotatedMs()).put("previous", previous);
+        }
+        return bytes(json);
     }
 
     public static byte[] encode(LoginSession session) {

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param detail the ID of a token; the znode name of a browser session; the sign-out count of a user with a
  *     password or certificate, followed by a fingerprint of the password; otherwise empty. Session bindings store it,
  *     with the names of both enums
+ * @param secretVersion which secret of a token was presented: the {@link Token#rotatedMs} of the rotation that issued
+ *     it. 0 for a token's first secret and for other credentials
  */
-public record Authentication(Identity identity, CredentialType credentialType, String detail) {
+public record Authentication(Identity identity, CredentialType credentialType, String detail, long secretVersion) {
     /** The type of credential. */
     public enum CredentialType {
         PASSWORD,
@@ -19,6 +21,10 @@ public record Authentication(Identity identity, CredentialType credentialType, S
         SESSION,
         /** A certificate, the admin key, or no credential. */
         OTHER
+    }
+
+    public Authentication(Identity identity, CredentialType credentialType, String detail) {
+        this(identity, credentialType, detail, 0);
     }
 
     public static Authentication of(Identity identity) {
@@ -44,14 +50,34 @@ public record Authentication(Identity identity, CredentialType credentialType, S
         return fingerprint(user) + TokenFormat.hash(String.valueOf(user.password()));
     }
 
+    /** Returns whether this is a newer secret of the same token. */
+    public boolean supersedes(Authentication other) {
+        return credentialType == other.credentialType
+                && detail.equals(other.detail)
+                && secretVersion > other.secretVersion;
+    }
+
+    /** Returns the presented token, or null if it no longer exists or this is another type of credential. */
+    public @Nullable Token token(AccessPolicy policy) {
+        return credentialType == CredentialType.TOKEN ? policy.token(detail) : null;
+    }
+
+    /** Returns whether this is a token's previous secret, during its overlap. */
+    public boolean isPreviousSecret(AccessPolicy policy) {
+        Token token = token(policy);
+        return token != null && token.previousSecret(secretVersion) != null;
+    }
+
     /** Returns why the credential is no longer valid and what to do, or null if it is still valid. */
     public @Nullable String invalidReason(DataTree tree, AccessPolicy policy) {
-        Token token = credentialType == CredentialType.TOKEN ? policy.token(detail) : null;
+        Token token = token(policy);
         User user = identity.kind() == Identity.IdentityType.USER ? policy.user(identity.name()) : null;
         if (credentialType == CredentialType.TOKEN && token == null) {
             return "the access token was revoked; request a new one";
         } else if (token != null && token.ended()) {
             return "the access token has expired; request a new one";
+        } else if (token != null && secretVersion != token.rotatedMs() && !isPreviousSecret(policy)) {
+            return "the access token was rotated, and this secret has expired; use the new secret";
         } else if (identity.kind() == Identity.IdentityType.USER && (user == null || user.disabled())) {
             return "your user was deleted or disabled; contact an administrator";
         } else if (user != null && detail.indexOf(' ') >= 0 && !detail.startsWith(fingerprint(user))) {

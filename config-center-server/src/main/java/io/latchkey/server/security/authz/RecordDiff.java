@@ -17,7 +17,8 @@ public final class RecordDiff {
     private static final Set<String> SECRETS = Set.of("password", "sasl", "saslNarrow");
 
     /** Fields that are already in the audit record or are meaningless to users. */
-    private static final Set<String> OMITTED_FIELDS = Set.of("v", "hash", "madeBy", "madeMs", "source", "ended");
+    private static final Set<String> OMITTED_FIELDS =
+            Set.of("v", "hash", "madeBy", "madeMs", "source", "ended", "rotatedMs", "previous");
 
     private static final int DETAIL_MAX = 1_000;
 

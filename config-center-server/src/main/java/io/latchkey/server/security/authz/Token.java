@@ -1,7 +1,11 @@
 package io.latchkey.server.security.authz;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An access token, which an application sends instead of a name and password. The server stores only a hash of its
@@ -16,6 +20,9 @@ import java.util.concurrent.TimeUnit;
  * @param source the ID of the parent token, with which this one ends; empty if there is none
  * @param expiresMs the expiry time in epoch milliseconds, or 0 for none
  * @param ended whether the leader has declared the token expired
+ * @param rotatedMs the time of the last rotation, or 0. Each rotation increases it, so it is also the version of the
+ *     current secret
+ * @param previous the replaced secrets that are still valid, oldest first
  */
 public record Token(
         String id,
@@ -27,7 +34,9 @@ public record Token(
         String source,
         long madeMs,
         long expiresMs,
-        boolean ended) {
+        boolean ended,
+        long rotatedMs,
+        List<PreviousSecret> previous) {
     /** Exceeds typical clock jumps of a few hours or a day. */
     private static final long JUMP_MS = TimeUnit.HOURS.toMillis(25);
 
@@ -36,6 +45,87 @@ public record Token(
     public Token {
         roles = List.copyOf(roles);
         madeBy = Identity.canonicalId(madeBy);
+        previous = List.copyOf(previous);
+    }
+
+    /** Creates a token that has never been rotated. */
+    public Token(
+            String id,
+            String name,
+            String user,
+            String hash,
+            List<String> roles,
+            String madeBy,
+            String source,
+            long madeMs,
+            long expiresMs,
+            boolean ended) {
+        this(id, name, user, hash, roles, madeBy, source, madeMs, expiresMs, ended, 0, List.of());
+    }
+
+    /** Returns when the current secret was issued. */
+    public long issuedMs() {
+        return rotatedMs == 0 ? madeMs : rotatedMs;
+    }
+
+    /** Returns the version of the current or previous secret with this text, even if the token has expired. */
+    public OptionalLong secretVersion(TokenFormat text) {
+        return text.hasHash(hash)
+                ? OptionalLong.of(rotatedMs)
+                : previous.stream()
+                        .filter(secret -> text.hasHash(secret.hash()))
+                        .mapToLong(PreviousSecret::version)
+                        .findFirst();
+    }
+
+    /** Returns the versions of the current and previous secrets. */
+    public LongStream secretVersions() {
+        return LongStream.concat(LongStream.of(rotatedMs), previous.stream().mapToLong(PreviousSecret::version));
+    }
+
+    /** Returns null if that version is current or no longer valid. */
+    public @Nullable PreviousSecret previousSecret(long version) {
+        return previous.stream()
+                .filter(secret -> secret.version() == version)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns when the last previous secret expires, or 0 if there is none. */
+    public long overlapUntilMs() {
+        return previous.stream().mapToLong(PreviousSecret::untilMs).max().orElse(0);
+    }
+
+    /**
+     * Returns the token with a new secret and expiry. All valid secrets get the overlap, so that repeating a rotation
+     * whose response was lost does not invalidate the secret in use. The overlap never extends a secret's life.
+     */
+    public Token rotate(String newHash, long newExpiresMs, long overlapMs, long nowMs) {
+        long limitMs = Math.min(nowMs + overlapMs, Math.min(deadline(expiresMs), deadline(newExpiresMs)));
+        List<PreviousSecret> kept = Stream.concat(
+                        previous.stream(), Stream.of(new PreviousSecret(rotatedMs, hash, limitMs)))
+                .map(secret -> new PreviousSecret(secret.version(), secret.hash(), Math.min(secret.untilMs(), limitMs)))
+                .filter(secret -> !ended && secret.untilMs() > nowMs)
+                .toList();
+        long version = Math.max(nowMs, rotatedMs + 1);
+        return new Token(id, name, user, newHash, roles, madeBy, source, madeMs, newExpiresMs, false, version, kept);
+    }
+
+    /** Converts an expiry time, which is 0 for none, to a time that can be compared. */
+    public static long deadline(long expiresMs) {
+        return expiresMs == 0 ? Long.MAX_VALUE : expiresMs;
+    }
+
+    /** Returns whether the leader must remove a previous secret now. */
+    public boolean isOverlapDue(long nowMs) {
+        return previous.stream().anyMatch(secret -> secret.untilMs() <= nowMs);
+    }
+
+    /** Returns the token without the previous secrets that expire by that time. */
+    public Token withoutSecretsDueBy(long timeMs) {
+        List<PreviousSecret> kept =
+                previous.stream().filter(secret -> secret.untilMs() > timeMs).toList();
+        return new Token(id, name, user, hash, roles, madeBy, source, madeMs, expiresMs, ended, rotatedMs, kept);
     }
 
     /**
@@ -58,6 +148,6 @@ public record Token(
 
     public Token end(long nowMs) {
         long endedMs = expiresMs == 0 ? nowMs : Math.min(nowMs, expiresMs);
-        return new Token(id, name, user, hash, roles, madeBy, source, madeMs, endedMs, true);
+        return new Token(id, name, user, hash, roles, madeBy, source, madeMs, endedMs, true, rotatedMs, List.of());
     }
 }

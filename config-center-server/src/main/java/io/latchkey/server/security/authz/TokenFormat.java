@@ -25,8 +25,13 @@ public record TokenFormat(String id, String text) {
         for (int i = 0; i < ID_LENGTH; i++) {
             id.append(ID_LETTERS.charAt(random.nextInt(ID_LETTERS.length())));
         }
+        return generate(id.toString(), random);
+    }
+
+    /** Generates a new secret for an existing ID. */
+    public static TokenFormat generate(String id, SecureRandom random) {
         String body = id + "_" + generateSecret(random);
-        return new TokenFormat(id.toString(), "lk_" + body + checksum(body));
+        return new TokenFormat(id, "lk_" + body + checksum(body));
     }
 
     /** Generates a 256-bit secret that is safe for headers and cookies. */

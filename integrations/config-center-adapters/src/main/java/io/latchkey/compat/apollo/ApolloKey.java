@@ -53,16 +53,17 @@ public final class ApolloKey {
         }
 
         @Override
-        public String secret(String tokenId) {
-            return Objects.requireNonNull(key).secret(tokenId);
+        public String secret(String tokenId, long secretVersion) {
+            return Objects.requireNonNull(key).secret(tokenId, secretVersion);
         }
     }
 
-    String secret(String tokenId) {
+    String secret(String tokenId, long secretVersion) {
+        String input = MARK + " " + tokenId + (secretVersion == 0 ? "" : " " + secretVersion);
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(key);
-            byte[] created = mac.doFinal((MARK + " " + tokenId).getBytes(StandardCharsets.UTF_8));
+            byte[] created = mac.doFinal(input.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(Arrays.copyOf(created, SECRET_BYTES));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("HmacSHA256 is not available", e);

@@ -71,9 +71,12 @@ record ApolloSignature(String application, String signature, long timeMs, Set<St
             Identity identity = Identity.token(token.id());
             if (token.hash().equals(ApolloKey.MARK)
                     && token.name().equals(application)
-                    && policy.isValid(identity, nowMs)
-                    && isSignedBy(key.secret(token.id()))) {
-                return new Authentication(identity, Authentication.CredentialType.TOKEN, token.id());
+                    && policy.isValid(identity, nowMs)) {
+                for (long version : token.secretVersions().toArray()) {
+                    if (isSignedBy(key.secret(token.id(), version))) {
+                        return new Authentication(identity, Authentication.CredentialType.TOKEN, token.id(), version);
+                    }
+                }
             }
         }
         return null;

@@ -78,7 +78,8 @@ final class NacosGrpcServer {
         this.contents = contents;
         this.memory = new GrpcMemory(vertx, loop.dependencies().ledger());
         this.configs = configs;
-        this.bindings = CredentialBindings.attach(vertx, loop.view());
+        this.bindings =
+                CredentialBindings.attach(vertx, loop.view(), loop.passwords().tokens(), loop::wallClockMs);
         this.handler = new GrpcRequestHandler(loop, contents, configs, authenticator, new HttpAuthenticator(loop));
     }
 

@@ -57,6 +57,23 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void a_rotated_access_key_works_until_its_overlap_ends() throws Exception {
+        long now = System.currentTimeMillis();
+        JsonObject created = secret("orders", "read orders/");
+        String rotate = TOKENS + "/" + created.getString("id") + "/rotate";
+        String first = created.getString("token");
+        String second = json(post(rotate, new JsonObject(), admin)).getString("token");
+        assertThat(signed(PATH, PATH, "orders", first, now).statusCode()).isEqualTo(200);
+        assertThat(signed(PATH, PATH, "orders", second, now).statusCode()).isEqualTo(200);
+
+        String third =
+                json(post(rotate, new JsonObject().put("overlapMs", 0), admin)).getString("token");
+
+        assertThat(signed(PATH, PATH, "orders", first, now).statusCode()).isEqualTo(401);
+        assertThat(signed(PATH, PATH, "orders", third, now).statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void valid_signature_grants_read_access_only_to_its_own_application() throws Exception {
         long now = System.currentTimeMillis();
         JsonObject created = secret("orders", "read orders/", "write orders/");

@@ -23,7 +23,7 @@ class RecordCodecsTest {
             delivery.GrayEvent delivery.GrayReleaseStore
             lock.ForcedRelease
             rollout.RolloutStore
-            security.account.SessionBinding security.account.UsageData
+            security.account.PreviousSecretUses security.account.SessionBinding security.account.UsageData
             security.authz.AccessStore security.authz.LinkedIdentities security.authz.OidcAccounts
             security.authz.RecordDiff
             webhook.Webhook webhook.WebhookStatus

@@ -12,16 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Changes roles, and revokes and replaces credentials. */
+/** Changes roles, and rotates, revokes and replaces credentials. */
 final class AccessOperations {
     private static final List<Actor> MANAGED = List.of(Actor.BOB, Actor.CAL, Actor.EVE, Actor.BOT);
 
     static final List<Operation> ALL = List.of(
             new Operation("change role", 10, (run, random) -> changeRole(run, random, Run.pick(random, MANAGED))),
+            new Operation("rotate", 4, AccessOperations::rotate),
             new Operation("revoke", 3, AccessOperations::revoke),
             new Operation("reinstate", 14, AccessOperations::reinstate));
 
     private static final String ACCESS = "/api/v1/access";
+    private static final String JSON = "Content-Type: application/json\r\n";
     private static final String PASSWORD = "correct horse battery";
     private static final List<String> ALL_NAMESPACES = List.of("shop", "bank");
 
@@ -67,13 +69,14 @@ final class AccessOperations {
     private static boolean issueToken(Run run, Actor actor) {
         JsonObject token = new JsonObject().put("name", "token-" + run.nextId());
         token = actor == Actor.BOT ? token.put("roles", roles(actor)) : token.put("personal", true);
+        return requestSecret(run, actor, ACCESS + "/tokens", token);
+    }
+
+    /** Creates or rotates the actor's token with the password of its creator, and uses the secret from now on. */
+    private static boolean requestSecret(Run run, Actor actor, String path, JsonObject body) {
         String basic = Base64.getEncoder()
                 .encodeToString((actor.person().userName() + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-        Response response = run.exchange(
-                "POST",
-                ACCESS + "/tokens",
-                "Authorization: Basic " + basic + "\r\nContent-Type: application/json\r\n",
-                token.encode());
+        Response response = run.exchange("POST", path, "Authorization: Basic " + basic + "\r\n" + JSON, body.encode());
         if (!administer(run, response)) {
             return false;
         }
@@ -127,6 +130,53 @@ final class AccessOperations {
         grant(run, actor, reads, writes, administers);
     }
 
+    /** The account keeps its name, so later operations check that its drafts, approvals and history remain its own. */
+    private static void rotate(Run run, Random random) {
+        Actor actor = Run.pick(random, MANAGED);
+        Account before = run.accounts.get(actor);
+        String path = ACCESS + "/tokens/" + before.tokenId();
+        Actor unauthorized = Run.pick(random, MANAGED);
+        Invariant.OUTCOMES.check(
+                !run.send(unauthorized, "POST", path + "/rotate", JSON, "{}").isSuccess(),
+                () -> unauthorized.userName() + " rotated the token of " + actor.userName());
+        if (!before.valid()) {
+            Invariant.REVOKED.check(
+                    !run.inspect("POST", path + "/rotate", new JsonObject()).isSuccess(),
+                    () -> "a revoked token was rotated");
+            return;
+        }
+        String moving = openLease(run, actor);
+        String staying = openLease(run, actor);
+        for (int rotations = 1 + random.nextInt(2); rotations > 0; rotations--) {
+            run.trace.add("    " + actor.userName() + " gets a new secret");
+            if (moving == null || staying == null || !requestSecret(run, actor, path + "/rotate", new JsonObject())) {
+                return; // The server is full.
+            }
+        }
+        Account after = run.accounts.get(actor);
+        Invariant.OUTCOMES.check(
+                after.tokenId().equals(before.tokenId()) && renews(run, after, moving) && renews(run, before, staying),
+                () -> "the secrets do not have the same identity during the overlap");
+        if (administer(run, run.inspect("DELETE", path + "/overlap", null))) {
+            Invariant.OUTCOMES.check(renews(run, after, moving), () -> "a lease with the new secret was lost");
+            Invariant.REVOKED.check(!renews(run, before, moving), () -> "the previous secret is still accepted");
+            checkLeaseIsRevoked(run, actor, staying);
+        }
+        List.of(moving, staying).forEach(lease -> run.send(actor, "DELETE", "/api/v1/leases/" + lease, "", ""));
+    }
+
+    private static String openLease(Run run, Actor actor) {
+        return run.send(actor, "POST", "/api/v1/leases", JSON, "{\"ttlMs\":40000}")
+                .json()
+                .getString("lease");
+    }
+
+    private static boolean renews(Run run, Account account, String lease) {
+        String authorization = "Authorization: Bearer " + account.token() + "\r\n";
+        return run.exchange("PUT", "/api/v1/leases/" + lease + "/keep-alive", authorization, "")
+                .isSuccess();
+    }
+
     private static void revoke(Run run, Random random) {
         Actor actor = Run.pick(random, MANAGED);
         Account account = run.accounts.get(actor);
@@ -141,8 +191,7 @@ final class AccessOperations {
             Map<String, String> head =
                     stream.open("GET", events, "Authorization: Bearer " + account.token() + "\r\n", "");
             run.covered.add("GET " + events);
-            Response lease = run.send(
-                    actor, "POST", "/api/v1/leases", "Content-Type: application/json\r\n", "{\"ttlMs\":40000}");
+            String lease = openLease(run, actor);
             boolean revoked = disables
                     ? putUser(run, actor, true)
                     : administer(run, run.inspect("DELETE", ACCESS + "/tokens/" + account.tokenId(), null));
@@ -150,7 +199,7 @@ final class AccessOperations {
                 // Fails with a timeout unless the revocation closes the stream.
                 run.disclosures.check(actor, events, stream.readBody(head).text());
                 run.accounts.put(actor, account.withValidity(false));
-                checkLeaseIsRevoked(run, actor, lease.json().getString("lease"));
+                checkLeaseIsRevoked(run, actor, lease);
             }
         } catch (IOException e) {
             throw new Violation(Invariant.REVOKED, "the event stream did not end: " + e);

@@ -362,6 +362,37 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    void a_rotated_token_accepts_both_secrets_until_the_overlap_is_ended() throws Exception {
+        String key = "namespaces/orders/keys/pool.max";
+        openAs("ann", PASSWORD, "access/tokens");
+        browser.click("#new-token");
+        browser.fill("dialog input[name=name]", "shipping");
+        browser.click("dialog input[value=service]");
+        browser.click("dialog button.primary");
+        String previous = "Bearer " + browser.see("#token").getDomProperty("value");
+        browser.click("dialog button.primary");
+        assertThat(send("POST", "leases", "{\"ttlMs\": 40000}", previous)).isEqualTo(201);
+
+        browser.click("button[aria-label='Rotate shipping']");
+        browser.see("dialog select[name=overlap]");
+        browser.screenshot("rotate-token");
+        browser.click("dialog button.primary");
+        String current = "Bearer " + browser.see("#token").getDomProperty("value");
+        browser.see("dialog p", "Previous secret valid until");
+        browser.click("dialog button.primary");
+        browser.see("td .badge", "in use");
+        browser.screenshot("token-overlap");
+        assertThat(send("GET", key, "", previous)).isEqualTo(200);
+
+        browser.click("button[aria-label='End overlap shipping']");
+        browser.see("dialog", "still in use");
+        browser.click("dialog button.danger");
+        browser.awaitAbsent("td", "Previous secret");
+        assertThat(send("GET", key, "", previous)).isEqualTo(401);
+        assertThat(send("GET", key, "", current)).isEqualTo(200);
+    }
+
+    @Test
     void sign_out_covers_linked_accounts_and_their_remaining_tokens_are_listed() throws Exception {
         putUser("sid", PASSWORD, "viewer");
         putUser("sid-adm", PASSWORD, "viewer");

@@ -1,4 +1,4 @@
-import{html as o}from"../vendor/ui.js";import{c_ as $,t as l,U as u,c as h,c$ as b,b2 as v,d0 as m,b1 as g,b0 as w}from"./app.js";import{a as S}from"./recipients-m9i5shys.js";import{b as q,S as y}from"./home-774rbvn2.js";const k=5,x=24*u.hours,c=16,d=e=>w(e).slice(0,c);function I(e,s,n,t){const a=n?.steps.length>0&&s.length>0,i={...n,...t&&{override:t,comment:"preview"}},{answer:p,error:r}=h(a?()=>b(e,s,i):null,k,[n,t,s]);return{answer:p,error:r,ready:!a||!!(p&&!r)}}function P({preview:{answer:e,error:s},confirms:n}){if(s)return o`<p class="banner bad" role="alert">${s.message}</p>`;if(!e)return null;const{reach:t,holdMs:a}=e;return o`<div class="part" id="steps-preview"><${y} rollout=${e} /><p class="quiet">${l("rollout.preview",{time:v(t.steps.length*a)})}</p></div>
+import{html as o}from"../vendor/ui.js";import{d2 as $,t as l,U as u,c as h,d3 as b,b2 as v,d4 as m,b1 as g,b0 as w}from"./app.js";import{a as S}from"./recipients-t5mtvkqa.js";import{b as q,S as y}from"./home-774rbvn2.js";const k=5,x=24*u.hours,c=16,d=e=>w(e).slice(0,c);function I(e,s,n,t){const a=n?.steps.length>0&&s.length>0,i={...n,...t&&{override:t,comment:"preview"}},{answer:p,error:r}=h(a?()=>b(e,s,i):null,k,[n,t,s]);return{answer:p,error:r,ready:!a||!!(p&&!r)}}function P({preview:{answer:e,error:s},confirms:n}){if(s)return o`<p class="banner bad" role="alert">${s.message}</p>`;if(!e)return null;const{reach:t,holdMs:a}=e;return o`<div class="part" id="steps-preview"><${y} rollout=${e} /><p class="quiet">${l("rollout.preview",{time:v(t.steps.length*a)})}</p></div>
     ${!t.total&&o`<p class="banner warn">${l("rollout.unobserved")}</p>`}
     ${n&&t.firstStepReachesAll&&t.total>1&&o`<${S} name="uncanaried" text=${l("rollout.noCanary",{n:t.total})} />`}`}function M({form:e,onChange:s,children:n}){const t=i=>p=>s({...e,[i]:p.target.value}),a=$(e.steps);return o`<div class="audience">
     <div class="question">
@@ -16,9 +16,9 @@ import{html as o}from"../vendor/ui.js";import{c_ as $,t as l,U as u,c as h,c$ as
     <p id="steps-hint" class="quiet">${l("rollout.steps.invalid")}</p>
     ${e.exclude.length>0&&o`<p class="quiet">${q(e.exclude)}</p>`}
     ${n}
-  </div>`}function _({form:e,onChange:s}){const n=a=>s({...e,scheduled:a.target.checked,at:e.at||d(Date.now()+u.hours)}),t=e.at&&!m(e.at);return o`<div class="row schedule">
+  </div>`}function C({form:e,onChange:s}){const n=a=>s({...e,scheduled:a.target.checked,at:e.at||d(Date.now()+u.hours)}),t=e.at&&!m(e.at);return o`<div class="row schedule">
     <label class="choice"><input type="checkbox" name="scheduled" checked=${e.scheduled} onChange=${n} />${l("rollout.later")}</label>
     ${e.scheduled&&o`<label class="choice"><input type="datetime-local" name="start" required aria-label=${l("rollout.time")} min=${d(Date.now()+u.minutes)}
         ref=${a=>{a?.setCustomValidity(t?l("rollout.time.skipped"):"")}} step=${e.at.length>c?"any":60} value=${e.at} onInput=${a=>s({...e,at:a.target.value})} /><span class="quiet">${g()}</span></label>
       <span class=${t?"banner bad":"quiet"} role="status">${l(t?"rollout.time.skipped":"rollout.later.note")}</span>`}
-  </div>`}export{P,M as S,_ as a,I as u};
+  </div>`}export{P,M as S,C as a,I as u};

@@ -1,9 +1,9 @@
-import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{cS as w,aZ as y,aR as O,t as c,cu as D,f as j,e as k,cT as H,a7 as f,g as V,I as U,ap as z,ay as R,cU as K,ab as M,K as I,aV as Q,O as W,cV as Z,aD as x,R as P,Q as A,cW as B}from"./app.js";import{k as J,l as X,S as Y,c as F,D as ee,o as ae,I as G,s as se}from"./config-o1leh1cl.js";import{R as N,I as ne,u as te}from"./recipients-m9i5shys.js";import{S as T,P as oe,a as $e}from"./rollout-plan-domrly1k.js";import{P as ie}from"./plan-table-j8q6z808.js";const h=({label:a,checked:e,some:$=!1,onChange:o,children:s})=>t`<label class="choice"><input type="checkbox" aria-label=${a} checked=${e}
+import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{cW as w,aZ as y,aR as O,t as c,cy as D,f as j,e as k,cX as H,a7 as f,g as V,I as Z,ap as z,ay as R,cY as K,ab as M,K as I,aV as Q,O as U,cZ as W,aD as x,R as P,Q as A,c_ as X}from"./app.js";import{k as Y,l as B,S as J,c as F,D as ee,o as ae,I as G,s as se}from"./config-jlp90v8f.js";import{R as N,I as ne,u as te}from"./recipients-t5mtvkqa.js";import{S as _,P as oe,a as $e}from"./rollout-plan-ku2hbdas.js";import{P as ie}from"./plan-table-g71ktpy8.js";const h=({label:a,checked:e,some:$=!1,onChange:o,children:s})=>t`<label class="choice"><input type="checkbox" aria-label=${a} checked=${e}
   ref=${i=>{i&&(i.indeterminate=$&&!e)}} onChange=${i=>o(i.target.checked)} />${s}</label>`;function ce({clients:a,selected:e,onChange:$}){const o=e.filter(n=>!a.some(l=>l.instance===n)),s=(n,l)=>$(l?[...new Set([...e,...n])]:e.filter(u=>!n.includes(u))),i=n=>e.includes(n),r=n=>{const l=a.find(u=>u.instance===n);return l&&[l.address,...Object.entries(l.labels).map(([u,p])=>`${u}=${p}`)].join(" ")},d=(n,l)=>t`<div key=${n} class="part">
     <${h} checked=${l.every(i)} some=${l.some(i)} onChange=${u=>s(l,u)}><strong>${n||"–"}</strong> <span class="quiet">${j(l.length)}</span></${h}>
     <div class="ticks">${l.map(u=>t`<${h} key=${u} label=${u} checked=${i(u)} onChange=${p=>s([u],p)}>
       <span>${k(u)} <span class="quiet">${r(u)}</span></span></${h}>`)}</div></div>`;return a.length+o.length>0&&t`<div class="instances" tabindex="0" role="group" aria-label=${c("audience.instances")}>
-    ${J(a).map(([n,l])=>d(n,l))}${o.length>0&&d(c("audience.absent"),o)}</div>`}function le({choice:a,clients:e,onChange:$}){const o=r=>$({...a,...r,instances:[]}),s=y(a),i=X([...e,{labels:s.labels}]);return t`<details><summary>${c("audience.rule")}${w(s)&&`: ${D(s)}`}</summary><div class="question">
+    ${Y(a).map(([n,l])=>d(n,l))}${o.length>0&&d(c("audience.absent"),o)}</div>`}function le({choice:a,clients:e,onChange:$}){const o=r=>$({...a,...r,instances:[]}),s=y(a),i=B([...e,{labels:s.labels}]);return t`<details><summary>${c("audience.rule")}${w(s)&&`: ${D(s)}`}</summary><div class="question">
     <label class="field"><span>${c("audience.percent")}</span>
       <input name="percent" type="number" min="1" max="100" value=${a.percent} onInput=${r=>o({percent:r.target.value})} /></label>
     ${i.map(([r,d])=>t`<label class="field" key=${r}><span>${c("audience.label",{name:r})}</span>
@@ -11,29 +11,29 @@ import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{cS as
         <option value="">${c("audience.any")}</option>${d.map(n=>t`<option value=${n}>${n}</option>`)}</select></label>`)}
     <label class="field"><span>${c("audience.addresses")}</span>
       <input name="addresses" placeholder="10.1.0.0/16" value=${a.addresses} onInput=${r=>o({addresses:r.target.value})} /></label>
-  </div></details>`}function _({choice:a,recipients:e,onChange:$}){const o=w(y(a))?[...new Set(e.clients.map(s=>s.instance))]:a.instances;return t`<div class="audience">
+  </div></details>`}function T({choice:a,recipients:e,onChange:$}){const o=w(y(a))?[...new Set(e.clients.map(s=>s.instance))]:a.instances;return t`<div class="audience">
     <${ce} clients=${e.subscribers} selected=${o} onChange=${s=>$({...O,instances:s})} />
     <${le} choice=${a} clients=${e.subscribers} onChange=${$} />
     <${N} of=${e} withNames=${!1} />
   </div>`}function re({choice:a,planForm:e,stepsOnly:$,recipients:o,preview:s,onChange:i}){const r=(n,l,u,p)=>t`<label class="choice"><input type="radio" name="to" id=${n} disabled=${$&&!u}
     checked=${e.stepped===u&&!a==!l} onChange=${()=>i({choice:l,plan:{...e,stepped:u,scheduled:e.scheduled&&!l}})} />${p}</label>`,d=n=>i({plan:n});return t`<fieldset class="part"><legend class="unseen">${c("audience.to")}</legend>
     <div class="row">${r("all",null,!1,c("audience.all"))}${r("stepped",null,!0,c("rollout.choose"))}${r("some",O,!1,c("audience.some"))}</div>
-    ${e.stepped&&t`<${T} form=${e} onChange=${d}><${oe} preview=${s} confirms /></${T}>`}
-    ${a?t`<${_} choice=${a} recipients=${o} onChange=${n=>i({choice:n})} />`:t`<${N} of=${o} /><${$e} form=${e} onChange=${d} />`}
+    ${e.stepped&&t`<${_} form=${e} onChange=${d}><${oe} preview=${s} confirms /></${_}>`}
+    ${a?t`<${T} choice=${a} recipients=${o} onChange=${n=>i({choice:n})} />`:t`<${N} of=${o} /><${$e} form=${e} onChange=${d} />`}
   </fieldset>`}const ue=3,v=({changes:a,reverse:e})=>a?t`<ul class="changes" tabindex=${a.length>ue?0:void 0}>${a.map(({key:$,before:o,after:s})=>t`<li key=${$}>
-  <span class="mono">${k($)}</span>: <${H} name=${$} before=${f(e?s:o)} after=${f(e?o:s)} /></li>`)}</ul>`:t`<${V} rows=${1} />`;function de({ns:a,release:e,onClose:$,onDone:o}){const s=S(a,e.number),i=()=>B(a,e.number,x.value).then(()=>A(c("gray.aborted")));return t`<${I} danger title=${c("gray.abort.title",{n:e.number})} text=${c("gray.abort.text")} go=${c("gray.abort")}
+  <span class="mono">${k($)}</span>: <${H} name=${$} before=${f(e?s:o)} after=${f(e?o:s)} /></li>`)}</ul>`:t`<${V} rows=${1} />`;function de({ns:a,release:e,onClose:$,onDone:o}){const s=S(a,e.number),i=()=>X(a,e.number,x.value).then(()=>A(c("gray.aborted")));return t`<${I} danger title=${c("gray.abort.title",{n:e.number})} text=${c("gray.abort.text")} go=${c("gray.abort")}
     act=${i} onClose=${$} onDone=${o}>
-    <${v} changes=${s} reverse /><${ne} clients=${e.clients} /></${I}>`}function pe({ns:a,release:e,onClose:$,onDone:o}){const s=e.keys.map(C=>C.key),[i,r]=g(Q(e)),[d]=g(e.version),n=te(a,s,{audience:y(i),except:e.number}),l=S(a,e.number),{submit:u,busy:p,error:b}=W(()=>Z(a,e.number,d,y(i),x.value),o);return t`<${P} title=${c("gray.widen")} onClose=${$}><form onSubmit=${u}>
+    <${v} changes=${s} reverse /><${ne} clients=${e.clients} /></${I}>`}function pe({ns:a,release:e,onClose:$,onDone:o}){const s=e.keys.map(C=>C.key),[i,r]=g(Q(e)),[d]=g(e.version),n=te(a,s,{audience:y(i),except:e.number}),l=S(a,e.number),{submit:u,busy:p,error:b}=U(()=>W(a,e.number,d,y(i),x.value),o);return t`<${P} title=${c("gray.widen")} onClose=${$}><form onSubmit=${u}>
     <${v} changes=${l} />
-    <${_} choice=${i} recipients=${n} onChange=${r} />
+    <${T} choice=${i} recipients=${n} onChange=${r} />
     ${b&&t`<div class="banner bad" role="alert">${b.message}</div>`}
     <div class="actions"><button type="button" onClick=${$}>${c("cancel")}</button>
       <button class="primary" type="submit" disabled=${p||!n.ready}>${c("gray.widen.go")}</button></div>
   </form></${P}>`}function S(a,e){const[$,o]=g(null);return L(()=>{R(a,e).then(s=>o(s.changes),s=>A(s.message,"bad"))},[e]),$}const q=({key:a,before:e,after:$,outdated:o})=>({...se(a,f(e),f($)),late:o}),be=({ns:a,release:e})=>t`<${ie} steps=${S(a,e.number)?.map(q)??[]} /><${G} clients=${e.clients} />`;async function ge(a,{number:e,comment:$,approved:o}){const{changes:s}=await R(a,e);return{ns:a,title:c("gray.promote.title",{ns:a}),form:{comment:$},steps:s.map(q),stored:{gray:e,conditional:!0,needsOverride:i=>i.review&&!o,send:(i,r)=>K(a,e,{...i,versions:M(r)})}}}function E({ns:a,release:e,all:$,brief:o,withProgress:s=!0,mayWrite:i=!0,onChanged:r,onAborted:d}){const[n,l]=g(null),[u,p]=g(!1),b=()=>l(null),C=()=>{b(),r(),d?.()};return t`<section class="part gray" aria-label=${c("gray.name",{n:e.number})}>
-    <div class="row"><span class="badge warn"><${U} name="gray" />${c("gray.name",{n:e.number})}</span>
+    <div class="row"><span class="badge warn"><${Z} name="gray" />${c("gray.name",{n:e.number})}</span>
       <strong>${k(D(e))}</strong>
       <span class="quiet">${e.author} · <${z} ms=${e.timeMs} />${e.comment&&` · “${e.comment}”`}</span>
-      ${!s&&t`<${Y} counts=${e} except=${["applied"]} />`}
+      ${!s&&t`<${J} counts=${e} except=${["applied"]} />`}
       <span class="spacer"></span>
       ${i&&t`
         <button type="button" class="danger" onClick=${()=>l("abort")}>${c("gray.abort")}</button>
