@@ -117,6 +117,34 @@ class StockNacosTest {
     }
 
     @Test
+    void denied_listener_keeps_its_value_and_catches_up_when_the_rule_returns() throws Exception {
+        try (LatchkeyServer server = LatchkeyServer.started()) {
+            server.addUser("ann", PASSWORD, "admin");
+            server.setRole("shop", "read shop/");
+            server.addUser("billing", PASSWORD, "shop");
+            ConfigClient admin = server.configClient("ann", options -> options.credentials("ann", PASSWORD));
+            ConfigService nacos = signedIn(server, PASSWORD);
+            try {
+                BlockingQueue<String> denied = listen(nacos, "denied");
+                BlockingQueue<String> allowed = listen(nacos, "allowed");
+                admin.publish("shop/denied", "1").toCompletableFuture().join();
+                awaitLast(denied, "1");
+
+                server.setRole("shop", "read shop/allowed");
+                admin.publish("shop/denied", "2").toCompletableFuture().join();
+                admin.publish("shop/allowed", "2").toCompletableFuture().join();
+                awaitLast(allowed, "2");
+                assertThat(denied).isEmpty();
+
+                server.setRole("shop", "read shop/");
+                assertThat(denied.poll(TIMEOUT_MS, TimeUnit.MILLISECONDS)).isEqualTo("2");
+            } finally {
+                nacos.shutDown();
+            }
+        }
+    }
+
+    @Test
     void nacos_client_survives_a_rolling_restart_and_starts_from_its_snapshot() throws Exception {
         try (ThreeHttpServers servers = new ThreeHttpServers()) {
             String addresses = servers.address(0) + "," + servers.address(1) + "," + servers.address(2);
