@@ -28,8 +28,8 @@ export function TokensPanel({ roles }) {
   const close = () => setDialog(null);
   const done = () => { close(); refresh(); };
   const showSecret = token => { setDialog({ kind: 'made', token }); refresh(); };
-  const revoke = async () => {
-    await api.revokeToken(dialog?.token.id);
+  const revoke = async event => {
+    await api.revokeToken(dialog?.token.id, event.target.elements.withTokens?.checked);
     toast(t('tokens.revoked', { name: dialog?.token.name }));
   };
   const row = token => ({ key: token.id, cells: [
@@ -59,7 +59,15 @@ export function TokensPanel({ roles }) {
       act=${() => api.endTokenOverlap(dialog.token.id)} onClose=${done} />`}
     ${dialog?.kind === 'made' && html`<${CreatedTokenDialog} token=${dialog.token} onClose=${close} />`}
     ${dialog?.kind === 'revoke' && html`<${ConfirmDialog} title=${t('tokens.revoke', { name: dialog.token.name })} danger
-      text=${t('tokens.revoke.text')} go=${t('access.revoke')} act=${revoke} onClose=${done} />`}`;
+      text=${t('tokens.revoke.text')} go=${t('access.revoke')} act=${revoke} onClose=${done}>
+      <${SurvivingTokens} login=${dialog.token} listed=${answer?.tokens ?? []} /></${ConfirmDialog}>`}`;
+}
+
+/** Lists the application tokens that do not end with a login, and offers to revoke them too. */
+function SurvivingTokens({ login, listed }) {
+  const names = (login.createdTokens ?? []).map(id => listed.find(token => token.id === id)?.name ?? id).join(', ');
+  return names && html`<p>${t('tokens.surviving', { names })}</p>
+    <label><input name="withTokens" type="checkbox" /> ${t('tokens.surviving.revoke')}</label>`;
 }
 
 const lifetimeLabel = days => days ? t('tokens.days', { n: days }) : t('tokens.forever');

@@ -26,7 +26,7 @@ export const tokens = only => call('GET', `/access/tokens?${new URLSearchParams(
 export const createToken = token => call('POST', '/access/tokens', json(token));
 export const rotateToken = (id, rotation) => call('POST', `${inAccess('tokens', id)}/rotate`, json(rotation));
 export const endTokenOverlap = id => call('DELETE', `${inAccess('tokens', id)}/overlap`);
-export const revokeToken = id => call('DELETE', inAccess('tokens', id));
+export const revokeToken = (id, withTokens = false) => call('DELETE', inAccess('tokens', id) + (withTokens ? '?withTokens=true' : ''));
 /** Checks a permission of `who`, or of the current user. */
 export const explain = (verb, target, who) =>
   call('GET', `/access/explain?${new URLSearchParams({ verb, target, ...(who ? { who } : {}) })}`);
