@@ -23,6 +23,7 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Resource;
+import io.latchkey.server.security.authz.Token;
 import io.latchkey.server.security.authz.TokenFormat;
 import io.latchkey.zab.core.Member;
 import io.latchkey.zab.tree.DataTree;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -142,15 +144,18 @@ public final class ApolloAdapter implements CompatAdapter {
         AuthenticatedCaller caller = request.caller();
         AccessPolicy policy = access.of(tree);
         if (!policy.isOpen() && !caller.isAuthenticated()) {
+            Consumer<Token> onExpired = token -> loop.passwords()
+                    .tokenRejections()
+                    .recordExpired(token, request.caller().address());
             ApolloSignature signature = ApolloSignature.of(request.context().request());
             Authentication authentication =
                     signature == null || key == null || !signature.application().equals(application)
                             ? null
-                            : signature.verify(policy, key, loop.wallClockMs());
+                            : signature.verify(policy, key, loop.wallClockMs(), onExpired);
             if (authentication == null) {
                 throw ProblemException.unauthenticated(
                         "the request must be signed with the secret printed by 'latchkey tokens create " + application
-                                + " --role service --apollo' (apollo.access-key.secret)");
+                                + " --role service:" + application + " --apollo' (apollo.access-key.secret)");
             }
             loop.passwords().tokens().recordUse(authentication, loop.wallClockMs());
             caller = request.authenticatedAs(authentication, policy);

@@ -13,6 +13,7 @@ import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
@@ -63,17 +64,19 @@ record ApolloSignature(String application, String signature, long timeMs, Set<St
 
     /** Verifies the signature. Returns null if no valid token of the application has this secret. */
     @Nullable
-    Authentication verify(AccessPolicy policy, ApolloKey key, long nowMs) {
+    Authentication verify(AccessPolicy policy, ApolloKey key, long nowMs, Consumer<Token> onExpired) {
         if (Math.abs(nowMs - timeMs) > CLOCK_SKEW_MS) {
             return null;
         }
         for (Token token : policy.tokens()) {
             Identity identity = Identity.token(token.id());
-            if (token.hash().equals(ApolloKey.MARK)
-                    && token.name().equals(application)
-                    && policy.isValid(identity, nowMs)) {
+            if (token.hash().equals(ApolloKey.MARK) && token.name().equals(application)) {
                 for (long version : token.secretVersions().toArray()) {
                     if (isSignedBy(key.secret(token.id(), version))) {
+                        if (!policy.isValid(identity, nowMs)) {
+                            onExpired.accept(token);
+                            return null;
+                        }
                         return new Authentication(identity, Authentication.CredentialType.TOKEN, token.id(), version);
                     }
                 }

@@ -55,8 +55,10 @@ record NacosConfigService(ConfigContentService contents, HttpLoopContext loop) {
      */
     record Publication(ConfigKey key, String content, String casMd5, String type) {}
 
-    private static void requireWrite(AuthenticatedCaller caller, ConfigKey key) {
-        if (!caller.isAllowed(Action.WRITE, Resource.key(key.namespace(), key.key()))) {
+    private void requireWrite(AuthenticatedCaller caller, ConfigKey key) {
+        Resource target = Resource.key(key.namespace(), key.key());
+        if (!caller.isAllowed(Action.WRITE, target)) {
+            loop.passwords().audit().deniedWrites().record(caller.attribution(), target, "");
             throw ProblemException.notAllowed("permission denied for '" + key.namespace() + "/" + key.key() + "'");
         }
     }
