@@ -255,6 +255,7 @@ groups:
         expr: >-
           min by (job, namespace, token, secret) (latchkey_token_expiry_seconds and latchkey_token_expiring == 1)
           - time()
+        for: 5m
         labels: {severity: warning}
         annotations:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeytokenexpires

@@ -1,12 +1,22 @@
 package io.latchkey.server.http;
 
-import static io.latchkey.server.http.HttpTestServer.json;
+import static io.latchkey.server.http.HttpTestClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.security.account.CredentialBindings;
+import io.latchkey.server.security.account.TokenExpiry;
+import io.latchkey.server.security.account.TokenUsageTracker;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.Identity;
+import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What an administrator and a metrics scraper learn about expiring access tokens. */
@@ -84,5 +94,69 @@ class TokenExpiryWarningTest extends AuthenticatedServerTestBase {
         assertThat(get("/metrics", prometheus).body())
                 .contains("config_namespace=\"(unreadable)\"", "config_namespace=\"orders\"")
                 .doesNotContain("billing");
+    }
+
+    /** Returns the token's imminent expiries at a later time. */
+    private List<TokenExpiry> imminent(JsonObject token, Duration later, TokenUsageTracker local) {
+        DataTree tree = server.tree();
+        return TokenExpiry.ofTokensInUse(
+                        tree, AccessStore.read(tree), local, token.getLong("madeMs") + later.toMillis())
+                .stream()
+                .filter(expiry -> expiry.imminent() && expiry.token().id().equals(token.getString("id")))
+                .toList();
+    }
+
+    @Test
+    void connection_that_authenticated_weeks_ago_counts_as_use_on_every_server() throws Exception {
+        JsonObject token = create("quarterly", Duration.ofDays(90));
+        String id = token.getString("id");
+        TokenUsageTracker connected = new TokenUsageTracker();
+        TokenUsageTracker other = new TokenUsageTracker();
+        assertThat(imminent(token, Duration.ofDays(80), other)).isEmpty();
+
+        AtomicLong clock = new AtomicLong(token.getLong("madeMs"));
+        server.onLoop((view, loop) -> () -> {
+                    CredentialBindings.attach(view.vertx(), view, connected, clock::get)
+                            .bind(
+                                    new Authentication(Identity.token(id), Authentication.CredentialType.TOKEN, id),
+                                    reason -> {});
+                    return Future.succeededFuture();
+                })
+                .run();
+        clock.addAndGet(Duration.ofDays(70).toMillis());
+        Waiting.until(
+                "the connection counts as a use",
+                () -> !imminent(token, Duration.ofDays(80), connected).isEmpty());
+        server.onLoop((view, loop) -> () -> connected.flush(view)).run();
+
+        assertThat(imminent(token, Duration.ofDays(75), other)).isEmpty();
+        assertThat(imminent(token, Duration.ofDays(77), other)).hasSize(1);
+    }
+
+    @Test
+    void rotation_ends_the_warning_unless_the_previous_secret_is_still_in_use() throws Exception {
+        JsonObject token = create("rotated", Duration.ofDays(2));
+        String id = token.getString("id");
+        assertThat(use(token)).isEqualTo(200);
+        JsonObject rotation = JsonObject.of(
+                "overlapMs",
+                Duration.ofMinutes(50).toMillis(),
+                "expiresInMs",
+                Duration.ofDays(2).toMillis());
+        assertThat(post(TOKENS + "/" + id + "/rotate", rotation, admin).statusCode())
+                .isEqualTo(200);
+
+        Waiting.until(
+                "the previous secret is announced",
+                () -> use(token) == 200
+                        && get("/readyz?verbose", admin).body().contains("the previous secret of access token " + id));
+        assertThat(imminent(token, Duration.ofMinutes(40), new TokenUsageTracker()))
+                .as("once its clients have switched")
+                .isEmpty();
+
+        call(HttpMethod.DELETE, TOKENS + "/" + id + "/overlap", "", "Authorization", admin);
+        assertThat(get("/readyz?verbose", admin).body()).doesNotContain(id);
+        assertThat(use(token)).isEqualTo(401);
+        assertThat(get("/metrics", admin).body()).contains("latchkey_token_secret_rejections_total 1\n");
     }
 }

@@ -100,7 +100,8 @@ public final class HttpAuthenticator {
                     return there != null
                             ? Future.succeededFuture(recordUse(there))
                             : rejection("access token " + token.id()
-                                    + " is unknown, revoked or expired; create a new token");
+                                    + " is unknown, revoked or expired, or its secret was replaced; use the current"
+                                    + " secret, or get one with 'latchkey tokens rotate' or 'latchkey tokens create'");
                 });
     }
 

@@ -3,6 +3,7 @@ package io.latchkey.server.security.account;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
+import io.latchkey.server.security.authz.PreviousSecret;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -43,6 +44,11 @@ public final class PreviousSecretUses {
     /** Returns the last recorded use of any previous secret that is still valid, or 0 if there is none. */
     public long lastUsedMs(Token token) {
         return keys(token).mapToLong(key -> stored.getLong(key, 0L)).max().orElse(0);
+    }
+
+    /** Returns the last recorded use of one previous secret, or 0 if there is none. */
+    long lastUsedMs(Token token, PreviousSecret secret) {
+        return stored.getLong(key(token.id(), secret.version()), 0L);
     }
 
     public boolean isInUse(Token token, long nowMs) {

@@ -1,6 +1,7 @@
 package io.latchkey.server.security.account;
 
 import io.latchkey.server.security.authz.AccessPolicy;
+import io.latchkey.server.security.authz.PreviousSecret;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.zab.tree.DataTree;
 import java.time.Instant;
@@ -8,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -27,6 +29,8 @@ public record TokenExpiry(Token token, boolean previousSecret, long atMs, boolea
     /** The minimum notice for a token that has never been rotated. It spans a weekend. */
     private static final long FIRST_NOTICE_MIN_MS = TimeUnit.DAYS.toMillis(3);
 
+    private static final long OVERLAP_NOTICE_MIN_MS = TimeUnit.HOURS.toMillis(1);
+
     /** The longest pause between two uses of a token that counts as in use. It covers a monthly job. */
     private static final long IDLE_DAYS_MAX = 31;
 
@@ -38,21 +42,43 @@ public record TokenExpiry(Token token, boolean previousSecret, long atMs, boolea
     public static List<TokenExpiry> ofTokensInUse(
             DataTree tree, AccessPolicy policy, TokenUsageTracker local, long nowMs) {
         UsageData usage = UsageData.readFrom(tree);
+        PreviousSecretUses previousUses = PreviousSecretUses.readFrom(tree);
         long today = TimeUnit.MILLISECONDS.toDays(nowMs);
         List<TokenExpiry> found = new ArrayList<>();
         for (Token token : policy.tokens()) {
             if (token.ended() || !token.user().isEmpty()) {
                 continue;
             }
-            long lifetimeMs = token.expiresMs() - token.madeMs();
+            ofPreviousSecret(token, previousUses, nowMs).ifPresent(found::add);
+            long lifetimeMs = token.expiresMs() - token.issuedMs();
             long idleDays = today - Math.max(usage.days().getOrDefault(token.id(), 0L), local.lastUseDay(token.id()));
             if (lifetimeMs > SHORT_LIVED_MS && idleDays <= idleDaysMax(lifetimeMs)) {
-                long noticeMs = Math.max(noticeMs(lifetimeMs), FIRST_NOTICE_MIN_MS);
+                long noticeMs = Math.max(noticeMs(lifetimeMs), token.rotatedMs() == 0 ? FIRST_NOTICE_MIN_MS : 0);
                 found.add(new TokenExpiry(token, false, token.expiresMs(), token.expiresMs() - nowMs <= noticeMs));
             }
         }
         found.sort(Comparator.comparing(TokenExpiry::imminent).reversed().thenComparingLong(TokenExpiry::atMs));
         return found;
+    }
+
+    /** Returns the first expiry among the previous secrets that are still in use. */
+    private static Optional<TokenExpiry> ofPreviousSecret(Token token, PreviousSecretUses uses, long nowMs) {
+        return token.previous().stream()
+                .filter(secret -> isStillUsed(token, uses.lastUsedMs(token, secret), nowMs))
+                .map(PreviousSecret::untilMs)
+                .min(Comparator.naturalOrder())
+                .map(untilMs -> {
+                    long noticeMs = Math.max(noticeMs(untilMs - token.rotatedMs()), OVERLAP_NOTICE_MIN_MS);
+                    return new TokenExpiry(token, true, untilMs, untilMs - nowMs <= noticeMs);
+                });
+    }
+
+    /**
+     * The tolerated pause grows with the time since the rotation. Clients that switch promptly then cause no lasting
+     * warning, and a periodic job does not cause a flapping one.
+     */
+    private static boolean isStillUsed(Token token, long lastUsedMs, long nowMs) {
+        return nowMs - lastUsedMs < Math.max(PreviousSecretUses.IN_USE_MS, (nowMs - token.rotatedMs()) / 4);
     }
 
     /** Proportional to the validity, so that a secret that is replaced on schedule never causes a warning. */

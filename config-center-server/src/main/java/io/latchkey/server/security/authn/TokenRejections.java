@@ -31,7 +31,7 @@ public final class TokenRejections {
         if (accepted != null || token == null) {
             return accepted;
         }
-        if (!presented.hasHash(token.hash())) {
+        if (token.secretVersion(presented).isEmpty()) {
             wrongSecrets.incrementAndGet();
             warn(
                     "secret",

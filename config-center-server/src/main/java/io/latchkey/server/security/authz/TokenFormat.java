@@ -54,7 +54,7 @@ public record TokenFormat(String id, String text) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(secret));
     }
 
-    public boolean hasHash(String hash) {
+    boolean hasHash(String hash) {
         return MessageDigest.isEqual(
                 hash(text).getBytes(StandardCharsets.US_ASCII), hash.getBytes(StandardCharsets.US_ASCII));
     }
