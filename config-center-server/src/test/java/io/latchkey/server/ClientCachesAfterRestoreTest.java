@@ -110,8 +110,8 @@ class ClientCachesAfterRestoreTest {
         }
         Path backup = dir.resolve("a.backup");
         try (EmbeddedNodes nodes = servers == 1 ? EmbeddedNodes.standalone() : EmbeddedNodes.three();
-                LogCapture log = new LogCapture(
-                        Class.forName("io.latchkey.client.internal.config.PushBasedKeyCache"))) {
+                LogCapture log =
+                        new LogCapture(Class.forName("io.latchkey.client.internal.config.PushBasedKeyCache"))) {
             start(nodes, "old");
             try (ConfigClient client = client();
                     ConfigView view = client.view("shop").ready(Waiting.BOUND)) {

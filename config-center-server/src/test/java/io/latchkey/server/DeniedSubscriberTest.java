@@ -95,7 +95,8 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
             awaitCause(denied, DENIED);
             assertThatThrownBy(() -> denied.ready(Waiting.BOUND))
                     .isInstanceOf(ServiceUnavailableException.class)
-                    .hasMessageContaining("read config:shop").hasMessageNotContaining("within");
+                    .hasMessageContaining("read config:shop")
+                    .hasMessageNotContaining("within");
             assertThat(denied.state()).isEqualTo(ConfigView.State.LOADING);
         }
         rule("read shop/db/");
@@ -120,7 +121,9 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
     @Test
     void denial_does_not_reveal_whether_a_key_exists() {
         rule("read shop/db/");
-        assertThat(poll("", "limit").body()).isEqualTo(poll("", "absent").body()).contains("not-allowed");
+        assertThat(poll("", "limit").body())
+                .isEqualTo(poll("", "absent").body())
+                .contains("not-allowed");
         assertThat(checkOnly("limit")).isEqualTo(403);
         assertThat(checkOnly("db/url")).isEqualTo(204);
     }
@@ -145,8 +148,10 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
     @Test
     void event_stream_resyncs_for_new_keys_and_ends_for_hidden_ones() {
         rule("read shop/db/");
-        try (Stream<String> lines = EmbeddedNodes.send(1, request("/events"), HttpResponse.BodyHandlers.ofLines()).body()) {
-            Iterator<String> events = lines.filter(line -> line.startsWith("event:")).iterator();
+        try (Stream<String> lines = EmbeddedNodes.send(1, request("/events"), HttpResponse.BodyHandlers.ofLines())
+                .body()) {
+            Iterator<String> events =
+                    lines.filter(line -> line.startsWith("event:")).iterator();
             rule("read shop/");
             assertThat(events.next()).isEqualTo("event: resync");
             rule("read shop/db/");
@@ -181,7 +186,8 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
     @Test
     void watch_based_view_keeps_its_values_and_watches_again_after_a_grant() throws Exception {
         admin.ok("PUT", ROLE, "{\"rules\":[\"read path:/apps\",\"write path:/apps\"]}");
-        try (ConfigClient writer = ConfigClient.connect(options().configRoot("/apps").build())) {
+        try (ConfigClient writer =
+                ConfigClient.connect(options().configRoot("/apps").build())) {
             Waiting.get(writer.publish("shop/limit", "500"));
             Waiting.get(writer.publish("shop/db/url", "prod"));
             ConfigView running = writer.view("shop").ready(Waiting.BOUND);

@@ -36,10 +36,14 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
 
         awaitStale(view, DATA_LOST);
         assertThat(poll(cursor.replaceFirst("~[^.]*", "")).body()).contains("data-lost");
-        assertThat(admin.send("GET", SHOP + "/changes?after=" + zxid, "").body()).contains("data-lost");
+        assertThat(admin.send("GET", SHOP + "/changes?after=" + zxid, "").body())
+                .contains("data-lost");
         HttpRequest.Builder resume = request("/events").header("Last-Event-ID", zxid);
-        try (Stream<String> lines = EmbeddedNodes.send(1, resume, HttpResponse.BodyHandlers.ofLines()).body()) {
-            Iterator<String> frames = lines.filter(line -> line.matches("event:.*|: waiting.*")).distinct().iterator();
+        try (Stream<String> lines = EmbeddedNodes.send(1, resume, HttpResponse.BodyHandlers.ofLines())
+                .body()) {
+            Iterator<String> frames = lines.filter(line -> line.matches("event:.*|: waiting.*"))
+                    .distinct()
+                    .iterator();
             assertThat(frames.next()).contains("lost its data");
             publish("limit", "1");
             assertThat(frames.next()).isEqualTo("event: resync");
@@ -84,7 +88,8 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
 
     @Test
     void watch_based_view_keeps_its_values() throws Exception {
-        try (ConfigClient client = ConfigClient.connect(options().configRoot("/apps").build())) {
+        try (ConfigClient client =
+                ConfigClient.connect(options().configRoot("/apps").build())) {
             Waiting.get(client.publish("shop/limit", "500"));
             Waiting.get(client.publish("shop/db/url", "prod"));
             ConfigView view = client.view("shop").ready(Waiting.BOUND);
@@ -120,7 +125,10 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
     @Test
     void key_of_an_aborted_gray_release_is_not_lost() throws Exception {
         ConfigView view = ready();
-        admin.ok("POST", SHOP + "/gray", "{\"addresses\":[\"127.0.0.1\"],\"changes\":[{\"key\":\"new\",\"value\":\"1\"}]}");
+        admin.ok(
+                "POST",
+                SHOP + "/gray",
+                "{\"addresses\":[\"127.0.0.1\"],\"changes\":[{\"key\":\"new\",\"value\":\"1\"}]}");
         EmbeddedNodes.until("the gray value arrives", view::hasGrayChanges);
         whileDisconnected("data", () -> admin.ok("DELETE", SHOP + "/gray/1", ""));
         awaitLive(view, VALUES);

@@ -52,7 +52,8 @@ abstract class HeldValuesTestBase {
         settings.put(Settings.CLIENT_PORT, Integer.toString(clientPort));
         settings.put(Settings.HTTP_ADMIN_KEY, ApiUser.ADMIN_KEY);
         nodes.start(1, dir.resolve(data), settings);
-        EmbeddedNodes.until("the server is ready", () -> nodes.http(1, "GET", "/readyz").statusCode() == 200);
+        EmbeddedNodes.until(
+                "the server is ready", () -> nodes.http(1, "GET", "/readyz").statusCode() == 200);
     }
 
     interface Change {
@@ -73,7 +74,8 @@ abstract class HeldValuesTestBase {
     }
 
     ClientOptions.Builder options() {
-        ClientOptions.Builder options = ClientOptions.builder("127.0.0.1:" + port).connectTimeout(Waiting.BOUND);
+        ClientOptions.Builder options =
+                ClientOptions.builder("127.0.0.1:" + port).connectTimeout(Waiting.BOUND);
         return token.isEmpty() ? options.sessionTimeout(Duration.ofSeconds(4)) : options.token(token);
     }
 
@@ -128,7 +130,9 @@ abstract class HeldValuesTestBase {
     }
 
     private HttpResponse<String> subscribe(JsonObject body) {
-        body.put("id", body.containsKey("closed") ? "one-time-check" : "the-subscription").put("sequence", ++sequence).put("instance", "script");
+        body.put("id", body.containsKey("closed") ? "one-time-check" : "the-subscription")
+                .put("sequence", ++sequence)
+                .put("instance", "script");
         return EmbeddedNodes.send(
                 1,
                 request("/subscriptions")
@@ -142,7 +146,8 @@ abstract class HeldValuesTestBase {
     }
 
     int checkOnly(String held) {
-        return subscribe(JsonObject.of("closed", true, "held", JsonArray.of(held))).statusCode();
+        return subscribe(JsonObject.of("closed", true, "held", JsonArray.of(held)))
+                .statusCode();
     }
 
     String cursorAfter(String cursor) {

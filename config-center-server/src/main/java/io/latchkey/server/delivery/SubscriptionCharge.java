@@ -33,7 +33,8 @@ public final class SubscriptionCharge {
         for (Map.Entry<String, String> label : subscriber.labels().entrySet()) {
             bytes += bytes(label.getKey()) + bytes(label.getValue());
         }
-        this.clientBytes = bytes + heldKeys.stream().mapToLong(SubscriptionCharge::bytes).sum();
+        this.clientBytes =
+                bytes + heldKeys.stream().mapToLong(SubscriptionCharge::bytes).sum();
     }
 
     private static long bytes(String text) {

@@ -26,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class SubscriptionAccess {
     /** Shared, because all clients of a failed server reconnect at the same time. */
-    private static final Cache<ZNode, Boolean> USES_ACLS =
-            Caffeine.newBuilder().weakKeys().maximumSize(1_000).executor(Runnable::run).build();
+    private static final Cache<ZNode, Boolean> USES_ACLS = Caffeine.newBuilder()
+            .weakKeys()
+            .maximumSize(1_000)
+            .executor(Runnable::run)
+            .build();
 
     private final ConfigSubscriber subscriber;
     private final String path;

@@ -17,7 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param afterKey the last key of a snapshot that has more pages; otherwise empty
  * @param held null if unknown, as in an incomplete cursor or one of an earlier release
  */
-record SubscriptionCursor(long zxid, long scope, boolean complete, String afterKey, @Nullable Held held) {
+record SubscriptionCursor(
+        long zxid,
+        long scope,
+        boolean complete,
+        String afterKey,
+        @Nullable Held held) {
     static final SubscriptionCursor NONE = new SubscriptionCursor(-1, 0, false, "", null);
 
     private static final Pattern FORMAT = Pattern.compile(
@@ -69,7 +74,8 @@ record SubscriptionCursor(long zxid, long scope, boolean complete, String afterK
         byte[] keys = String.join("\n", heldKeys().names()).getBytes(StandardCharsets.UTF_8);
         String extension = held == null
                 ? ""
-                : "~" + held.origin() + "~" + Base64.getUrlEncoder().withoutPadding().encodeToString(keys);
+                : "~" + held.origin() + "~"
+                        + Base64.getUrlEncoder().withoutPadding().encodeToString(keys);
         return zxid + extension + "." + Long.toHexString(scope) + "." + (complete ? 1 : 0) + "." + afterKey;
     }
 }

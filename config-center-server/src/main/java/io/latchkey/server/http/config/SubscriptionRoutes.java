@@ -83,8 +83,8 @@ public final class SubscriptionRoutes {
         boolean closed = BodyFields.isTrue(body, "closed");
         List<RejectedValue> rejections = rejections(subscriber, body);
         HeldKeys named = heldKeys(subscriber, body);
-        SubscriptionView view = new SubscriptionView(
-                subscriber, request.caller(), grayReleases, named.and(cursor.heldKeys()));
+        SubscriptionView view =
+                new SubscriptionView(subscriber, request.caller(), grayReleases, named.and(cursor.heldKeys()));
         loop.requireServing();
         if (!closed) {
             RequestLimiter.beginWaiting(request.context());

@@ -42,7 +42,8 @@ final class SubscriptionView {
     private final HeldKeys held;
 
     /** Thread-safe, because {@link GrayOverlay#values} is. */
-    SubscriptionView(ConfigSubscriber subscriber, AuthenticatedCaller caller, GrayReleaseStore grayReleases, HeldKeys held) {
+    SubscriptionView(
+            ConfigSubscriber subscriber, AuthenticatedCaller caller, GrayReleaseStore grayReleases, HeldKeys held) {
         this.held = held;
         this.subscriber = subscriber;
         this.caller = caller;
@@ -85,9 +86,12 @@ final class SubscriptionView {
     /** Returns what a subscriber holds that is current at this tree. Must not run on an event loop. */
     SubscriptionCursor.Held heldAt(DataTree tree, KeyIndex index) {
         ZNode namespace = new ConfigTree(tree).namespaceNode(subscriber.namespace());
-        List<String> keys = namespace == null ? List.of() : index.page(namespace, "", Integer.MAX_VALUE).keys();
+        List<String> keys = namespace == null
+                ? List.of()
+                : index.page(namespace, "", Integer.MAX_VALUE).keys();
         return new SubscriptionCursor.Held(
-                origin(tree), HeldKeys.of(keys.stream().filter(this::includes).toList()).sample());
+                origin(tree),
+                HeldKeys.of(keys.stream().filter(this::includes).toList()).sample());
     }
 
     /** @throws ProblemException if the subscriber holds keys that it may not read, or that the cluster has lost */

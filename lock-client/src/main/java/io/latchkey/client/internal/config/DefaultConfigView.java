@@ -229,7 +229,8 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public ConfigView ready(Duration atMost) throws InterruptedException {
         core.checkMayBlock();
-        CompletableFuture<Void> waited = denialReported ? store.ready.copy() : store.ready.acceptEither(staleness.firstDenial(), nothing -> {});
+        CompletableFuture<Void> waited =
+                denialReported ? store.ready.copy() : store.ready.acceptEither(staleness.firstDenial(), nothing -> {});
         try {
             core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
         } catch (RuntimeException e) {
@@ -238,16 +239,17 @@ public final class DefaultConfigView implements ConfigView {
                 return this;
             }
             if (e.getCause() instanceof TimeoutException) {
-                throw new ServiceUnavailableException(
-                        "configuration " + prefix() + " could not be read within " + atMost.toMillis()
-                                + " ms; last error: " + staleCause().map(StaleCause::message).orElseGet(core.session()::lastError));
+                throw new ServiceUnavailableException("configuration " + prefix() + " could not be read within "
+                        + atMost.toMillis() + " ms; last error: "
+                        + staleCause().map(StaleCause::message).orElseGet(core.session()::lastError));
             }
             throw e;
         }
         Optional<StaleCause> denial = staleCause();
         if (denial.isPresent() && !store.ready.isDone()) {
             denialReported = true;
-            throw new ServiceUnavailableException("configuration " + prefix() + ": " + denial.get().message());
+            throw new ServiceUnavailableException(
+                    "configuration " + prefix() + ": " + denial.get().message());
         }
         core.await(store.ready.copy()); // The view may have been closed, or be about to load.
         return this;

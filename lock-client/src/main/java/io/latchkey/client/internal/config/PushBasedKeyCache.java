@@ -89,9 +89,8 @@ final class PushBasedKeyCache {
         this.rejected = rejected;
         this.onPushUnsupported = onPushUnsupported;
         this.onComplete = onComplete;
-        this.keyPrefix = prefix.key().contains("/")
-                ? prefix.key().substring(prefix.key().indexOf('/') + 1) + "/"
-                : "";
+        this.keyPrefix =
+                prefix.key().contains("/") ? prefix.key().substring(prefix.key().indexOf('/') + 1) + "/" : "";
     }
 
     /** Subscribes on a new connection. */
@@ -157,9 +156,7 @@ final class PushBasedKeyCache {
     }
 
     private static boolean isLost(ResultCode code) {
-        return code == ResultCode.CONNECTION_LOST
-                || code == ResultCode.SESSION_EXPIRED
-                || code == ResultCode.CLOSED;
+        return code == ResultCode.CONNECTION_LOST || code == ResultCode.SESSION_EXPIRED || code == ResultCode.CLOSED;
     }
 
     /** Discards the position, because another source now fills the copy. */

@@ -67,7 +67,8 @@ final class WatchBasedKeyCache {
         }
     }
 
-    WatchBasedKeyCache(SharedClientState core, TreeWatches trees, KeyPath prefix, LocalKeyTable store, Staleness staleness) {
+    WatchBasedKeyCache(
+            SharedClientState core, TreeWatches trees, KeyPath prefix, LocalKeyTable store, Staleness staleness) {
         this.loop = core.loop();
         this.session = core.session();
         this.reader = new KeyReader(core);
@@ -133,7 +134,9 @@ final class WatchBasedKeyCache {
         }
         if (read.code() == ResultCode.NO_AUTH) {
             mine.denied = true;
-        } else if (read.node() == null ? read.code() != ResultCode.NO_NODE : read.node().data() != null) {
+        } else if (read.node() == null
+                ? read.code() != ResultCode.NO_NODE
+                : read.node().data() != null) {
             onRead(path, read); // An absent value is judged at the end of the round.
         }
         if (read.node() != null && read.node().stat().children() > 0) {

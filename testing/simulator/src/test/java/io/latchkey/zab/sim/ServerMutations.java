@@ -282,7 +282,7 @@ enum ServerMutations implements SourceMutation {
             Runs.WITH_LOCKS,
             "a subscriber receives only part of a release",
             server(
-                    "zk/SubscriptionHandler",
+                    "zk/EncodedKeys",
                     "changes.changes().forEach(keys::add);",
                     "changes.changes().stream().limit(2).forEach(keys::add);")),
     MISSED_RELEASES_SKIPPED(
