@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.RestoreMarker;
@@ -194,7 +195,7 @@ public final class ChangeSubscription {
 
     /** Returns whether the cluster has lost the namespace. For clients whose {@link HeldKeys} are not known. */
     public boolean isLost(DataTree tree) {
-        return ahead && HeldKeys.isUnknown(tree, namespace);
+        return ahead && !new ConfigTree(tree).hasNamespace(namespace) && HeldKeys.isUnknown(tree, namespace);
     }
 
     private void sendSnapshot() {

@@ -237,8 +237,9 @@ class PushTest {
     @Test
     void client_of_an_earlier_release_receives_no_full_set_from_a_cluster_that_lost_its_data() throws Exception {
         try (RawClient client = subscriber()) {
-            assertThat(subscribe(client, "/config/shop", 100L << 32).flags()).isEqualTo(ProtocolExtension.DATA_LOST);
-            create("/config/shop/a", "1");
+            assertThat(subscribe(client, "/config/lost", 100L << 32).flags()).isEqualTo(ProtocolExtension.DATA_LOST);
+            create("/config/lost", null);
+            create("/config/lost/a", "1");
             Push added = push(client);
             assertThat(added.flags()).isEqualTo(LAST);
             assertThat(added.keys()).hasToString("[a@1=1]");

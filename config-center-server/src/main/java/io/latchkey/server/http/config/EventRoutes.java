@@ -283,6 +283,7 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
         private final String namespace;
         private final ChangeSubscription feed;
         private AuthenticatedCaller caller;
+        private boolean lost;
         /** A client without values reads them itself once it knows where the stream starts. */
         private boolean hasValues;
 
@@ -365,7 +366,8 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         @Override
         public void sendSnapshot(DataTree tree) {
-            if (feed.isLost(tree)) {
+            lost = feed.isLost(tree);
+            if (lost) {
                 feed.withhold();
                 client.write(EventFrames.dataLost());
                 return;
@@ -382,7 +384,7 @@ public record EventRoutes(SubscriptionDispatcher hub, AnonymousSubscribers anony
 
         @Override
         public void onNotServing() {
-            client.write(feed.isLost(loop.view().tree()) ? EventFrames.dataLost() : EventFrames.notServing());
+            client.write(lost ? EventFrames.dataLost() : EventFrames.notServing());
         }
 
         @Override
