@@ -3021,7 +3021,9 @@ paths:
       description: >-
         The caller must be the token's creator or an administrator, and must be allowed to create such a token. A token
         cannot rotate itself or a token that it ends with. An expired token can be rotated while it is listed. If the
-        response is lost, repeat the request. Requires feature level 6.
+        response is lost, repeat the request. A lease and its waiting lock requests outlast the overlap once it has been
+        renewed with the new secret. Other requests that are still open then fail with 401, and can be repeated with the
+        new secret. Requires feature level 6.
       parameters:
         - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
       requestBody:

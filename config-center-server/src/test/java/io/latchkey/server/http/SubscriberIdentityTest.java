@@ -36,7 +36,7 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
     /** One HTTP subscription. */
     private final class Subscriber {
         private final String namespace;
-        private final String credentials;
+        private String credentials;
         private final JsonObject body;
         private int sequence;
 
@@ -155,6 +155,25 @@ class SubscriberIdentityTest extends AuthenticatedServerTestBase {
         JsonObject request = new JsonObject().put("name", name).put("roles", List.of(role));
         return "Bearer "
                 + new JsonObject(post("/api/v1/access/tokens", request, admin).body()).getString("token");
+    }
+
+    @Test
+    void a_canary_keeps_its_subscription_across_a_rotation() throws Exception {
+        publish("rotated", "pool");
+        Subscriber canary = new Subscriber("rotated", "shop-1", token("shop", "service"));
+        canary.poll();
+        JsonObject start = new JsonObject(
+                "{\"steps\":[\"1\"],\"holdMs\":3600000,\"changes\":[{\"key\":\"pool\",\"value\":\"twenty\"}]}");
+        post(API + "rotated/rollouts", start, admin);
+        Waiting.until("the canary has the value", () -> canary.poll().contains("twenty"));
+
+        String rotate = "/api/v1/access/tokens/" + canary.credentials.split("_", -1)[1] + "/rotate";
+        HttpResponse<String> rotated = post(rotate, new JsonObject().put("overlapMs", 0), admin);
+        canary.credentials = "Bearer " + new JsonObject(rotated.body()).getString("token");
+
+        assertThat(new JsonObject(canary.poll()).getBoolean("reset")).isFalse();
+        assertThat(describe(read("rotated/rollouts/1").getJsonArray("instances"), "instance", "state"))
+                .containsExactly("shop-1 applied");
     }
 
     @ParameterizedTest

@@ -23,7 +23,8 @@ class SessionRotationTest extends ThreeServerTestBase {
     }
 
     private JsonObject rotate(JsonObject token) {
-        HttpResponse<String> response = send(1, "POST", path(token) + "/rotate", "{}", "Authorization", ADMIN_KEY_HEADER);
+        HttpResponse<String> response =
+                send(1, "POST", path(token) + "/rotate", "{}", "Authorization", ADMIN_KEY_HEADER);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return json(response);
     }
