@@ -24,7 +24,7 @@ final class RawWriteOperations {
             new Operation("client port write", 20, RawWriteOperations::clientPort),
             new Operation("znode write", 12, RawWriteOperations::znode),
             new Operation("znode copy", 12, RawWriteOperations::copy),
-            new Operation("Nacos write", 14, RawWriteOperations::nacos));
+            new Operation("Nacos write", 20, RawWriteOperations::nacos));
 
     private RawWriteOperations() {}
 
@@ -152,7 +152,9 @@ final class RawWriteOperations {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = Run.pick(random, namespace.keys);
-        Map<String, String> changes = change(run, random, namespace, key);
+        Map<String, String> changes = random.nextBoolean() && namespace.value(key) != null
+                ? Collections.singletonMap(key, null) // Coverage requires a successful deletion in each API version.
+                : change(run, random, namespace, key);
         String value = changes.get(key);
         Namespace.Policy before = namespace.settings;
         boolean declares = value != null && random.nextInt(4) == 0;
