@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -176,7 +177,9 @@ public record ClientOptions(
         private @Nullable NetworkLoop loop;
         private MonotonicClock clock = MonotonicClock.system();
         private @Nullable SSLContext tls;
+        private boolean mayHaveCertificate;
         private @Nullable SignIn signIn;
+        private Map<String, String> environment = System.getenv();
         private @Nullable String application;
         private final Map<String, String> labels = new LinkedHashMap<>();
         private @Nullable Path snapshotDir;
@@ -320,7 +323,9 @@ public record ClientOptions(
          */
         public Builder tls() {
             try {
-                return tls(SSLContext.getDefault());
+                SSLContext context = SSLContext.getDefault();
+                boolean replaced = !context.getProtocol().equals("Default");
+                return useTls(context, replaced || System.getProperty("javax.net.ssl.keyStore") != null);
             } catch (NoSuchAlgorithmException e) {
                 throw new IllegalStateException("TLS is not available in this JVM", e);
             }
@@ -333,7 +338,7 @@ public record ClientOptions(
          * @throws IllegalArgumentException if the file contains no certificate
          */
         public Builder tls(Path authorities) {
-            return tls(SslContextFactory.trusting(authorities));
+            return useTls(SslContextFactory.trusting(authorities), false);
         }
 
         /**
@@ -364,13 +369,51 @@ public record ClientOptions(
 
         /** Enables TLS with the given context. If the context has a client certificate, the client presents it. */
         public Builder tls(SSLContext context) {
+            return useTls(context, true);
+        }
+
+        private Builder useTls(SSLContext context, boolean mayHaveCertificate) {
             this.tls = context;
+            this.mayHaveCertificate = mayHaveCertificate;
             return this;
         }
 
         /** Authenticates with an access token. */
         public Builder token(String token) {
             this.signIn = SignIn.token(token);
+            return this;
+        }
+
+        /**
+         * Authenticates with the access token in a file, which the client reads again every second. After {@code
+         * latchkey tokens rotate}, the client moves to the new secret and keeps its session and locks. A different token
+         * applies from the next session. While the file is missing, incomplete or rejected by the servers, the client
+         * keeps its current token.
+         *
+         * @throws IllegalArgumentException if the file cannot be read now or does not contain an access token
+         */
+        public Builder tokenFile(Path file) {
+            this.signIn = SignIn.tokenFile(file);
+            return this;
+        }
+
+        /**
+         * Authenticates like {@link #tokenFile}, with the access token from a thread-safe supplier. Each client calls it
+         * every second on a dedicated thread, so cache a token that is expensive to fetch. While the supplier blocks or
+         * throws, the client keeps its current token. The first token must arrive within the connect timeout.
+         */
+        public Builder tokenSupplier(Supplier<String> supplier) {
+            this.signIn = SignIn.tokenSupplier(supplier);
+            return this;
+        }
+
+        /**
+         * Sets the variables in which a client without credentials looks for {@code LATCHKEY_TOKEN}, then {@code
+         * LATCHKEY_TOKEN_FILE}. They do not apply with a client certificate, a custom TLS context or the standard
+         * ZooKeeper protocol. Pass an empty map to ignore them. Default: the environment of the process.
+         */
+        public Builder environment(Map<String, String> variables) {
+            this.environment = Map.copyOf(variables);
             return this;
         }
 
@@ -386,7 +429,11 @@ public record ClientOptions(
             return this;
         }
 
-        /** Builds the options. */
+        /**
+         * Builds the options.
+         *
+         * @throws IllegalArgumentException if {@code LATCHKEY_TOKEN_FILE} applies and its file has no access token
+         */
         public ClientOptions build() {
             return new ClientOptions(
                     servers,
@@ -402,7 +449,9 @@ public record ClientOptions(
                     loop,
                     clock,
                     tls,
-                    signIn,
+                    signIn != null || mayHaveCertificate || stockProtocol
+                            ? signIn
+                            : SignIn.fromEnvironment(environment),
                     application,
                     labels,
                     snapshotDir,

@@ -1,10 +1,18 @@
 package io.latchkey.client;
 
+import io.latchkey.client.internal.session.TokenSource;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
- * Credentials for authenticating to the servers. Create them with {@link #token}, {@link #password} or {@link #digest}.
- * Immutable.
+ * Credentials for authenticating to the servers. Create them with {@link #token}, {@link #tokenFile}, {@link
+ * #tokenSupplier}, {@link #password} or {@link #digest}. Thread-safe.
  */
 public final class SignIn {
     private static final String USERS = "latchkey";
@@ -12,8 +20,16 @@ public final class SignIn {
 
     private final String scheme;
     private final String proof;
+    private final @Nullable TokenSource source;
+    private final boolean fromEnvironment;
 
     private SignIn(String scheme, String proof) {
+        this(scheme, proof, null, false);
+    }
+
+    private SignIn(String scheme, String proof, @Nullable TokenSource source, boolean fromEnvironment) {
+        this.source = source;
+        this.fromEnvironment = fromEnvironment;
         this.scheme = scheme;
         this.proof = proof;
     }
@@ -29,6 +45,40 @@ public final class SignIn {
             throw new IllegalArgumentException("an access token must start with lk_");
         }
         return new SignIn(USERS, token);
+    }
+
+    /**
+     * Returns credentials for the access token in a file; see {@link ClientOptions.Builder#tokenFile}.
+     *
+     * @throws IllegalArgumentException if the file cannot be read or does not contain an access token
+     */
+    public static SignIn tokenFile(Path file) {
+        return new SignIn(USERS, "", TokenSource.ofFile(file), false);
+    }
+
+    /** Returns credentials for the access token from a supplier; see {@link ClientOptions.Builder#tokenSupplier}. */
+    public static SignIn tokenSupplier(Supplier<String> supplier) {
+        return new SignIn(USERS, "", TokenSource.of(Objects.requireNonNull(supplier)), false);
+    }
+
+    /** Returns the credentials that the variables specify, or null if there are none. */
+    static @Nullable SignIn fromEnvironment(Map<String, String> variables) {
+        String token = variables.getOrDefault("LATCHKEY_TOKEN", "").strip();
+        String file = variables.getOrDefault("LATCHKEY_TOKEN_FILE", "");
+        if (token.startsWith("lk_")) {
+            if (!file.isBlank()) {
+                warn("LATCHKEY_TOKEN_FILE is ignored because LATCHKEY_TOKEN is set");
+            }
+            return new SignIn(USERS, token, null, true);
+        }
+        if (!token.isEmpty()) { // HTTP clients also accept the admin key in this variable.
+            warn("LATCHKEY_TOKEN is ignored: an access token must start with lk_");
+        }
+        return file.isBlank() ? null : new SignIn(USERS, "", TokenSource.ofFile(Path.of(file)), true);
+    }
+
+    private static void warn(String message) {
+        LoggerFactory.getLogger(SignIn.class).warn(message);
     }
 
     /**
@@ -62,14 +112,30 @@ public final class SignIn {
         return scheme;
     }
 
-    /** Returns the bytes that are sent to the server. */
+    /**
+     * Returns the source of a replaceable access token, or empty for fixed credentials. The source may block, and throws
+     * {@link IllegalArgumentException} while it has no complete token.
+     */
+    public Optional<Supplier<String>> source() {
+        return Optional.ofNullable(source);
+    }
+
+    /** Returns whether these credentials come from {@link ClientOptions.Builder#environment}. */
+    public boolean isFromEnvironment() {
+        return fromEnvironment;
+    }
+
+    /** Returns the bytes that are sent to the server. Reads the {@link #source}, if there is one. */
     public byte[] proof() {
-        return proof.getBytes(StandardCharsets.UTF_8);
+        return (source == null ? proof : source.get()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns a description that omits the secret. */
     @Override
     public String toString() {
+        if (source != null) {
+            return "the access token from " + source;
+        }
         int end = proof.startsWith("lk_") ? proof.indexOf('_', 3) : proof.indexOf(':');
         return end < 0 ? "credentials" : proof.substring(0, end);
     }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -210,7 +211,10 @@ public final class ImportZooKeeperCommand extends ClientCommand {
         }
 
         private ClientOptions.Builder builder(String servers) {
-            return ClientOptions.builder(servers).sessionTimeout(SESSION).connectTimeout(timeout);
+            return ClientOptions.builder(servers)
+                    .environment(Map.of())
+                    .sessionTimeout(SESSION)
+                    .connectTimeout(timeout);
         }
 
         private ClientOptions.Builder target() throws InterruptedException {

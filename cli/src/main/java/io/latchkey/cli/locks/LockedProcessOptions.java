@@ -11,6 +11,7 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.protocol.ZPath;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -109,8 +110,10 @@ final class LockedProcessOptions {
         PortDiscovery.ClientPorts ports = PortDiscovery.clients(servers, tls, signIn, connect);
         servers = ports.servers();
         tls = ports.tls();
-        ClientOptions.Builder options =
-                ClientOptions.builder(servers).sessionTimeout(session).connectTimeout(connect);
+        ClientOptions.Builder options = ClientOptions.builder(servers)
+                .environment(Map.of())
+                .sessionTimeout(session)
+                .connectTimeout(connect);
         if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {
             options.requestTimeout(atMost); // Otherwise retries during an outage would outlast --timeout.
         }

@@ -1,6 +1,7 @@
 package io.latchkey.cli.server;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.LatchkeyException;
@@ -131,7 +132,9 @@ record ClassArchiveRun(Path dir) {
 
     /** Creates a session, acquires a lock, and publishes a key to a subscriber. */
     private static void write(int port) throws InterruptedException {
-        try (LockClient client = LockClient.connect("127.0.0.1:" + port);
+        try (LockClient client = LockClient.connect(ClientOptions.builder("127.0.0.1:" + port)
+                        .environment(Map.of())
+                        .build());
                 ConfigClient config = ConfigClient.sharing(client);
                 ConfigView view = config.view("rehearsal")) {
             client.lock("rehearsal").acquire().close();

@@ -6,6 +6,7 @@ import io.latchkey.server.security.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -208,7 +209,12 @@ public abstract class CredentialOptions {
     public static SSLContext trusting(Path authority) {
         try {
             return Objects.requireNonNull(
-                    ClientOptions.builder("localhost").tls(authority).build().tls(), "TLS was configured");
+                    ClientOptions.builder("localhost")
+                            .environment(Map.of())
+                            .tls(authority)
+                            .build()
+                            .tls(),
+                    "TLS was configured");
         } catch (IllegalArgumentException e) {
             throw new CliException(e.getMessage());
         }

@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Latchkey's settings, read from other config sources under the same names as in the Spring Boot starter.
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record SourceSettings(
         Function<String, @Nullable String> source, Iterable<ConfigSource> others, UnaryOperator<String> literal) {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceSettings.class);
     private static final String OPTIONAL = "optional:";
 
     private @Nullable String text(String name) {
@@ -60,8 +64,9 @@ record SourceSettings(
 
     /** @throws IllegalArgumentException if a setting is invalid or conflicts with another */
     ClientOptions clientOptions() {
-        ClientOptions.Builder options =
-                ClientOptions.builder(text("servers", "localhost:2181")).connectTimeout(connectTimeout());
+        ClientOptions.Builder options = ClientOptions.builder(text("servers", "localhost:2181"))
+                .environment(Map.of()) // The config sources map the variables to settings.
+                .connectTimeout(connectTimeout());
         String ca = caFile();
         if (ca != null) {
             options.tls(Path.of(ca));
@@ -111,7 +116,7 @@ record SourceSettings(
         options.cipher(encrypted -> literal.apply(cipher.decrypt(encrypted)));
     }
 
-    private static void signIn(
+    private void signIn(
             ClientOptions.Builder options, @Nullable String token, @Nullable String user, @Nullable String password) {
         if (token != null && user != null) {
             throw new IllegalArgumentException("latchkey.token and latchkey.user are mutually exclusive");
@@ -119,10 +124,16 @@ record SourceSettings(
         if ((user == null) != (password == null)) {
             throw new IllegalArgumentException("latchkey.user and latchkey.password must be set together");
         }
+        String file = text("token-file");
+        if (file != null && (token != null || user != null)) {
+            LOG.warn("latchkey.token-file is ignored because latchkey.{} is set", user == null ? "token" : "user");
+        }
         if (token != null) {
             options.token(token);
         } else if (user != null && password != null) {
             options.credentials(user, password);
+        } else if (file != null) {
+            options.tokenFile(Path.of(file));
         }
     }
 

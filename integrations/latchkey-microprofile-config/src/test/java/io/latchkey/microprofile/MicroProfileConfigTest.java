@@ -7,6 +7,7 @@ import io.helidon.config.mp.MpConfigProviderResolver;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.protocol.AccessToken;
 import io.latchkey.test.LatchkeyServer;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -119,6 +120,31 @@ class MicroProfileConfigTest {
 
             SmallRyeConfig config = config("optional:shop", settings);
             secured.setRole("shop", "read shop/");
+            await(config, "limit", "500");
+            close(config);
+        }
+    }
+
+    @Test
+    void optional_namespace_loads_once_its_token_file_is_replaced(@TempDir Path volume) throws Exception {
+        try (LatchkeyServer secured = LatchkeyServer.started()) {
+            secured.configClient("admin")
+                    .publish("shop/limit", "500")
+                    .toCompletableFuture()
+                    .join();
+            secured.addUser("ann", "correct horse", "admin");
+            secured.setRole("anonymous");
+            secured.setRole("shop", "read shop/");
+            Path file = Files.writeString(
+                    volume.resolve("token"),
+                    AccessToken.of("abcdefgh", "x".repeat(43)).text());
+            SmallRyeConfig config = config(
+                    "optional:shop",
+                    "latchkey.servers",
+                    secured.connectString(),
+                    "latchkey.connect-timeout", "2s", "latchkey.token-file",
+                    file.toString());
+            Files.writeString(file, secured.addToken("shop", "shop"));
             await(config, "limit", "500");
             close(config);
         }

@@ -11,6 +11,7 @@ import io.latchkey.spring.internal.environment.EnabledProperty;
 import io.latchkey.spring.internal.refresh.ConfigWatchLifecycle;
 import io.latchkey.spring.internal.refresh.LiveConfigurationInitializer;
 import java.util.Deque;
+import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +22,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.context.annotation.Bean;
@@ -45,10 +47,13 @@ public class LatchkeyAutoConfiguration {
     @ConditionalOnMissingBean
     ClientOptions latchkeyClientOptions(LatchkeyProperties properties, Environment environment) {
         if (!EnabledProperty.isEnabled(environment)) {
-
-            return ClientOptions.builder(properties.servers()).build(); // Certificates and keys need not exist.
+            // Certificates, keys and the token file need not exist.
+            return ClientOptions.builder(properties.servers())
+                    .environment(Map.of())
+                    .build();
         }
-        return ClientOptionsMapper.map(properties, environment.getProperty("spring.application.name"));
+        return ClientOptionsMapper.map(
+                properties, Binder.get(environment), environment.getProperty("spring.application.name"));
     }
 
     @Bean

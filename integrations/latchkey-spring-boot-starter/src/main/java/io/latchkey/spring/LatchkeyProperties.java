@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The {@code latchkey.*} configuration properties.
  *
  * @param servers the connect string, {@code host:port[,host:port...]}
- * @param token the access token, or null for none
+ * @param token the access token, or null for none; {@code latchkey.token-file} reads it from a file instead
  * @param user the user name, or null for none
  * @param password the user's password
  * @param tls the TLS settings

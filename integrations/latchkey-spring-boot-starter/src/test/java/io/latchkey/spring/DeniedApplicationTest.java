@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** An application whose role lacks or loses a rule. */
 class DeniedApplicationTest {
@@ -119,6 +122,28 @@ class DeniedApplicationTest {
         try (ConfigurableApplicationContext context = run("latchkey:shop", "--latchkey.snapshot-dir=" + dir)) {
             assertKeepsValues(context);
             assertRecovers(context);
+        }
+    }
+
+    @Test
+    void token_file_variable_authenticates_the_import_and_a_client_that_connects_later(@TempDir Path dir)
+            throws Exception {
+        server.setRole("shop", ALL, "lock orders/");
+        Path file = Files.writeString(dir.resolve("token"), token + "\n");
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        StandardEnvironment environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .replace(
+                        name,
+                        new SystemEnvironmentPropertySource(name, Map.of("LATCHKEY_TOKEN_FILE", file.toString())));
+        application.setEnvironment(environment);
+        try (ConfigurableApplicationContext context = application.run(
+                "--spring.config.import=latchkey:shop", "--latchkey.servers=" + server.connectString())) {
+            assertThat(context.getEnvironment().getProperty("greeting")).isEqualTo("welcome");
+            Files.delete(file);
+            assertThat(context.getBean(Shipping.class).ship(1, () -> "acquired"))
+                    .isEqualTo("acquired");
         }
     }
 

@@ -40,6 +40,7 @@ class LatchkeyPropertiesTest {
         Map<String, Hint> hints = new TreeMap<>();
         addHints("latchkey.", LatchkeyProperties.class, hints);
         hints.put(LocksAutoConfiguration.PREFIX, new Hint("java.lang.String", null));
+        hints.put(ClientOptionsMapper.TOKEN_FILE, new Hint("java.lang.String", null));
         hints.put("latchkey.locked.order", new Hint("java.lang.Integer", null));
         hints.put(EnabledProperty.NAME, new Hint("java.lang.Boolean", true));
         hints.put(LockedValidator.PROPERTY, new Hint("java.lang.String", "fail"));
@@ -118,7 +119,17 @@ class LatchkeyPropertiesTest {
                 .hasMessageContaining("mutually exclusive");
     }
 
+    @Test
+    void token_file_displaces_no_other_credentials() {
+        assertThat(options(Map.of("latchkey.token", "lk_id_x", "latchkey.token-file", "missing"))
+                        .signIn())
+                .hasToString("lk_id");
+        assertThatThrownBy(() -> options(Map.of("latchkey.token", "", "latchkey.token-file", "missing")))
+                .hasMessageContaining("token file missing does not exist");
+    }
+
     private static ClientOptions options(Map<String, String> properties) {
-        return ClientOptionsMapper.map(bound(properties), null);
+        return ClientOptionsMapper.map(
+                bound(properties), new Binder(new MapConfigurationPropertySource(properties)), null);
     }
 }

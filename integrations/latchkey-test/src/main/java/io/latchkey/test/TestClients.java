@@ -55,6 +55,7 @@ final class TestClients {
         NetworkLink link = links.apply(name);
         SkippingClock clock = new SkippingClock(time);
         ClientOptions.Builder options = ClientOptions.builder(link.connectString())
+                .environment(Map.of())
                 .sessionTimeout(setup.clientTimeout())
                 .owner(name);
         C client;

@@ -1,12 +1,11 @@
 package io.latchkey.server.security.authz;
 
+import io.latchkey.protocol.AccessToken;
 import io.latchkey.protocol.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,11 +13,9 @@ import org.jspecify.annotations.Nullable;
  * a checksum that detects typos. It is a bearer credential, so the server stores only its hash.
  */
 public record TokenFormat(String id, String text) {
-    private static final Pattern FORM = Pattern.compile("lk_([a-z2-7]{8})_([A-Za-z0-9_-]{43})([A-Za-z0-9_-]{6})");
     private static final String ID_LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
     private static final int ID_LENGTH = 8;
     private static final int SECRET_BYTES = 32;
-    private static final int CHECK_LENGTH = 6;
 
     public static TokenFormat generate(SecureRandom random) {
         StringBuilder id = new StringBuilder();
@@ -30,8 +27,7 @@ public record TokenFormat(String id, String text) {
 
     /** Generates a new secret for an existing ID. */
     public static TokenFormat generate(String id, SecureRandom random) {
-        String body = id + "_" + generateSecret(random);
-        return new TokenFormat(id, "lk_" + body + checksum(body));
+        return new TokenFormat(id, AccessToken.of(id, generateSecret(random)).text());
     }
 
     /** Generates a 256-bit secret that is safe for headers and cookies. */
@@ -43,10 +39,8 @@ public record TokenFormat(String id, String text) {
 
     /** Returns null if the text is not a well-formed token. */
     public static @Nullable TokenFormat parse(String text) {
-        Matcher form = FORM.matcher(text);
-        return form.matches() && checksum(form.group(1) + "_" + form.group(2)).equals(form.group(3))
-                ? new TokenFormat(form.group(1), text)
-                : null;
+        AccessToken token = AccessToken.parse(text);
+        return token == null ? null : new TokenFormat(token.id(), text);
     }
 
     /** Returns the hash of a secret. A secret of this length does not need a slow hash. */
@@ -57,10 +51,6 @@ public record TokenFormat(String id, String text) {
     boolean hasHash(String hash) {
         return MessageDigest.isEqual(
                 hash(text).getBytes(StandardCharsets.US_ASCII), hash.getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static String checksum(String body) {
-        return hash(body).substring(0, CHECK_LENGTH);
     }
 
     /** Omits the secret, which must not be logged. */

@@ -84,6 +84,7 @@ final class ServerConnection {
     private boolean flushing;
     private int nextXid = 1;
     private long handshakeNanos;
+    private long authNanos;
     private long closeNanos;
     /**
      * The send time of the last ping, or of the last request that proved a heartbeat reached the leader. A rejected
@@ -173,6 +174,7 @@ final class ServerConnection {
     /** Sends the credentials. The server processes no further request until it has checked them. */
     void sendAuth(SignIn signIn) {
         authenticating = true;
+        authNanos = clock.nanos();
         int frame = header(Xid.SIGN_IN, OpCode.AUTH);
         out.writeInt(0);
         out.writeString(signIn.scheme());
@@ -351,6 +353,10 @@ final class ServerConnection {
         return draining;
     }
 
+    boolean isAuthenticating() {
+        return authenticating;
+    }
+
     /** Removes and returns the rejected writes, unless a later request may have been applied. */
     List<PendingRequest<?>> takeResendable() {
         if (!inFlight.isEmpty()) {
@@ -380,9 +386,10 @@ final class ServerConnection {
 
     /** Returns how long the server has been silent with a response outstanding, or -1 if none is. */
     long silentNanos(long now) {
-        long requested = !attached || authenticating
-                ? handshakeNanos
-                : closing ? closeNanos : pinging ? pingNanos : Long.MAX_VALUE;
+        long requested = !attached ? handshakeNanos : closing ? closeNanos : pinging ? pingNanos : Long.MAX_VALUE;
+        if (authenticating) {
+            requested = Math.min(requested, authNanos);
+        }
         PendingRequest<?> oldest = inFlight.peek();
         if (oldest != null) {
             requested = Math.min(requested, oldest.sentNanos());

@@ -23,4 +23,10 @@ public record SessionConfig(
         RequestedFeatures offer,
         int queuedMax,
         @Nullable SSLContext tls,
-        @Nullable SignIn signIn) {}
+        @Nullable SignIn signIn) {
+    /** Returns the settings for trying other credentials, on any server. */
+    SessionConfig forProbe(SignIn other) {
+        RequestedFeatures features = offer == RequestedFeatures.LEADER ? RequestedFeatures.EXTENDED : offer;
+        return new SessionConfig(servers, timeoutMillis, requestMillis, features, queuedMax, tls, other);
+    }
+}

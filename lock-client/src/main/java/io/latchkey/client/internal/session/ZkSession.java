@@ -1,6 +1,7 @@
 package io.latchkey.client.internal.session;
 
 import io.latchkey.client.ConnectionState;
+import io.latchkey.client.SignIn;
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.internal.net.TlsNetwork;
 import io.latchkey.client.session.Loop;
@@ -11,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * A session with a cluster that spans reconnections and is replaced when it expires.
@@ -26,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * session.
  */
 public final class ZkSession {
-    private static final Logger LOG = LoggerFactory.getLogger(ZkSession.class);
+    static final String NO_RESPONSE = "no server has responded yet";
+
     /** A ping is sent after a third of the timeout, and an unresponsive server is abandoned after another third. */
     private static final int TIMEOUT_DIVISOR = 3;
 
@@ -47,6 +51,7 @@ public final class ZkSession {
     private static final long HOUSEKEEPING_MILLIS_MIN = 10;
     private static final long HOUSEKEEPING_MILLIS_MAX = 200;
 
+    private final Logger log;
     private final NetworkLoop loop;
     private final MonotonicClock clock;
     private final SessionConfig config;
@@ -58,12 +63,15 @@ public final class ZkSession {
     private final PushTable pushes = new PushTable();
     private final List<SessionListener> listeners = new ArrayList<>();
     private final RequestQueue queue;
+    /** Null if the credentials never change. */
+    private final @Nullable TokenRotation rotation;
+
     private volatile ConnectionState state = ConnectionState.CONNECTING;
     /** When the last connection was lost, or null while the client is connected. */
     private volatile @Nullable Long disconnectedNanos;
 
     private volatile @Nullable ServerSession serverSession;
-    private volatile String lastError = "no server has responded yet";
+    private volatile String lastError = NO_RESPONSE;
     private @Nullable ServerSession sessionToClose;
     private @Nullable ServerConnection link;
     /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
@@ -81,6 +89,11 @@ public final class ZkSession {
 
     /** Creates a session, which {@link #start} opens. */
     public ZkSession(SessionConfig config, NetworkLoop loop, MonotonicClock clock) {
+        this(config, loop, clock, LoggerFactory.getLogger(ZkSession.class));
+    }
+
+    private ZkSession(SessionConfig config, NetworkLoop loop, MonotonicClock clock, Logger log) {
+        this.log = log;
         this.config = config;
         this.retries = new RetryTimers(loop);
         this.loop = loop;
@@ -96,6 +109,14 @@ public final class ZkSession {
                 config.servers(),
                 Math.max(100, config.timeoutMillis() / 8),
                 config.timeoutMillis());
+        Supplier<String> source =
+                config.signIn() == null ? null : config.signIn().source().orElse(null);
+        this.rotation = source == null ? null : new TokenRotation(this, TokenSource.of(source), loop);
+    }
+
+    /** Creates a separate session that does not log, for trying other credentials. */
+    ZkSession newProbe(SignIn signIn) {
+        return new ZkSession(config.forProbe(signIn), loop, clock, NOPLogger.NOP_LOGGER);
     }
 
     /** Starts connecting. */
@@ -104,7 +125,11 @@ public final class ZkSession {
                 HOUSEKEEPING_MILLIS_MAX,
                 Math.max(HOUSEKEEPING_MILLIS_MIN, config.timeoutMillis() / HOUSEKEEPING_PARTS));
         housekeeping = loop.every(period, this::checkTimeouts);
-        dial();
+        if (rotation == null) {
+            dial();
+        } else {
+            rotation.start();
+        }
     }
 
     /** Sets the callback for authentication failure. Must be called before {@link #start}. */
@@ -127,12 +152,29 @@ public final class ZkSession {
         return lastError;
     }
 
+    void setLastError(String error) {
+        lastError = error;
+    }
+
     /**
      * Returns whether the servers reject the credentials, so that waiting for a connection is pointless. Confined to
      * the event loop.
      */
     public boolean isAuthRejected() {
         return authFailures >= AUTH_FAILURES_MAX;
+    }
+
+    boolean hasAuthFailures() {
+        return authFailures > 0;
+    }
+
+    void resetAuthFailures() {
+        authFailures = 0;
+    }
+
+    /** Returns whether the connection can carry a request now. */
+    boolean isReady() {
+        return state == ConnectionState.CONNECTED && link != null && !link.isDraining() && !link.isAuthenticating();
     }
 
     /** Adds a listener. Listeners are called in registration order. */
@@ -232,7 +274,7 @@ public final class ZkSession {
         for (String level : chroot.levels()) {
             submit(ZkRequest.createRoot(level), null, outcome -> {
                 if (outcome.code() == ResultCode.NO_AUTH) {
-                    LOG.warn(
+                    log.warn(
                             "path {} of the connect string does not exist, and this client is not allowed to"
                                     + " create it",
                             level);
@@ -243,10 +285,7 @@ public final class ZkSession {
 
     /** Sends queued requests up to the in-flight limit. Called again after each response. */
     private void sendQueued() {
-        while (state == ConnectionState.CONNECTED
-                && link != null
-                && !link.isDraining()
-                && link.inFlightCount() < IN_FLIGHT_MAX) {
+        while (isReady() && link != null && link.inFlightCount() < IN_FLIGHT_MAX) {
             PendingRequest<?> next = queue.poll();
             if (next == null) {
                 return;
@@ -278,6 +317,9 @@ public final class ZkSession {
         boolean graceful = state == ConnectionState.CONNECTED && link != null;
         transitionTo(ConnectionState.CLOSED, last);
         retries.close();
+        if (rotation != null) {
+            rotation.stop();
+        }
         rest.forEach(pending -> pending.failed(ResultCode.CLOSED));
         whenClosed = closed;
         if (graceful && link != null) {
@@ -309,7 +351,7 @@ public final class ZkSession {
 
     // Connecting.
 
-    private void dial() {
+    void dial() {
         if (state != ConnectionState.CLOSED) {
             dialer.dial(this::onConnected, this::onUnreachable);
         }
@@ -317,7 +359,7 @@ public final class ZkSession {
 
     private void onUnreachable(String reason) {
         lastError = reason;
-        LOG.debug("cannot connect to {}", reason);
+        log.debug("cannot connect to {}", reason);
         dial();
     }
 
@@ -369,6 +411,9 @@ public final class ZkSession {
             }
             ServerSession opened = new ServerSession(clock, reply, link.handshakeNanos());
             serverSession = opened;
+            if (rotation != null) {
+                rotation.onNewSession();
+            }
             authenticate(link, opened);
         } else if (reply.isRejected()) {
             sessionToClose = null;
@@ -390,7 +435,7 @@ public final class ZkSession {
     private void onBehind(ServerConnection link) {
         dataLossDetector.serverIsBehind(clock.nanos());
         if (serverSession == null && dataLossDetector.isCertain()) {
-            LOG.error(
+            log.error(
                     "{} does not have zxid 0x{}, which this client has seen: the cluster has lost data or was restored"
                             + " from an older backup. The client's locks and pending requests are lost, and it starts a new session",
                     link.server(),
@@ -424,17 +469,26 @@ public final class ZkSession {
      * unresponsive one.
      */
     private void authenticate(ServerConnection link, ServerSession current) {
-        if (config.signIn() == null) {
+        SignIn signIn = config.signIn();
+        // ZooKeeper would reject a token that the environment provides for a Latchkey cluster.
+        if (signIn == null || (signIn.isFromEnvironment() && link.extension() == 0)) {
             attached(link, current);
         } else {
-            link.sendAuth(config.signIn());
+            link.sendAuth(rotation == null ? signIn : rotation.present());
+        }
+    }
+
+    /** Presents the current token on the open connection, if there is one. */
+    void reauthenticate() {
+        if (isReady() && link != null && rotation != null) {
+            link.sendAuth(rotation.present());
         }
     }
 
     private void attached(ServerConnection link, ServerSession current) {
         dialer.onSessionEstablished();
         authFailures = 0;
-        LOG.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
+        log.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
         // Change the state first, so that what listeners submit is sent after the queued requests.
         transitionTo(ConnectionState.CONNECTED, current);
@@ -492,7 +546,12 @@ public final class ZkSession {
         @Override
         public void onAuthResult(ServerConnection from, boolean known) {
             ServerSession current = serverSession;
-            if (known && current != null && checkAlive()) {
+            if (known && rotation != null) {
+                rotation.onAccepted();
+            }
+            if (known && state == ConnectionState.CONNECTED) {
+                sendQueued();
+            } else if (known && current != null && checkAlive()) {
                 attached(from, current);
             } else if (!known) {
                 onAuthRejected(from);
@@ -512,8 +571,12 @@ public final class ZkSession {
 
     /** Handles rejected credentials. From the second rejection, requests waiting for a connection fail immediately. */
     private void onAuthRejected(ServerConnection by) {
+        if (rotation != null && rotation.onRejected()) {
+            broken(REFUSED);
+            return;
+        }
         if (++authFailures == 1) {
-            LOG.error("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
+            log.warn("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
         }
         broken(REFUSED);
         if (authFailures >= AUTH_FAILURES_MAX) {
@@ -529,7 +592,7 @@ public final class ZkSession {
             finishClose();
             return;
         }
-        LOG.debug("connection lost: {}", lastError);
+        log.debug("connection lost: {}", lastError);
         List<PendingRequest<?>> unsent = new ArrayList<>(link == null ? List.of() : link.takeResendable());
         List<PendingRequest<?>> lost = discardLink();
         if (reason.equals(ServerConnection.SESSION_CLOSED)) {
@@ -537,7 +600,7 @@ public final class ZkSession {
         }
         ServerSession current = serverSession;
         if (state == ConnectionState.CONNECTED && current != null) {
-            LOG.info("session {} is suspended: {}", current, lastError);
+            log.info("session {} is suspended: {}", current, lastError);
             transitionTo(ConnectionState.SUSPENDED, current);
         }
         // Retries of sent requests go before the unsent ones.
@@ -571,7 +634,7 @@ public final class ZkSession {
     }
 
     private void expire(ServerSession ended, String reason) {
-        LOG.warn("session {} has expired: {}", ended, reason);
+        log.warn("session {} has expired: {}", ended, reason);
         ended.end();
         serverSession = null;
         List<PendingRequest<?>> lost = new ArrayList<>(discardLink());

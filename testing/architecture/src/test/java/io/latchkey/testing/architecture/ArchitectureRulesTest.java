@@ -112,11 +112,11 @@ class ArchitectureRulesTest {
     @ArchTest
     static final ArchRule NO_SLEEP = noClasses().should().callMethod(Thread.class, "sleep", long.class);
 
-    /** {@code Main} reads the environment and passes it on. */
+    /** {@code Main} reads the environment and passes it on. The client has no {@code Main}, so its builder does. */
     @ArchTest
     static final ArchRule ONLY_MAIN_USES_SYSTEM_PROPERTIES_ENVIRONMENT_AND_EXIT = noClasses()
             .that()
-            .haveNameNotMatching(MAIN)
+            .haveNameNotMatching(MAIN + "|.*\\.ClientOptions\\$Builder")
             .should()
             .callMethodWhere(target(owner(type(System.class)))
                     .and(target(

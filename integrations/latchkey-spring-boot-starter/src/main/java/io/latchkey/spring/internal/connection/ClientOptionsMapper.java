@@ -4,11 +4,19 @@ import io.latchkey.client.AesCipher;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.spring.LatchkeyProperties;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 
 /** Converts the {@code latchkey.*} properties to client options. */
 public final class ClientOptionsMapper {
     public static final String PREFIX = "latchkey";
+    /** Bound separately, because {@link LatchkeyProperties} is a released record. */
+    public static final String TOKEN_FILE = PREFIX + ".token-file";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClientOptionsMapper.class);
 
     private ClientOptionsMapper() {}
 
@@ -18,13 +26,15 @@ public final class ClientOptionsMapper {
      * @param application the application name shown in delivery status, or null for none
      * @throws IllegalArgumentException if a property is invalid or conflicts with another
      */
-    public static ClientOptions map(LatchkeyProperties properties, @Nullable String application) {
-        return builder(properties, application).build();
+    public static ClientOptions map(LatchkeyProperties properties, Binder binder, @Nullable String application) {
+        return builder(properties, binder, application).build();
     }
 
     /** Like {@link #map}, for a caller that adjusts the options. */
-    public static ClientOptions.Builder builder(LatchkeyProperties properties, @Nullable String application) {
+    public static ClientOptions.Builder builder(
+            LatchkeyProperties properties, Binder binder, @Nullable String application) {
         ClientOptions.Builder options = ClientOptions.builder(properties.servers())
+                .environment(Map.of()) // Spring maps the variables to properties.
                 .sessionTimeout(properties.sessionTimeout())
                 .connectTimeout(properties.connectTimeout())
                 .requestTimeout(properties.requestTimeout());
@@ -47,7 +57,7 @@ public final class ClientOptionsMapper {
             options.failoverFile(Path.of(properties.failoverFile()));
         }
         decrypt(properties.cipher(), options);
-        authenticate(properties, options);
+        authenticate(properties, binder.bind(TOKEN_FILE, String.class).orElse(""), options);
         return options;
     }
 
@@ -63,7 +73,7 @@ public final class ClientOptionsMapper {
         }
     }
 
-    private static void authenticate(LatchkeyProperties properties, ClientOptions.Builder options) {
+    private static void authenticate(LatchkeyProperties properties, String tokenFile, ClientOptions.Builder options) {
         String token = properties.token();
         String user = properties.user();
         String password = properties.password();
@@ -72,6 +82,13 @@ public final class ClientOptionsMapper {
         }
         if ((user == null) != (password == null)) {
             throw new IllegalArgumentException("latchkey.user and latchkey.password must be set together");
+        }
+        if (!tokenFile.isBlank()) {
+            if (user == null && (token == null || token.isBlank())) {
+                options.tokenFile(Path.of(tokenFile.strip()));
+                return;
+            }
+            LOG.warn("{} is ignored because latchkey.{} is set", TOKEN_FILE, user == null ? "token" : "user");
         }
         if (token != null) {
             options.token(token);

@@ -11,7 +11,8 @@ final class ServerNotFoundAnalyzer extends AbstractFailureAnalyzer<ServiceUnavai
         return new FailureAnalysis(
                 "Latchkey: " + cause.getMessage(),
                 "Start the server, or set latchkey.servers to its address. If authentication fails, check"
-                        + " latchkey.token, or latchkey.user and latchkey.password. If permission is denied, add the"
+                        + " latchkey.token, latchkey.token-file, or latchkey.user and latchkey.password."
+                        + " If permission is denied, add the"
                         + " rule to the role with 'latchkey roles set'. To start without a server, use"
                         + " spring.config.import=optional:latchkey:NAMESPACE, and inject clients with an ObjectProvider.",
                 cause);

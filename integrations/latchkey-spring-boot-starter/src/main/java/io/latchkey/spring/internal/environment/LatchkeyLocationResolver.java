@@ -54,7 +54,7 @@ final class LatchkeyLocationResolver implements ConfigDataLocationResolver<Confi
         return List.of(new LatchkeyResource(
                 prefix,
                 // A rollout can select an instance by its application, and must do so before the beans are created.
-                ClientOptionsMapper.builder(properties, applicationName(binder)),
+                ClientOptionsMapper.builder(properties, binder, applicationName(binder)),
                 location.isOptional(),
                 waiting.contains(location),
                 Set.copyOf(configNames)));
