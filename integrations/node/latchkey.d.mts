@@ -2,6 +2,11 @@
 export interface ClientOptions {
   /** Access token. Default: `LATCHKEY_TOKEN`. */
   token?: string;
+  /**
+   * File with the access token, which is reloaded when it changes. Default: `LATCHKEY_TOKEN_FILE`, unless the client
+   * has a token or a certificate.
+   */
+  tokenFile?: string;
   /** PEM file with CA certificates. Default: `LATCHKEY_CA`, then the Node.js truststore. */
   caFile?: string;
   /** PEM client certificate for mutual TLS. Default: `LATCHKEY_CERT`. */
@@ -69,7 +74,7 @@ export interface PublishOptions extends CallOptions {
 export class Client {
   /** @param servers comma-separated HTTP URLs. Default: `LATCHKEY_API`, then the servers in `LATCHKEY_SERVER`, then http://localhost:8080 */
   constructor(servers?: string | Iterable<string>, options?: ClientOptions);
-  /** The access token, which can be replaced when it expires. */
+  /** Replaces the current access token or token file. */
   set token(token: string);
   /** Returns the lock with this name. A `/` separates segments, as in `orders/42`. */
   lock(name: string, options?: LockOptions): Lock;

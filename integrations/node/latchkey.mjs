@@ -14,11 +14,12 @@
 import { createDecipheriv, createSecretKey, randomUUID } from "node:crypto";
 import dns from "node:dns";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import http from "node:http";
 import https from "node:https";
 import net from "node:net";
 import { constants, hostname } from "node:os";
+import paths from "node:path";
 import tls from "node:tls";
 import { inspect } from "node:util";
 import { Worker } from "node:worker_threads";
@@ -32,6 +33,9 @@ const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position the ser
 const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
 const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
 const UNWIND_TIME = 10_000; // a process that outlives an uncaught exception by this long has survived it
+const TOKEN_CHECK_INTERVAL = 500; // how often a client in use reads its token file
+const TOKEN_RETRY_INTERVAL = 5_000; // how often it tries a token from that file that no server has accepted
+const TOKEN_FILE_BYTES_MAX = 16_384;
 const QUIET_ROUNDS = 5; // how often a lock waiter tries each server before it logs the failure and slows down
 const HELD_MAX = 1_000; // keys per request
 const REJECTIONS_MAX = 100;
@@ -276,6 +280,109 @@ function redact(text, secrets) {
   return forms.sort((a, b) => b.length - a.length).reduce((masked, form) => masked.replaceAll(form, "***"), text);
 }
 
+// Access tokens
+
+/** Returns the identity, which a rotation preserves, or "" for other text such as the admin key. */
+const tokenId = (token) => token?.trim().match(/^lk_([a-z2-7]{8})_[\w-]{49}$/)?.[1] ?? "";
+
+/** @param {string} file */
+function readToken(file) {
+  if (tokenId(paths.basename(file))) throw new TypeError("the token file must be a path, but is an access token");
+  let token;
+  try {
+    if (statSync(file).size <= TOKEN_FILE_BYTES_MAX) token = decodeText(readFileSync(file))?.trim();
+  } catch (e) {
+    throw new TypeError(`cannot read the access token from ${file}: ${e.message}`);
+  }
+  if (token && /^[!-~]{1,4096}$/.test(token)) return token;
+  throw new TypeError(`${file} must contain only the access token, on one line`);
+}
+
+/** The client's access token. New content of its file replaces the token only after a server has accepted it. */
+class TokenSource {
+  #file;
+  #log;
+  #offered; // the last usable content of the file
+  #replaced; // the newer secret, if the file was reverted during an overlap
+  #nextRead = 0;
+  #nextTry = 0;
+  #problem = "";
+
+  constructor(token, file = "", log = (_message) => {}) {
+    this.current = token;
+    this.#offered = token;
+    this.#file = file && paths.resolve(file);
+    this.#log = log;
+  }
+
+  /** Returns the tokens to verify. `rejected` means that a server has just rejected the current one. */
+  candidates(rejected = false) {
+    if (this.#file && (rejected || now() >= this.#nextRead)) this.#read();
+    if (!rejected && now() < this.#nextTry) return [];
+    return [this.#offered, rejected && this.#replaced].filter((each) => each && each !== this.current);
+  }
+
+  accept(token) {
+    if (token === this.current || (token !== this.#offered && token !== this.#replaced)) return;
+    this.#replaced = tokenId(token) === tokenId(this.current) ? this.current : undefined;
+    this.current = token;
+  }
+
+  postpone(token, invalid) {
+    if (token !== this.#offered) return;
+    this.#nextTry = now() + TOKEN_RETRY_INTERVAL;
+    if (invalid) this.#warn(`the access token in ${this.#file} is unknown, revoked or expired`);
+  }
+
+  #read() {
+    this.#nextRead = now() + TOKEN_CHECK_INTERVAL;
+    let token;
+    try {
+      if (statSync(this.#file, { throwIfNoEntry: false })?.isFile() === false) return; // a pipe would block
+      token = readToken(this.#file);
+    } catch (e) {
+      this.#warn(e.message);
+      return;
+    }
+    if (tokenId(this.current) && !tokenId(token)) {
+      this.#warn(`${this.#file} does not contain a complete access token`);
+    } else if (token !== this.#offered || token === this.current) {
+      [this.#offered, this.#nextTry, this.#problem] = [token, 0, ""];
+    }
+  }
+
+  #warn(problem) {
+    if (problem !== this.#problem) this.#log(`${problem}; the client keeps its current credentials`);
+    this.#problem = problem;
+  }
+}
+
+function loadToken({ token, tokenFile }, hasCertificate, warn) {
+  if (token && tokenFile) throw new TypeError("token and tokenFile are mutually exclusive");
+  if (tokenFile) return new TokenSource(readToken(tokenFile), tokenFile, warn);
+  const { LATCHKEY_TOKEN: variable, LATCHKEY_TOKEN_FILE: file } = process.env;
+  if (token != null || !file) return new TokenSource(token ?? variable);
+  if (variable || hasCertificate) {
+    warn(`ignoring LATCHKEY_TOKEN_FILE: ${variable ? "LATCHKEY_TOKEN" : "a client certificate"} is set`);
+    return new TokenSource(variable);
+  }
+  try {
+    return new TokenSource(readToken(file), file, warn);
+  } catch {
+    return new TokenSource(undefined, file, warn); // it can be meant for the CLI; the first request logs the problem
+  }
+}
+
+/** The access token of a lease or subscription. Both belong to one identity, so they follow only its rotations. */
+class Binding {
+  /** @type {string | undefined} */
+  token;
+
+  select(current) {
+    return this.token && tokenId(this.token) !== tokenId(current) ? this.token : current;
+  }
+}
+
 // Transport
 
 /** Returns a TLS context with its options, from which a worker thread can create another. */
@@ -322,7 +429,8 @@ function parseResponse(server, status, location, text) {
 
 /**
  * Sends requests to the servers of one cluster, with failover. Each request uses a new connection.
- * @typedef {{method: string, path: string, body?: object, once?: boolean}} Request `once` marks it as not idempotent
+ * @typedef {{method: string, path: string, body?: object, once?: boolean, binding?: Binding}} Request
+ *   `once` marks it as not idempotent
  */
 class Cluster {
   /** @type {Map<string, {index: number, address?: dns.LookupAddress}>} the address that works, by server */
@@ -337,10 +445,10 @@ class Cluster {
       "http://localhost:8080";
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
     if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
-    this.token = options.token ?? process.env.LATCHKEY_TOKEN;
     const { secureContext, tlsOptions } = loadTls(options, warn);
     this.secureContext = secureContext;
     this.tlsOptions = tlsOptions;
+    this.tokens = loadToken(options, Boolean(tlsOptions?.cert), warn);
   }
 
   /**
@@ -385,7 +493,9 @@ class Cluster {
         this.servers = this.servers.map((other) => (other === server ? url : other));
         server = url;
       }
-      return await this.#onAnyAddress(server, deadline.signal, (via) => this.#exchange(server, request, via));
+      return await this.#authenticated(request, (each, token) =>
+        this.#onAnyAddress(server, deadline.signal, (via) => this.#exchange(server, each, token, via)),
+      );
     } catch (e) {
       signal?.throwIfAborted();
       if (e instanceof UnavailableError && server === this.servers[0] && !(expectTimeout && deadline.signal.aborted)) {
@@ -395,6 +505,55 @@ class Cluster {
     } finally {
       clearTimeout(timer);
       deadline.dispose();
+    }
+  }
+
+  /** Like `linked`, but also aborts once there is a newer access token than this one. */
+  untilNewerToken(token, signal) {
+    const link = linked(signal);
+    const timer = setInterval(() => {
+      if (token !== this.tokens.current || this.tokens.candidates().length) link.controller.abort();
+    }, TOKEN_CHECK_INTERVAL).unref();
+    const dispose = () => {
+      clearInterval(timer);
+      link.dispose();
+    };
+    return { ...link, dispose };
+  }
+
+  /**
+   * Repeats a request whose access token is rejected if there is another token.
+   * @param {Request} request
+   */
+  async #authenticated(request, send) {
+    const { binding = new Binding() } = request;
+    await this.#refreshToken(send, false);
+    const token = binding.select(this.tokens.current);
+    binding.token = token;
+    try {
+      return await send(request, token);
+    } catch (e) {
+      if (e.status === 401 && token === this.tokens.current) await this.#refreshToken(send, true);
+      if (e.status !== 401 || token === this.tokens.current) throw e;
+    }
+    binding.token = this.tokens.current;
+    return send(request, binding.token);
+  }
+
+  async #refreshToken(send, rejected) {
+    const { tokens } = this;
+    for (const token of tokens.candidates(rejected)) {
+      const caller = await send({ method: "GET", path: "access/me" }, token).catch((e) => {
+        // The caller's request has no unknown outcome.
+        if (e instanceof UnavailableError) throw new UnavailableError(e.message, e.status);
+        return { signInRequired: e.status === 401 }; // the response of a proxy
+      });
+      // A server without users cannot verify a token, so the current one stays in use for as long as it works.
+      if (caller?.signedIn || (rejected && !caller?.signInRequired)) {
+        tokens.accept(token);
+        return;
+      }
+      tokens.postpone(token, caller?.signInRequired);
     }
   }
 
@@ -433,15 +592,15 @@ class Cluster {
   }
 
   /** @param {Request} request */
-  async #exchange(server, request, { signal, lookup }) {
+  async #exchange(server, request, token, { signal, lookup }) {
     const { method, path, body } = request;
     const headers = { Accept: "application/json", "User-Agent": "latchkey-node" };
     if (body) headers["Content-Type"] = "application/json";
-    if (this.token) {
-      if (!/^[!-~]+$/.test(this.token.trim())) {
+    if (token) {
+      if (!/^[!-~]+$/.test(token.trim())) {
         throw new LatchkeyError("the access token must consist of printable ASCII characters without spaces");
       }
-      headers.Authorization = "Bearer " + this.token.trim();
+      headers.Authorization = "Bearer " + token.trim();
     }
     const secure = server.startsWith("https:");
     const options = { method, headers, signal, lookup, agent: false, secureContext: this.secureContext };
@@ -592,7 +751,7 @@ export class Client {
   }
 
   set token(token) {
-    this.#context.cluster.token = token;
+    this.#context.cluster.tokens = new TokenSource(token);
   }
 
   lock(name, ...rest) {
@@ -671,6 +830,7 @@ const RELEASE = Symbol("release");
 export class Lease {
   #context;
   #session;
+  #binding;
   #expiry;
   #outcome; // the reason for the loss, or "" after a release
   #renewalError;
@@ -679,11 +839,12 @@ export class Lease {
   #listeners = new Set();
   #close = () => this[RELEASE]("the client was closed", Infinity);
 
-  constructor(context, name, session, sent) {
+  constructor(context, name, session, sent, binding) {
     this.name = name;
     this.token = 0n;
     this.#context = context;
     this.#session = session;
+    this.#binding = binding;
     this.#expiry = sent + context.sessionTimeout;
     if (!openLeases.size) process.on("beforeExit", releaseAll);
     openLeases.add(this);
@@ -721,7 +882,7 @@ export class Lease {
 
   async [RELEASE](reason, timeout) {
     if (this.valid() && this.#end(reason)) {
-      const request = { method: "DELETE", path: "leases/" + this.#session };
+      const request = { method: "DELETE", path: "leases/" + this.#session, binding: this.#binding };
       this.#releasing = this.#context.cluster.call(request, Math.min(this.#expiry, now() + timeout)).catch((e) => {
         if (!this.token || e.status === 410) return;
         this.#context.log("warn", `cannot release ${this.name}; its lease will expire: ${e.message}`);
@@ -766,12 +927,16 @@ export class Lease {
   async #keepAlive() {
     const { cluster, sessionTimeout } = this.#context;
     const { signal } = this.#ended;
-    const request = { method: "PUT", path: `leases/${this.#session}/keep-alive` };
+    const request = { method: "PUT", path: `leases/${this.#session}/keep-alive`, binding: this.#binding };
+    let presented = this.#binding.token;
     const failed = (error) => {
       if (now() < this.#expiry - 10) this.#renewalError = error; // a later timeout was caused by the expiry or a pause
     };
     for (let due = this.#expiry - (sessionTimeout * 2) / 3; ; ) {
-      await sleep(Math.min(due, this.#expiry) - now(), signal, false);
+      const pause = cluster.untilNewerToken(presented, signal); // a heartbeat moves the lease to a new secret
+      await sleep(Math.min(due, this.#expiry) - now(), pause.signal, false);
+      pause.dispose();
+      presented = cluster.tokens.current;
       if (!this.valid()) return;
       const { token } = this; // a response that was in flight during the grant does not list the lock
       try {
@@ -807,7 +972,7 @@ export class Lease {
         const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
         const timeout = Math.min(end + RESPONSE_GRACE - sent, REQUEST_TIMEOUT);
         const body = { lease: this.#session, attempt: "1", owner, shared, waitMs };
-        const request = { method: "POST", path: path + encodeURIComponent(this.name), body };
+        const request = { method: "POST", path: path + encodeURIComponent(this.name), body, binding: this.#binding };
         try {
           const grant = await cluster.attempt(request, timeout, stop.signal, waitMs >= timeout);
           signal.throwIfAborted();
@@ -857,9 +1022,9 @@ function acquire(context, Kind, name, path, shared, wait, callerSignal) {
     for (;;) {
       // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
       const until = Math.min(now() + context.retryTimeout, Math.max(end, start + RESPONSE_GRACE));
-      const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout } };
+      const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout }, binding: new Binding() };
       const { response, sent } = await context.cluster.call(request, until, signal);
-      const lease = new Kind(context, name, response.lease, sent);
+      const lease = new Kind(context, name, response.lease, sent, request.binding);
       let granted;
       try {
         granted = await lease[AWAIT_GRANT](path, shared, end, signal);
@@ -1025,6 +1190,7 @@ class Subscription {
   #path;
   #prefix;
   #id = randomUUID();
+  #binding = new Binding();
   #sequence = 0;
   #cursor = "";
   /** @type {string[]} */
@@ -1044,6 +1210,11 @@ class Subscription {
 
   /** Waits for a change. Resolves to the values by full key, which are the same map if nothing changed. */
   async fetch(values, report, wait, timeout, signal) {
+    const token = this.#context.cluster.tokens.current;
+    if (this.#binding.select(token) !== token) {
+      await this.leave(""); // otherwise a rollout would count the previous identity as a crashed instance
+      [this.#id, this.#binding] = [randomUUID(), new Binding()];
+    }
     if (now() >= this.#legacyUntil) {
       try {
         return await this.#poll(values, report, wait, timeout, signal);
@@ -1074,7 +1245,8 @@ class Subscription {
    * @param {string} failure
    */
   leaveRequests(failure) {
-    const { servers, routes, token, tlsOptions } = this.#context.cluster;
+    const { servers, routes, tokens, tlsOptions } = this.#context.cluster;
+    const token = this.#binding.select(tokens.current);
     const request = this.#lastRequest(failure);
     if (!request || servers[0].startsWith(CLIENT_PORT)) return [];
     const { method, path, body } = request;
@@ -1094,7 +1266,8 @@ class Subscription {
   #request(fields) {
     const { application, owner: instance, labels } = this.#context;
     const identity = { id: this.#id, sequence: ++this.#sequence, prefix: this.#prefix, application, instance, labels };
-    return { method: "POST", path: this.#path + "/subscriptions", body: { ...identity, ...fields } };
+    const body = { ...identity, ...fields };
+    return { method: "POST", path: this.#path + "/subscriptions", body, binding: this.#binding };
   }
 
   /** A reload also omits hidden and lost keys. It is repeated with their names, which the server then rejects. */
@@ -1498,8 +1671,9 @@ export class View {
       return this.#status().rejected;
     });
     trackSubscription(subscription);
+    const { cluster } = this.#context;
     for (let failures = 0, wait = 0; !stop.aborted; ) {
-      const step = linked(stop);
+      const step = wait > 0 ? cluster.untilNewerToken(cluster.tokens.current, stop) : linked(stop);
       this.#longPoll = wait > 0 ? step.controller : undefined;
       try {
         const timeout = Math.min(POLL_MARGIN * (1 + failures), 30_000);

@@ -65,6 +65,9 @@ _CANCEL_LATENCY = 0.1  # blocking operations check for cancellation this often
 _RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position the servers retain for 5 seconds
 _REPROBE_INTERVAL = 60.0  # how often a view checks whether an old server has been upgraded
 _UNWIND_TIME = 3.0  # a process that outlives an exception by this long has handled it
+_TOKEN_CHECK_INTERVAL = 0.5  # how often a client in use reads its token file
+_TOKEN_RETRY_INTERVAL = 5.0  # how often it tries a token from that file that no server has accepted
+_TOKEN_FILE_BYTES_MAX = 16_384
 _QUIET_ROUNDS = 5  # how often a lock waiter tries each server before it logs the failure and slows down
 _HELD_MAX = 1000  # keys per request
 _REJECTIONS_MAX = 100
@@ -116,6 +119,109 @@ class VersionConflictError(LatchkeyError):
 
 class InvalidValueError(LatchkeyError, ValueError):
     """A value cannot be decrypted, or cannot be converted to the requested type."""
+
+
+# Access tokens
+
+
+def _token_id(token: Optional[str]) -> str:
+    """Returns the identity, which a rotation preserves, or "" for other text such as the admin key."""
+    found = re.fullmatch(r"lk_([a-z2-7]{8})_[A-Za-z0-9_-]{49}", (token or "").strip())
+    return found[1] if found else ""
+
+
+def _read_token(file: str) -> str:
+    if _token_id(os.path.basename(file)):
+        raise ValueError("the token file must be a path, but is an access token")
+    try:
+        with open(file, "rb") as stream:
+            token = (_decode_text(stream.read(_TOKEN_FILE_BYTES_MAX)) or "").strip()
+    except OSError as e:
+        raise ValueError(f"cannot read the access token from {file}: {e.strerror}") from None
+    if not re.fullmatch(r"[!-~]{1,4096}", token):
+        raise ValueError(f"{file} must contain only the access token, on one line")
+    return token
+
+
+class _TokenSource:
+    """The client's access token. New content of its file replaces the token only after a server has accepted it.
+
+    It has no lock, which a fork could leave held. The next read of the file corrects the result of a race.
+    """
+
+    def __init__(self, token: Optional[str], file: Optional[str] = None) -> None:
+        self.current = token
+        self._file = file
+        self._offered = token  # the last usable content of the file
+        self._replaced: Optional[str] = None  # the newer secret, if the file was reverted during an overlap
+        self._next_read = 0.0
+        self._next_try = 0.0
+        self._problem = ""
+
+    def candidates(self, rejected: bool = False) -> List[str]:
+        """Returns the tokens to verify. `rejected` means that a server has just rejected the current one."""
+        if self._file and (rejected or time.monotonic() >= self._next_read):
+            self._next_read = time.monotonic() + _TOKEN_CHECK_INTERVAL
+            self._read(self._file)
+        if not rejected and time.monotonic() < self._next_try:
+            return []
+        return [each for each in (self._offered, self._replaced if rejected else None) if each and each != self.current]
+
+    def accept(self, token: str) -> None:
+        current = self.current
+        if token != current and token in (self._offered, self._replaced):
+            self.current, self._replaced = token, current if _token_id(token) == _token_id(current) else None
+
+    def postpone(self, token: str, invalid: bool) -> None:
+        if token == self._offered:
+            self._next_try = time.monotonic() + _TOKEN_RETRY_INTERVAL
+            if invalid:
+                self._warn(f"the access token in {self._file} is unknown, revoked or expired")
+
+    def _read(self, file: str) -> None:
+        if os.path.exists(file) and not os.path.isfile(file):
+            return  # reading a pipe again would block
+        try:
+            token = _read_token(file)
+        except ValueError as e:
+            self._warn(str(e))
+            return
+        if _token_id(self.current) and not _token_id(token):
+            self._warn(f"{file} does not contain a complete access token")
+        elif token != self._offered or token == self.current:
+            self._offered, self._next_try, self._problem = token, 0, ""
+
+    def _warn(self, problem: str) -> None:
+        if problem != self._problem:
+            self._problem = problem
+            _log.warning("%s; the client keeps its current credentials", problem)
+
+
+def _load_token(token: Optional[str], file: Union[str, os.PathLike[str], None], has_certificate: bool) -> _TokenSource:
+    if token and file:
+        raise ValueError("token and token_file are mutually exclusive")
+    if file:
+        return _TokenSource(_read_token(os.fspath(file)), os.path.abspath(file))
+    if token:
+        return _TokenSource(token)
+    token, file = os.environ.get("LATCHKEY_TOKEN"), os.environ.get("LATCHKEY_TOKEN_FILE")
+    if not file:
+        return _TokenSource(token)
+    if token or has_certificate:
+        _log.warning("ignoring LATCHKEY_TOKEN_FILE: %s is set", "LATCHKEY_TOKEN" if token else "a client certificate")
+        return _TokenSource(token)
+    with contextlib.suppress(ValueError):  # the variable can be meant for the CLI; the first request logs the problem
+        token = _read_token(file)
+    return _TokenSource(token, os.path.abspath(file))
+
+
+class _Binding:
+    """The access token of a lease or subscription. Both belong to one identity, so they follow only its rotations."""
+
+    token: Optional[str] = None
+
+    def select(self, current: Optional[str]) -> Optional[str]:
+        return self.token if self.token and _token_id(self.token) != _token_id(current) else current
 
 
 # Transport
@@ -267,14 +373,15 @@ class _Request(NamedTuple):
     path: str
     body: Any = None
     idempotent: bool = True
+    binding: Optional[_Binding] = None
 
 
 class _Cluster:
     """Sends requests to the servers of one cluster, with failover. Each request uses a new connection."""
 
-    def __init__(self, servers: List[str], token: Optional[str], tls: ssl.SSLContext, client_port_tls: bool) -> None:
+    def __init__(self, servers: List[str], tokens: _TokenSource, tls: ssl.SSLContext, client_port_tls: bool) -> None:
         self.servers = servers
-        self.token = token
+        self.tokens = tokens
         self._tls = tls
         self._client_port_tls = tls if client_port_tls else None
 
@@ -316,14 +423,49 @@ class _Cluster:
                 url = self._discover(server, deadline)
                 self.servers = [url if other == server else other for other in self.servers]
                 server = url
-            return self._exchange(server, request, deadline)
+            return self._authenticated(server, request, deadline)
         except UnavailableError as e:
             servers = self.servers
             if server == servers[0] and not (expect_timeout and isinstance(e.__cause__, TimeoutError)):
                 self.servers = servers[1:] + servers[:1]
             raise
 
-    def _exchange(self, server: str, request: _Request, deadline: _Deadline) -> Any:
+    def has_newer_token(self, token: Optional[str]) -> bool:
+        return token != self.tokens.current or bool(self.tokens.candidates())
+
+    def _authenticated(self, server: str, request: _Request, deadline: _Deadline) -> Any:
+        """Repeats a request whose access token is rejected if there is another token."""
+        binding = request.binding or _Binding()
+        self._refresh_token(server, deadline, rejected=False)
+        binding.token = token = binding.select(self.tokens.current)
+        try:
+            return self._exchange(server, request, token, deadline)
+        except LatchkeyError as e:
+            if e.status == 401 and token == self.tokens.current:
+                self._refresh_token(server, deadline, rejected=True)
+            if e.status != 401 or token == self.tokens.current:
+                raise
+        binding.token = token = self.tokens.current
+        return self._exchange(server, request, token, deadline)
+
+    def _refresh_token(self, server: str, deadline: _Deadline, rejected: bool) -> None:
+        tokens = self.tokens
+        for token in tokens.candidates(rejected):
+            try:
+                caller = self._exchange(server, _Request("GET", "access/me"), token, deadline) or {}
+            except UnavailableError as e:
+                raise UnavailableError(str(e), e.status) from None  # the caller's request has no unknown outcome
+            except CancelledError:
+                raise
+            except LatchkeyError as e:
+                caller = {"signInRequired": e.status == 401}  # the response of a proxy
+            # A server without users cannot verify a token, so the current one stays in use for as long as it works.
+            if caller.get("signedIn") or (rejected and not caller.get("signInRequired")):
+                tokens.accept(token)
+                return
+            tokens.postpone(token, invalid=bool(caller.get("signInRequired")))
+
+    def _exchange(self, server: str, request: _Request, token: Optional[str], deadline: _Deadline) -> Any:
         url = urlsplit(server)
         tls = self._tls if url.scheme == "https" else None
         body = b"" if request.body is None else json.dumps(request.body).encode()
@@ -331,10 +473,10 @@ class _Cluster:
         head += ["Accept: application/json", "Connection: close", "User-Agent: latchkey-python"]
         if request.method != "GET":
             head += ["Content-Type: application/json", f"Content-Length: {len(body)}"]
-        if self.token:
-            if not re.fullmatch(r"[!-~]+", self.token.strip()):
+        if token:
+            if not re.fullmatch(r"[!-~]+", token.strip()):
                 raise LatchkeyError("the access token must consist of printable ASCII characters without spaces")
-            head.append("Authorization: Bearer " + self.token.strip())
+            head.append("Authorization: Bearer " + token.strip())
         sent = False
         try:
             with _Connection(url.hostname or "", url.port or (443 if tls else 80), tls, deadline) as connection:
@@ -671,7 +813,9 @@ class Client:
 
     servers: HTTP URLs as a list or comma-separated string. Default: $LATCHKEY_API, then the servers whose
         client ports are in $LATCHKEY_SERVER, then http://localhost:8080
-    token: access token, which can be replaced when it expires. Default: $LATCHKEY_TOKEN
+    token: access token. Default: $LATCHKEY_TOKEN
+    token_file: file with the access token, which is reloaded when it changes. Default: $LATCHKEY_TOKEN_FILE, unless
+        the client has a token or a certificate
     ca_file: PEM file with CA certificates. Default: $LATCHKEY_CA, then the system truststore
     cert_file, key_file, key_password: PEM client certificate and private key for mutual TLS. The key can be in
         cert_file. Default: $LATCHKEY_CERT and $LATCHKEY_KEY
@@ -689,6 +833,7 @@ class Client:
         servers: Union[str, Iterable[str], None] = None,
         *,
         token: Optional[str] = None,
+        token_file: Union[str, os.PathLike[str], None] = None,
         ca_file: Optional[str] = None,
         cert_file: Optional[str] = None,
         key_file: Optional[str] = None,
@@ -727,15 +872,18 @@ class Client:
             tls = ssl.create_default_context(cafile=ca_file)
         except OSError as e:
             raise ValueError(f"{ca_file} contains no readable PEM certificate: {e}") from None
+        has_certificate = False
         try:
             if cert_file:  # without a password, OpenSSL would prompt for one
                 tls.load_cert_chain(cert_file, key_file or None, key_password or "")
+                has_certificate = True
         except OSError as e:
             problem = f"cannot load the PEM client certificate {cert_file} and its private key: {e}"
             if not from_environment:
                 raise ValueError(problem) from None
             _log.warning("ignoring LATCHKEY_CERT: %s", problem)  # it can be a keystore that is meant for the CLI
-        self._cluster = _Cluster(urls, token or os.environ.get("LATCHKEY_TOKEN"), tls, bool(ca_file or cert_file))
+        tokens = _load_token(token, token_file, has_certificate)
+        self._cluster = _Cluster(urls, tokens, tls, bool(ca_file or cert_file))
         self._cipher = _load_cipher(cipher_key, cipher_key_file, ["cipher_key", "cipher_key_file"])
         self._cipher_error: Optional[Exception] = None
         if not self._cipher:
@@ -756,12 +904,12 @@ class Client:
 
     @property
     def token(self) -> Optional[str]:
-        """The access token. Assign a new one when it expires."""
-        return self._cluster.token
+        """The access token. Assigning one replaces the current token or token file."""
+        return self._cluster.tokens.current
 
     @token.setter
     def token(self, token: Optional[str]) -> None:
-        self._cluster.token = token
+        self._cluster.tokens = _TokenSource(token)
 
     @property
     def owner(self) -> str:
@@ -880,12 +1028,13 @@ class Lease:
     To stay safe if this process pauses, send the fencing token with each write.
     """
 
-    def __init__(self, client: Client, name: str, session: str, sent: float) -> None:
+    def __init__(self, client: Client, name: str, session: str, sent: float, binding: _Binding) -> None:
         self.name = name
         #: The fencing token, which increases with each grant of the lock.
         self.token = 0
         self._client = client
         self._session = session
+        self._binding = binding
         self._ttl = client.session_timeout
         self._expiry = sent + self._ttl
         self._process = os.getpid()
@@ -974,7 +1123,7 @@ class Lease:
         if self._reason() is None and self._end(reason):
             try:
                 until = min(self._expiry, time.monotonic() + timeout)
-                self._client._cluster.call(_Request("DELETE", "leases/" + self._session), until)
+                self._client._cluster.call(_Request("DELETE", "leases/" + self._session, binding=self._binding), until)
             except LatchkeyError as e:
                 if self.token and e.status != 410:
                     _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
@@ -989,9 +1138,11 @@ class Lease:
             self.ensure_valid()
 
     def _keep_alive(self) -> None:
-        request = _Request("PUT", f"leases/{self._session}/keep-alive")
+        request = _Request("PUT", f"leases/{self._session}/keep-alive", binding=self._binding)
+        presented = self._binding.token
         pause = self._expiry - time.monotonic() - self._ttl * 2 / 3
-        while not self._ended.wait(max(0, min(pause, self.remaining()))) and self.valid():
+        while self._await_heartbeat(pause, presented):
+            presented = self._client.token
             token = self.token  # a response that was in flight during the grant does not list the lock
             pause = self._ttl / 10
             try:
@@ -1011,6 +1162,14 @@ class Lease:
                     _log.error("cannot renew the lease of %s: %s", self.name, error)
                 self._failed(error)
 
+    def _await_heartbeat(self, pause: float, presented: Optional[str]) -> bool:
+        """Returns whether the lease is valid. A new secret ends the pause, so that the lease moves to it."""
+        due = time.monotonic() + min(pause, self.remaining())
+        while not self._ended.wait(max(0, min(due - time.monotonic(), _TOKEN_CHECK_INTERVAL))):
+            if time.monotonic() >= due or self._client._cluster.has_newer_token(presented):
+                break
+        return self.valid()
+
     def _failed(self, error: LatchkeyError) -> None:
         if time.monotonic() < self._expiry - 0.01:  # a later timeout was caused by the expiry, or by a pause
             self._renewal_error = error
@@ -1026,7 +1185,8 @@ class Lease:
             wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
             timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
             body = {"lease": self._session, "attempt": "1", "owner": self._client.owner, "shared": shared}
-            request = _Request("POST", path + quote(self.name, safe=""), {**body, "waitMs": math.ceil(1000 * wait)})
+            body["waitMs"] = math.ceil(1000 * wait)
+            request = _Request("POST", path + quote(self.name, safe=""), body, binding=self._binding)
             try:
                 grant = self._client._cluster.attempt(
                     request, timeout, lambda: cancelled() or not self.valid(), expect_timeout=wait >= timeout
@@ -1085,9 +1245,10 @@ def _acquire(
     while True:
         # Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
         until = min(time.monotonic() + client.retry_timeout, max(end, start + _RESPONSE_GRACE))
-        request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)})
+        binding = _Binding()
+        request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)}, binding=binding)
         response, sent = client._cluster.call(request, until, stopped)
-        lease = kind(client, name, str(response["lease"]), sent)
+        lease = kind(client, name, str(response["lease"]), sent, binding)
         try:
             granted = lease._await_grant(path, shared, end, stopped)
             if stopped():
@@ -1296,6 +1457,7 @@ class _Subscription:
         self._path = "namespaces/" + quote(namespace, safe="")
         self._prefix = prefix
         self._id = uuid.uuid4().hex
+        self._binding = _Binding()
         self._sequence = itertools.count(1)
         self._cursor = ""
         self._omitted: List[str] = []  # keys that a reload lacked, until a server confirms their deletion
@@ -1309,6 +1471,12 @@ class _Subscription:
         self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
     ) -> Dict[str, _Value]:
         """Waits for a change. Returns the values by full key, which are the same object if nothing changed."""
+        token = self._client.token
+        if self._binding.select(token) != token:
+            # Otherwise a rollout would count the subscription of the previous identity as a crashed instance.
+            self._send_last(report["rejected"], clean=True)
+            self._id, self._binding = uuid.uuid4().hex, _Binding()
+        self._binding.token = token
         if time.monotonic() >= self._legacy_until:
             try:
                 return self._poll(values, report, wait, timeout, cancelled)
@@ -1330,18 +1498,24 @@ class _Subscription:
             if self._left or not self._leave_timeout or not (clean or rejected):
                 return
             self._left = True
-            request = self._request({"cursor": self._cursor, "pending": True, "rejected": rejected, "closed": clean})
-            try:
-                self._client._cluster.call(request, time.monotonic() + self._leave_timeout)
-            except LatchkeyError as e:
-                _log.debug("cannot close the subscription to %s: %s", self._path, e)
+            self._send_last(rejected, clean)
+
+    def has_newer_token(self) -> bool:
+        return self._client._cluster.has_newer_token(self._binding.token)
+
+    def _send_last(self, rejected: List[Dict[str, Any]], clean: bool) -> None:
+        request = self._request({"cursor": self._cursor, "pending": True, "rejected": rejected, "closed": clean})
+        try:
+            self._client._cluster.call(request, time.monotonic() + self._leave_timeout)
+        except LatchkeyError as e:
+            _log.debug("cannot close the subscription to %s: %s", self._path, e)
 
     def _request(self, fields: Dict[str, Any]) -> _Request:
         client = self._client
         body = {"id": self._id, "sequence": next(self._sequence), "prefix": self._prefix, "instance": client.owner}
         labels = {**client._labels, "latchkey.parent": "true"} if _parent_process == os.getpid() else client._labels
         body.update(application=client._application or client.owner, labels=labels, **fields)
-        return _Request("POST", self._path + "/subscriptions", body)
+        return _Request("POST", self._path + "/subscriptions", body, binding=self._binding)
 
     def _poll(
         self, values: Dict[str, _Value], report: Dict[str, Any], wait: float, timeout: float, cancelled: _Cancelled
@@ -1723,7 +1897,7 @@ class _ViewBase:
                     self._step(subscription, wait, min(_POLL_MARGIN * (1 + failures), 30), stop)
                     failures, wait = 0, _POLL_WAIT
                 except CancelledError:
-                    wait = 0  # deliver the new report with a request that is not interrupted
+                    wait = 0  # send the new report or token with a request that is not interrupted
                 except Exception as e:
                     failures, wait = failures + 1, 0
                     error = e if isinstance(e, LatchkeyError) else LatchkeyError(f"malformed response: {e!r}")
@@ -1758,9 +1932,11 @@ class _ViewBase:
         with self._lock:
             self._report_changed = False
             report = {"pending": self._is_pending(), "rejected": self._rejections()}
-        values = subscription.fetch(
-            self._received, report, wait, timeout, lambda: stop.is_set() or (wait > 0 and self._report_changed)
-        )
+
+        def interrupted() -> bool:
+            return stop.is_set() or (wait > 0 and (self._report_changed or subscription.has_newer_token()))
+
+        values = subscription.fetch(self._received, report, wait, timeout, interrupted)
         if stop.is_set():
             return
         own = values.get(self._root)
@@ -1960,6 +2136,7 @@ class AsyncClient:
         servers: Union[str, Iterable[str], None] = None,
         *,
         token: Optional[str] = None,
+        token_file: Union[str, os.PathLike[str], None] = None,
         ca_file: Optional[str] = None,
         cert_file: Optional[str] = None,
         key_file: Optional[str] = None,
@@ -1976,6 +2153,7 @@ class AsyncClient:
         self._client = Client(
             servers,
             token=token,
+            token_file=token_file,
             ca_file=ca_file,
             cert_file=cert_file,
             key_file=key_file,
@@ -1992,7 +2170,7 @@ class AsyncClient:
 
     @property
     def token(self) -> Optional[str]:
-        """The access token. Assign a new one when it expires."""
+        """The access token. Assigning one replaces the current token or token file."""
         return self._client.token
 
     @token.setter

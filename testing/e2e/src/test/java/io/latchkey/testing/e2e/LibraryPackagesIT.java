@@ -52,6 +52,19 @@ class LibraryPackagesIT {
     }
 
     @Test
+    void token_file_test_suites_pass() throws Exception {
+        try (Cluster cluster = Cluster.startedWithHttp(dir, 1, "adminKey: key-of-the-administrator");
+                Program suites = start("token-file", """
+                        export LATCHKEY_SECURED_API=$LATCHKEY_API LATCHKEY_SECURED_ADMIN_KEY=key-of-the-administrator
+                        cd "$PYTHON"
+                        python3 -m unittest discover tests -p test_token_file.py
+                        node "$NODE/test/token-file.test.mjs"
+                        """, cluster.api(1))) {
+            assertSucceeds(suites);
+        }
+    }
+
+    @Test
     void the_wheel_of_a_pre_release_is_a_typed_package() throws Exception {
         try (Program program = start("wheel", """
                 cd "$WORK"
