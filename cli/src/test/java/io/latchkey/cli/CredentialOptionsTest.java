@@ -1,6 +1,5 @@
 package io.latchkey.cli;
 
-import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -165,12 +164,13 @@ class CredentialOptionsTest {
 
     /** Notepad and PowerShell save files in these encodings. */
     @Test
-    void token_file_may_have_a_bom_and_crlf_but_must_be_utf_8() throws IOException {
+    void token_file_may_have_a_bom_and_crlf_and_be_utf_16() throws IOException {
         assertThat(run("ls", "--token-file", file("marked", "\uFEFFlk_a_b\r\n")).exitCode())
                 .isZero();
         assertThat(sent).containsExactly("Bearer lk_a_b");
         Path wide = Files.write(dir.resolve("wide"), "\uFEFFlk_a_b\r\n".getBytes(StandardCharsets.UTF_16LE));
-        assertFails(run("ls", "--token-file", wide.toString()), ExitCode.FAILED, wide.toString(), "UTF-8");
+        run("ls", "--token-file", wide.toString());
+        assertThat(sent).containsExactly("Bearer lk_a_b", "Bearer lk_a_b");
         CliRun words = run("ls", "--token-file", file("words", "lk_ä_b"));
         assertThat(words.err()).hasLineCount(1).contains("must contain only the token");
         assertThat(words.err()).doesNotContain("lk_");

@@ -53,7 +53,7 @@ public final class DeliveryCommand extends ApiCommand {
         }
         print(shown);
         while (true) {
-            CommandResult now = report();
+            CommandResult now = client().awaitingNewToken(ApiClient.TOKEN_WAIT, this::report);
             if (!now.equals(shown)) {
                 shown = now;
                 humanOutput().println();

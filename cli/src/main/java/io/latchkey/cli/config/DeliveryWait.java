@@ -73,7 +73,8 @@ final class DeliveryWait {
         }
         long waitedMs = 0;
         while (isInProgress(report, waitedMs) && waitedMs < timeout.toMillis()) {
-            report = DeliveryCommand.fetch(client, path + DeliveryCommand.next(report, POLL_MS));
+            String next = path + DeliveryCommand.next(report, POLL_MS);
+            report = client.awaitingNewToken(timeout.minusMillis(waitedMs), () -> DeliveryCommand.fetch(client, next));
             waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         }
         DeliveryCommand.unreadWarnings(report).forEach(warn);

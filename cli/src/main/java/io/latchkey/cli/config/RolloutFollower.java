@@ -30,10 +30,6 @@ record RolloutFollower(
     /** How long to wait for the instances to confirm a rollback before naming them. */
     private static final int CONFIRMATION_POLLS = 6;
 
-    private interface Call {
-        JsonNode send() throws InterruptedException;
-    }
-
     /** Reports a rollout that the command has just created. */
     CommandResult reportNew(JsonNode created, boolean follow) throws InterruptedException {
         ForceOption.printWarnings(created, notes);
@@ -129,12 +125,12 @@ record RolloutFollower(
         return withRetries(rollout, () -> client.get(RolloutReport.apiPath(rollout) + "?consistency=linearizable"));
     }
 
-    private JsonNode withRetries(JsonNode rollout, Call call) throws InterruptedException {
+    private JsonNode withRetries(JsonNode rollout, ApiClient.Query<JsonNode> call) throws InterruptedException {
         long start = System.nanoTime();
         while (true) {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             try {
-                return call.send();
+                return client.awaitingNewToken(ApiClient.TOKEN_WAIT, call);
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.UNAVAILABLE) {
                     throw e;

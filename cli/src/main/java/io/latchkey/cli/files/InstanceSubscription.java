@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.AuthenticationRequiredException;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ClientCredentials;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponseException;
@@ -46,6 +48,7 @@ final class InstanceSubscription {
     private final Consumer<String> output;
     private long sequence;
     private @Nullable ApiClient registeredWith;
+    private @Nullable ClientCredentials registeredToken;
     private JsonNode lastRejected = ApiClient.object().arrayNode();
     private SortedMap<String, RemoteValues.Value> values = new TreeMap<>();
     /** The version of each key that a gray release sets or deletes. */
@@ -205,13 +208,29 @@ final class InstanceSubscription {
     /** Returns null if the server predates subscriptions. */
     private @Nullable JsonNode send(ApiClient client, String from, Duration wait, Status status)
             throws InterruptedException {
+        client.refreshToken();
+        if (previousIdentity(client) != null) {
+            close(); // Otherwise a rollout would count the previous identity as a crashed instance.
+            registeredWith = null;
+            registeredToken = null;
+            identity.put("id", UUID.randomUUID().toString());
+        }
         ObjectNode body = request(status).put("cursor", from).put("waitMs", wait.toMillis());
         lastRejected = body.path("rejected");
         JsonNode page = post(client, body, wait);
         if (page != null) {
             registeredWith = client;
+            registeredToken = client.fileToken();
         }
         return page;
+    }
+
+    /** Returns the token that registered this instance if the client has switched to another identity, or null. */
+    private @Nullable ClientCredentials previousIdentity(ApiClient client) {
+        ClientCredentials token = client.fileToken();
+        return token == null || registeredToken == null || token.hasSameTokenId(registeredToken)
+                ? null
+                : registeredToken;
     }
 
     /** Sends a request that lists the omitted keys. Returns null if the server predates subscriptions. */
@@ -222,6 +241,9 @@ final class InstanceSubscription {
         }
         try {
             return client.poll(path, body, wait);
+        } catch (AuthenticationRequiredException e) {
+            registeredToken = null; // It cannot close the registration, so the next token takes that over.
+            throw e;
         } catch (CliException e) {
             boolean predatesHeld =
                     body.has("held") && e instanceof ProblemResponseException problem && problem.isBadRequest();
@@ -303,10 +325,11 @@ final class InstanceSubscription {
     }
 
     private void sendLast(boolean closed) throws InterruptedException {
-        ApiClient client = registeredWith;
-        if (client == null) {
+        if (registeredWith == null) {
             return;
         }
+        ClientCredentials previous = previousIdentity(registeredWith);
+        ApiClient client = previous == null ? registeredWith : registeredWith.withCredentials(previous);
         ObjectNode body = request().put("pending", true).put("closed", closed).set("rejected", lastRejected);
         FutureTask<JsonNode> closing =
                 new FutureTask<>(() -> client.poll(source.namespaceApiPath() + "/subscriptions", body, Duration.ZERO));

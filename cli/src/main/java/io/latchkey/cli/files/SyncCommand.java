@@ -293,7 +293,7 @@ public final class SyncCommand extends ClientCommand {
         }
     }
 
-    /** Returns a client with the current token or login. */
+    /** Returns a client with the current client certificate. */
     private ApiClient withFreshCredentials(ApiClient client) {
         try {
             return api.client();

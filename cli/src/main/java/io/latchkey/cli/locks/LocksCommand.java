@@ -304,7 +304,7 @@ public final class LocksCommand extends ApiCommand {
     /** Shows the locks if they have changed. Returns false if no server can respond. */
     private boolean refresh(String address) {
         try {
-            JsonNode answer = client().get(address);
+            JsonNode answer = client().awaitingNewToken(ApiClient.TOKEN_WAIT, () -> client().get(address));
             if (unavailable
                     || !answer.path("locks").equals(shown.path("locks"))
                     || !answer.path("layout").equals(shown.path("layout"))) {

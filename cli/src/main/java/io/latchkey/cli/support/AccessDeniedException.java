@@ -38,6 +38,11 @@ public class AccessDeniedException extends CliException {
         this.keyFile = keyFile;
     }
 
+    /** Returns the server that could not authenticate the caller, or null if the caller only lacks a permission. */
+    final @Nullable URI unauthenticatedBy() {
+        return node;
+    }
+
     /**
      * Returns the server's generated admin key, or null if this user cannot read it or the server is remote. The
      * process on that port could be malicious and name any file to obtain its contents, so only a generated key of a

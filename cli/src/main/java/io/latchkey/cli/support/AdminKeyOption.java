@@ -29,7 +29,7 @@ public final class AdminKeyOption {
             all.put("Authorization", "Bearer " + read(file));
         }
         try {
-            return client.sendJson(method, path, all, body);
+            return client.sendAdministrative(method, path, all, body);
         } catch (AccessDeniedException e) {
             String own = file == null ? e.localAdminKey() : null;
             if (own != null) {

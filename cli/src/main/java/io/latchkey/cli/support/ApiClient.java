@@ -21,11 +21,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -43,6 +43,9 @@ public final class ApiClient {
 
     /** The text with which Java reports that the peer rejected the certificate. */
     public static final String REFUSED = "Received fatal alert";
+
+    /** How long a command without a timeout waits for the replacement of a rejected token. */
+    public static final Duration TOKEN_WAIT = Duration.ofMinutes(5);
 
     private static final Duration CONNECT = Duration.ofSeconds(15);
     /** The connect timeout when another server is available. */
@@ -62,16 +65,20 @@ public final class ApiClient {
     /** The problem types with which a server declines a request that another server may accept. */
     private static final Set<String> DECLINED = Set.of(NOT_SERVING, "read-only", "overloaded");
 
+    private static final Exchange AS_TEXT =
+            (client, request, wait) -> client.send(request.timeout(wait).build(), HttpResponse.BodyHandlers.ofString());
+
     final HttpClient http;
     final List<URI> nodes;
-    /** Returns the credentials for each server, or null to send none. */
-    private final Function<URI, @Nullable ClientCredentials> credentials;
+    private final CredentialSources credentials;
 
     private final Exchange exchange;
     private final Consumer<HttpHeaders> onResponse;
 
     /** The index of the server that last responded. */
     private volatile int responding;
+    /** Whether a server has required authentication without offering an admin key that this user can read. */
+    private volatile boolean lacksAdminKey;
 
     /** Sends a request and receives the response. */
     public interface Exchange {
@@ -87,7 +94,7 @@ public final class ApiClient {
 
     /** Tries these servers in order, without authentication. At least one is required. */
     public ApiClient(List<URI> nodes) {
-        this(nodes, null, node -> null, headers -> {});
+        this(nodes, null, CredentialSources.only(null), headers -> {});
     }
 
     /**
@@ -97,7 +104,7 @@ public final class ApiClient {
     ApiClient(
             List<URI> nodes,
             @Nullable SSLContext tls,
-            Function<URI, @Nullable ClientCredentials> credentials,
+            CredentialSources credentials,
             Consumer<HttpHeaders> onResponse) {
         this.nodes = List.copyOf(nodes);
         this.onResponse = onResponse;
@@ -106,14 +113,14 @@ public final class ApiClient {
         this.http = byTls
                 ? HttpClients.withTls(TLS_CONNECT_TIMEOUT, tls)
                 : HttpClients.plaintext(nodes.size() > 1 ? FAILOVER_CONNECT_TIMEOUT : CONNECT);
-        this.exchange = (client, request, wait) ->
-                client.send(request.timeout(wait).build(), HttpResponse.BodyHandlers.ofString());
+        this.exchange = AS_TEXT;
     }
 
-    private ApiClient(ApiClient other, Exchange exchange) {
+    private ApiClient(ApiClient other, CredentialSources credentials, Exchange exchange) {
         this.http = other.http;
         this.nodes = other.nodes;
-        this.credentials = other.credentials;
+        this.credentials = credentials;
+        this.responding = other.responding;
         this.onResponse = other.onResponse;
         this.exchange = exchange;
     }
@@ -125,7 +132,73 @@ public final class ApiClient {
 
     /** Returns a copy that receives responses through another exchange. */
     public ApiClient withExchange(Exchange other) {
-        return new ApiClient(this, other);
+        return new ApiClient(this, credentials, other);
+    }
+
+    /** Returns a copy that sends only these credentials. */
+    public ApiClient withCredentials(ClientCredentials other) {
+        return new ApiClient(this, CredentialSources.only(other), AS_TEXT);
+    }
+
+    /** Returns the token from the token file that requests currently carry, or null if there is no such file. */
+    public @Nullable ClientCredentials fileToken() {
+        TokenFile file = credentials.file();
+        return file == null ? null : file.credentials();
+    }
+
+    /** Returns whether replacing the token file can resolve this failure. */
+    boolean needsNewToken(CliException failure) {
+        TokenFile file = credentials.file();
+        return failure instanceof AuthenticationRequiredException && file != null && file.isReloadable();
+    }
+
+    /** Switches to the token in the token file if it is new and valid. */
+    public void refreshToken() throws InterruptedException {
+        refreshToken(false);
+    }
+
+    /** Returns whether another token has replaced the one that a server rejected. */
+    boolean replaceToken(@Nullable ClientCredentials rejected) throws InterruptedException {
+        if (Objects.equals(rejected, fileToken())) {
+            refreshToken(true);
+        }
+        return !Objects.equals(rejected, fileToken());
+    }
+
+    /** A call to the API that can be repeated. */
+    public interface Query<T> {
+        T send() throws InterruptedException;
+    }
+
+    /** Sends a request of a long-running command. If its token is rejected, waits for a new one in the token file. */
+    public <T> T awaitingNewToken(Duration atMost, Query<T> query) throws InterruptedException {
+        try {
+            return query.send();
+        } catch (AuthenticationRequiredException e) {
+            TokenFile file = credentials.file();
+            if (file == null || !file.awaitReplacement(e.detail(), atMost, this::caller)) {
+                throw e;
+            }
+            return query.send();
+        }
+    }
+
+    private void refreshToken(boolean rejected) throws InterruptedException {
+        TokenFile file = credentials.file();
+        if (file != null) {
+            file.refresh(rejected, this::caller);
+        }
+    }
+
+    private JsonNode caller(String token) throws InterruptedException {
+        try {
+            return withCredentials(ClientCredentials.token(token)).get("/access/me");
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.UNAVAILABLE) {
+                throw e;
+            }
+            return object(); // A proxy that does not forward this request cannot verify the token.
+        }
     }
 
     /** Returns the JSON at a path under the API root. */
@@ -136,10 +209,22 @@ public final class ApiClient {
     /** Sends a JSON body: a node, a map, or null for none. */
     public JsonNode sendJson(String method, String path, Map<String, String> headers, @Nullable Object body)
             throws InterruptedException {
+        return sendJson(method, path, headers, body, Kind.of(method, Kind.WRITE));
+    }
+
+    /** Like {@link #sendJson}, for a caller that repeats a denied write with the admin key of a local server. */
+    JsonNode sendAdministrative(String method, String path, Map<String, String> headers, @Nullable Object body)
+            throws InterruptedException {
+        return sendJson(method, path, headers, body, Kind.of(method, Kind.ADMINISTRATIVE_WRITE));
+    }
+
+    private JsonNode sendJson(String method, String path, Map<String, String> headers, @Nullable Object body, Kind kind)
+            throws InterruptedException {
         Map<String, String> all = new TreeMap<>(headers);
         all.put("Content-Type", "application/json");
         byte[] bytes = body == null ? null : Json.compact(Json.tree(body)).getBytes(StandardCharsets.UTF_8);
-        return send(method, path, all, bytes);
+        refreshToken();
+        return sendAuthorized(new Call(method, path, all, bytes, kind, Duration.ZERO));
     }
 
     public JsonNode sendJson(String method, String path, Object body) throws InterruptedException {
@@ -156,11 +241,13 @@ public final class ApiClient {
      */
     public JsonNode send(String method, String path, Map<String, String> headers, byte @Nullable [] body)
             throws InterruptedException {
-        return sendAuthorized(new Call(method, path, headers, body, method.equals("GET"), Duration.ZERO));
+        refreshToken();
+        return sendAuthorized(new Call(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO));
     }
 
     /**
-     * Sends a long poll, which fails over like a read.
+     * Sends a long poll, which fails over like a read. A subscription belongs to one identity, so the poll keeps its
+     * token until a server rejects it or the caller calls {@link #refreshToken()}.
      *
      * @param body null for a GET request; otherwise the request is a POST
      * @param wait how long the server may delay its response
@@ -168,14 +255,24 @@ public final class ApiClient {
     public JsonNode poll(String path, @Nullable JsonNode body, Duration wait) throws InterruptedException {
         return sendAuthorized(
                 body == null
-                        ? new Call("GET", path, Map.of(), null, true, wait)
+                        ? new Call("GET", path, Map.of(), null, Kind.READ, wait)
                         : new Call(
                                 "POST",
                                 path,
                                 Map.of("Content-Type", "application/json"),
                                 Json.compact(body).getBytes(StandardCharsets.UTF_8),
-                                true,
+                                Kind.READ,
                                 wait));
+    }
+
+    private enum Kind {
+        READ,
+        WRITE,
+        ADMINISTRATIVE_WRITE;
+
+        static Kind of(String method, Kind write) {
+            return method.equals("GET") ? READ : write;
+        }
     }
 
     private record Call(
@@ -183,23 +280,48 @@ public final class ApiClient {
             String path,
             Map<String, String> headers,
             byte @Nullable [] body,
-            boolean isRead,
+            Kind kind,
             Duration delay) {}
 
     private JsonNode sendAuthorized(Call call) throws InterruptedException {
         List<URI> order = new ArrayList<>(nodes);
         Collections.rotate(order, -responding);
         try {
-            return send(order, call);
+            return sendAuthenticated(order, call);
         } catch (AuthenticationRequiredException e) {
             String key = e.localAdminKey();
-            if (key == null || !call.isRead()) {
+            if (key == null || call.kind() != Kind.READ) {
                 throw e;
             }
             Map<String, String> all = new TreeMap<>(call.headers());
             all.put("Authorization", "Bearer " + key);
-            return send(List.of(e.node()), new Call(call.method(), call.path(), all, call.body(), true, call.delay()));
+            return send(
+                    List.of(e.node()), new Call(call.method(), call.path(), all, call.body(), Kind.READ, call.delay()));
         }
+    }
+
+    /** Repeats a request that a server could not authenticate, if there is another token. */
+    private JsonNode sendAuthenticated(List<URI> order, Call call) throws InterruptedException {
+        ClientCredentials sent = fileToken();
+        boolean variableWithheld = credentials.variable() != null && mayUseAdminKey(call);
+        try {
+            return send(order, call);
+        } catch (AccessDeniedException e) {
+            URI node = e.unauthenticatedBy();
+            if (node == null || call.headers().containsKey("Authorization")) {
+                throw e;
+            } else if (variableWithheld && credentials.select(node, false) == null && e.localAdminKey() == null) {
+                lacksAdminKey = true;
+            } else if (!replaceToken(sent)) {
+                throw e;
+            }
+            return send(order, call);
+        }
+    }
+
+    /** A server offers its admin key only to a request without credentials. */
+    private boolean mayUseAdminKey(Call call) {
+        return call.kind() != Kind.WRITE && !lacksAdminKey;
     }
 
     private JsonNode send(List<URI> nodes, Call call) throws InterruptedException {
@@ -215,7 +337,7 @@ public final class ApiClient {
 
     /** Tries each server once. Returns null instead of failing if one has no leader and the deadline has not passed. */
     private @Nullable JsonNode tryEach(List<URI> nodes, Call call, long deadlineNanos) throws InterruptedException {
-        boolean question = call.isRead();
+        boolean question = call.kind() == Kind.READ;
         boolean electing = false;
         CliException declined = null;
         byte[] body = call.body();
@@ -223,7 +345,7 @@ public final class ApiClient {
         CliException error = new CliException(ExitCode.UNAVAILABLE, noServerReachable(this.nodes));
         for (URI node : nodes) {
             Duration wait = call.delay().plus(question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER);
-            HttpRequest.Builder request = request(node, call.path())
+            HttpRequest.Builder request = request(node, call.path(), !mayUseAdminKey(call))
                     .method(
                             call.method(),
                             body == null
@@ -304,10 +426,14 @@ public final class ApiClient {
 
     /** Starts a request that accepts JSON. */
     HttpRequest.Builder request(URI node, String path) {
+        return request(node, path, true);
+    }
+
+    private HttpRequest.Builder request(URI node, String path, boolean withVariable) {
         String address = path.startsWith(APOLLO + "/") ? path : ROOT + path;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(node + address))
                 .headers("Accept", "application/json", "User-Agent", USER_AGENT);
-        ClientCredentials proof = credentials.apply(node);
+        ClientCredentials proof = credentials.select(node, withVariable);
         return proof == null ? request : request.header("Authorization", proof.header());
     }
 

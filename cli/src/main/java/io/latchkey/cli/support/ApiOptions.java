@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -50,21 +49,20 @@ public final class ApiOptions {
 
     /** Returns a client for a subset of the servers. */
     public ApiClient client(List<URI> nodes) {
-        return client(nodes, signIn.credentials(), !signIn.hasCertificate());
+        if (signIn.needsLogin()) {
+            return client(nodes, new CredentialSources(null, this::login, signIn.variableToken()));
+        }
+        return client(nodes, new CredentialSources(signIn.tokenFile(), node -> signIn.credentials(), null));
     }
 
-    /** @param keptLogins whether to fall back to stored logins if there are no credentials */
-    private ApiClient client(List<URI> nodes, @Nullable ClientCredentials proof, boolean keptLogins) {
-        return client(nodes, node -> {
-            TokenStore.Login kept =
-                    proof == null && keptLogins ? signIn.logins().of(node) : null;
-            return kept == null ? proof : ClientCredentials.token(kept.token());
-        });
+    private @Nullable ClientCredentials login(URI node) {
+        TokenStore.Login stored = signIn.logins().of(node);
+        return stored == null ? null : ClientCredentials.token(stored.token());
     }
 
     /** Returns a client that uses these credentials regardless of the options. */
     public ApiClient client(ClientCredentials proof) {
-        return client(nodes(), node -> proof);
+        return client(nodes(), CredentialSources.only(proof));
     }
 
     /**
@@ -73,11 +71,11 @@ public final class ApiOptions {
      * @param tokenFile null to use the stored login for that cluster
      */
     public ApiClient otherClusterClient(String others, @Nullable Path tokenFile) {
-        ClientCredentials proof = tokenFile == null ? null : ClientCredentials.token(SecretFile.token(tokenFile));
-        return client(nodes(List.of(others.split(",", -1))), proof, true);
+        TokenFile file = tokenFile == null ? null : new TokenFile(tokenFile, signIn::printNote);
+        return client(nodes(List.of(others.split(",", -1))), new CredentialSources(file, this::login, null));
     }
 
-    private ApiClient client(List<URI> nodes, Function<URI, @Nullable ClientCredentials> proofs) {
+    private ApiClient client(List<URI> nodes, CredentialSources proofs) {
         return new ApiClient(nodes, signIn.tls(authority(nodes)), proofs, onResponse);
     }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -43,6 +44,12 @@ public final class ChangeStream {
     /** Starts the denial of a stream that a server accepted before it had users, for example while it was starting. */
     private static final String NOW_SECURED = "authentication is now required";
 
+    /** Distinguishes the denial of an expired token or secret from that of a revoked one. */
+    private static final String EXPIRED = "has expired";
+
+    /** Replaces the error of a stream that only has to continue with a new access token. */
+    private static final String NEW_TOKEN = "";
+
     private final ApiClient client;
     private final String path;
     private final Consumer<String> notes;
@@ -50,6 +57,9 @@ public final class ChangeStream {
     private final Map<Integer, String> errors = new HashMap<>();
     /** Whether a server has accepted the request without serving it, so that only an event ID proves a recovery. */
     private boolean stalled;
+
+    /** The token from the token file with which the current stream was opened. */
+    private @Nullable ClientCredentials token;
 
     private String lastId = "";
     private int node;
@@ -101,11 +111,14 @@ public final class ChangeStream {
                     return;
                 }
             } catch (ExecutionException | TimeoutException e) {
-                error = unreachable(e);
+                boolean rejected = root(e) instanceof AuthenticationRequiredException;
+                error = hasNewToken(rejected) ? NEW_TOKEN : unreachable(e);
             } finally {
                 lines.cancel();
             }
-            if (!error.equals(errors.put(node, error))) {
+            if (error.equals(NEW_TOKEN)) {
+                continue;
+            } else if (!error.equals(errors.put(node, error))) {
                 notes.accept(error + "; retrying");
             }
             node = (node + 1) % client.nodes.size();
@@ -116,6 +129,7 @@ public final class ChangeStream {
 
     private void connect(LineQueue lines) throws InterruptedException, ExecutionException, TimeoutException {
         URI requested = client.nodes.get(node);
+        token = client.fileToken();
         HttpRequest.Builder request = client.request(requested, path).setHeader("Accept", "text/event-stream");
         if (!lastId.isEmpty()) {
             request.header("Last-Event-ID", lastId);
@@ -133,7 +147,8 @@ public final class ChangeStream {
         } catch (ExecutionException e) {
             if (!everConnected
                     && root(e) instanceof CliException refused
-                    && refused.exitCode() != ExitCode.UNAVAILABLE) {
+                    && refused.exitCode() != ExitCode.UNAVAILABLE
+                    && !(client.needsNewToken(refused) && hasNewToken(true))) {
                 throw refused;
             }
             throw e;
@@ -141,7 +156,7 @@ public final class ChangeStream {
         if (!everConnected) {
             errors.clear();
             onConnection.run();
-        } else if (!stalled) {
+        } else if (!stalled && !errors.isEmpty()) {
             reportRecovery();
         }
         everConnected = true;
@@ -177,8 +192,15 @@ public final class ChangeStream {
     /** Delivers events. Returns why the stream ended, or null if the consumer stopped. */
     private @Nullable String read(LineQueue lines, Predicate<Event> consumer) throws InterruptedException {
         EventParser parser = new EventParser();
+        long lastLineNanos = System.nanoTime();
         while (true) {
-            LineQueue.Line next = lines.take(IDLE_TIMEOUT);
+            if (parser.isResumable() && hasNewToken(false)) {
+                return NEW_TOKEN;
+            }
+            LineQueue.Line next = lines.take(TokenFile.CHECK_INTERVAL);
+            if (next == null && System.nanoTime() - lastLineNanos < IDLE_TIMEOUT.toNanos()) {
+                continue;
+            }
             String line = next == null ? null : next.text();
             if (line == null) {
                 return "the event stream was closed or timed out";
@@ -199,14 +221,32 @@ public final class ChangeStream {
             if (event != null && !consumer.test(event)) {
                 return null;
             }
+            lastLineNanos = System.nanoTime();
+        }
+    }
+
+    /** @param rejected whether a server has rejected the token of the current stream */
+    private boolean hasNewToken(boolean rejected) throws InterruptedException {
+        try {
+            if (rejected) {
+                return client.replaceToken(token);
+            }
+            client.refreshToken();
+            return !Objects.equals(token, client.fileToken());
+        } catch (CliException e) {
+            return false; // No server can verify the token now. The stream reports the outage.
         }
     }
 
     /** Describes a denial that a later connection may overcome. Throws for a revoked credential, which is final. */
-    private String denial(JsonNode problem) {
+    private String denial(JsonNode problem) throws InterruptedException {
         int status = problem.path("status").asInt();
         CliException failure = ApiClient.toFailure(client.nodes.get(node), status, problem);
-        if (status != 403 && !problem.path("detail").asText().startsWith(NOW_SECURED)) {
+        String detail = problem.path("detail").asText();
+        boolean renewable = client.needsNewToken(failure);
+        if (renewable && hasNewToken(true)) {
+            return NEW_TOKEN;
+        } else if (status != 403 && !detail.startsWith(NOW_SECURED) && !(renewable && detail.contains(EXPIRED))) {
             throw failure;
         }
         return String.valueOf(failure.getMessage());
@@ -328,6 +368,7 @@ public final class ChangeStream {
         private String lastId = "";
         private String type = "";
         private boolean any;
+        private boolean resumable;
 
         /**
          * Accepts a line without its line feed.
@@ -372,7 +413,16 @@ public final class ChangeStream {
             return lastId;
         }
 
+        /**
+         * Returns whether a new stream would neither miss nor repeat an event. Only the last event of a release has an
+         * ID, and the stream of locks starts with an event.
+         */
+        boolean isResumable() {
+            return resumable;
+        }
+
         private @Nullable Event complete() {
+            resumable = !id.equals(lastId) || (any ? type.equals("locks") : resumable);
             lastId = id;
             Event event = any ? new Event(id, type.isEmpty() ? "message" : type, data.toString()) : null;
             data.setLength(0);

@@ -1,6 +1,7 @@
 package io.latchkey.cli.support;
 
 import io.latchkey.client.ClientOptions;
+import io.latchkey.protocol.AccessToken;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,16 @@ import org.jspecify.annotations.Nullable;
 public record ClientCredentials(@Nullable String user, String secret) {
     public static ClientCredentials token(String text) {
         return new ClientCredentials(null, text);
+    }
+
+    /** Returns whether both are secrets of one access token, or neither is an access token. */
+    public boolean hasSameTokenId(ClientCredentials other) {
+        return tokenId().equals(other.tokenId());
+    }
+
+    private String tokenId() {
+        AccessToken token = AccessToken.parse(secret);
+        return token == null ? "" : token.id();
     }
 
     /** Returns the value of the {@code Authorization} header. */

@@ -10,12 +10,19 @@ import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options for trusting servers and authenticating. */
 public abstract class CredentialOptions {
     private static final String NO_TERMINAL =
             "pass a password file or --token-file FILE, or run 'latchkey login' first";
+
+    private static final String TOKEN_VARIABLE = "LATCHKEY_TOKEN";
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create(); // Replaced by picocli before the command runs.
 
     @Option(
             names = "--ca",
@@ -28,8 +35,8 @@ public abstract class CredentialOptions {
             names = "--token-file",
             paramLabel = "FILE",
             description =
-                    "File containing an access token. Default: $$LATCHKEY_TOKEN_FILE, then the token from 'latchkey"
-                            + " login'.")
+                    "File containing an access token, reloaded when it changes. Default: $$LATCHKEY_TOKEN_FILE, then the token from 'latchkey"
+                            + " login', then $$LATCHKEY_TOKEN.")
     private @Nullable Path tokenFile;
 
     @Option(
@@ -60,6 +67,7 @@ public abstract class CredentialOptions {
     private @Nullable Path loginFile;
 
     private @Nullable ClientCredentials credentials;
+    private @Nullable TokenFile loadedTokenFile;
 
     /** Returns the password file for {@code --user}, or null to prompt. */
     abstract @Nullable Path passwordFile();
@@ -101,13 +109,38 @@ public abstract class CredentialOptions {
         if (tokenFile != null && user != null) {
             throw new CliException(ExitCode.USAGE, "--token-file and --user cannot be combined");
         }
-        if (tokenFile != null) {
-            return ClientCredentials.token(
-                    SecretFile.token(tokenFile)); // Reread the file, because the token may have been rotated.
+        TokenFile file = tokenFile();
+        if (file != null) {
+            return file.credentials();
         } else if (credentials == null && user != null) {
             credentials = password(user, NO_TERMINAL);
         }
         return credentials;
+    }
+
+    final @Nullable TokenFile tokenFile() {
+        if (loadedTokenFile == null && tokenFile != null) {
+            loadedTokenFile = new TokenFile(tokenFile, this::printNote);
+        }
+        return loadedTokenFile;
+    }
+
+    /** Returns the token in the environment, or null. It ranks last, because it can be meant for another program. */
+    final @Nullable ClientCredentials variableToken() {
+        String token = command()
+                .context()
+                .environment()
+                .getOrDefault(TOKEN_VARIABLE, "")
+                .strip();
+        return token.matches("[!-~]+") ? ClientCredentials.token(token) : null;
+    }
+
+    final void printNote(String text) {
+        command().printNote(text);
+    }
+
+    private ClientCommand command() {
+        return spec.commandLine().getCommand();
     }
 
     /** Returns name and password credentials, prompting for any that are missing. */
@@ -193,10 +226,18 @@ public abstract class CredentialOptions {
             options.tls();
         }
         ClientCredentials given = credentials();
-        if (given != null) {
+        TokenFile file = tokenFile();
+        ClientCredentials variable = hasCertificate() ? null : variableToken();
+        if (file != null) {
+            file.addTo(options);
+        } else if (given != null) {
             given.addTo(options);
         } else if (login != null) {
             options.token(login.token());
+        } else if (variable != null && context == null) {
+            options.environment(Map.of(TOKEN_VARIABLE, variable.secret())); // Not sent to a ZooKeeper server.
+        } else if (variable != null && variable.secret().startsWith("lk_")) {
+            variable.addTo(options); // The client ignores its environment with a custom TLS context.
         }
     }
 

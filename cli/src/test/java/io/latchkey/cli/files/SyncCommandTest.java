@@ -194,7 +194,7 @@ class SyncCommandTest {
             }
             background.shutdownNow();
             assertThat(sync.get().err())
-                    .contains("unknown, revoked or expired", "the files are unchanged, retrying")
+                    .contains("revoked", "the files are unchanged, retrying")
                     .doesNotContainPattern("(?m)^(.+)\\n\\1$"); // a repeated error is printed once
         } finally {
             background.shutdownNow();

@@ -192,7 +192,8 @@ class ApiClientTest {
     @Test
     void write_waits_for_a_leader_election() throws InterruptedException {
         respondWithProblem(503, "not-serving");
-        ApiClient client = new ApiClient(List.of(uri(failing)), null, node -> null, headers -> status = 200);
+        ApiClient client =
+                new ApiClient(List.of(uri(failing)), null, CredentialSources.only(null), headers -> status = 200);
         client.send("DELETE", "/config/a/b", Map.of(), null);
         assertThat(requestCount.get()).isEqualTo(2);
     }
