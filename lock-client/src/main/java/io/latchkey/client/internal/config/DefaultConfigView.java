@@ -9,6 +9,7 @@ import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigValue;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ConnectionState;
+import io.latchkey.client.RedactedException;
 import io.latchkey.client.Registration;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.StaleCause;
@@ -443,6 +444,11 @@ public final class DefaultConfigView implements ConfigView {
         }
 
         @Override
+        public boolean decrypts() {
+            return cipher != null;
+        }
+
+        @Override
         public void failed(@Nullable ConfigChange on, Throwable problem) {
             String reason = "a listener failed: " + problem.getClass().getName();
             if (on == null) {
@@ -467,7 +473,10 @@ public final class DefaultConfigView implements ConfigView {
                     .whenComplete((result, problem) -> {
                         if (problem != null) {
                             Throwable cause = Objects.requireNonNullElse(problem.getCause(), problem);
-                            LOG.warn("a health check of {} failed", prefix(), cause);
+                            LOG.warn(
+                                    "a health check of {} failed",
+                                    prefix(),
+                                    decrypts() ? RedactedException.of(cause) : cause);
                             reportUnhealthy(
                                     "a health check failed: " + cause.getClass().getName());
                         }

@@ -2,6 +2,7 @@ package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigChange;
 import io.latchkey.client.ConfigListener;
+import io.latchkey.client.RedactedException;
 import io.latchkey.client.internal.session.SerialTaskRunner;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -41,6 +42,9 @@ final class ListenerDispatcher {
 
     /** Receives the outcome of each dispatch, on the listener's executor. */
     interface DispatchCallback {
+        /** Returns whether the listener can receive decrypted values. */
+        boolean decrypts();
+
         /** Called after the initial load. */
         void ready();
 
@@ -104,12 +108,15 @@ final class ListenerDispatcher {
             } else {
                 listener.onChange(change);
             }
-        } catch (RuntimeException e) {
-            LOG.error("a listener of {} failed on a change of {}", prefix, name(change), e);
+        } catch (Throwable e) {
+            // The executor handles an error, unless it could print a secret.
+            if (e instanceof Error error && (!outcome.decrypts() || e instanceof VirtualMachineError)) {
+                failed(change, e);
+                throw error;
+            }
+            Throwable logged = outcome.decrypts() ? RedactedException.of(e) : e;
+            LOG.error("a listener of {} failed on a change of {}", prefix, name(change), logged);
             failed(change, e);
-        } catch (Error e) { // The executor handles the error, but the value is not in use.
-            failed(change, e);
-            throw e;
         } finally {
             currentChange = null;
         }

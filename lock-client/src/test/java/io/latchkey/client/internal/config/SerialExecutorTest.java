@@ -87,6 +87,11 @@ class SerialExecutorTest {
     private static final ListenerDispatcher.DispatchCallback NO_OP_CALLBACK =
             new ListenerDispatcher.DispatchCallback() {
                 @Override
+                public boolean decrypts() {
+                    return false;
+                }
+
+                @Override
                 public void ready() {}
 
                 @Override

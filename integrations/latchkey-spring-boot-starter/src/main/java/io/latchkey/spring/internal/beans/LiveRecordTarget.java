@@ -1,5 +1,6 @@
 package io.latchkey.spring.internal.beans;
 
+import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.document.FailureMessages;
 import io.latchkey.spring.internal.environment.BeanReader;
 import io.latchkey.spring.internal.environment.PropertyChanges;
@@ -59,7 +60,10 @@ final class LiveRecordTarget<T> implements RefreshTarget {
         } catch (RuntimeException e) {
             Throwable thrown = FailureMessages.constructorFailure(e);
             if (thrown != null) {
-                LOG.warn("A constructor rejected the new values of {}", handle, thrown);
+                LOG.warn(
+                        "A constructor rejected the new values of {}",
+                        handle,
+                        LogRedaction.of(round.context).apply(thrown));
             }
             String reason = FailureMessages.withoutValue(e, "cannot be bound to " + handle.type.getSimpleName());
             round.reject(new Rejection(this::inputs, Rejection.ALL, reason));
@@ -73,7 +77,10 @@ final class LiveRecordTarget<T> implements RefreshTarget {
         try {
             round.reads.unmuted(() -> listener.deliver(value));
         } catch (RuntimeException | AssertionError e) {
-            LOG.error("A listener of {} failed", handle, e);
+            LOG.error(
+                    "A listener of {} failed",
+                    handle,
+                    LogRedaction.of(round.context).apply(e));
             String reason = "a listener of " + handle.type.getSimpleName() + " failed: "
                     + e.getClass().getName();
             throw new WriteFailedException(new Rejection(this::inputs, Rejection.ALL, reason), e);

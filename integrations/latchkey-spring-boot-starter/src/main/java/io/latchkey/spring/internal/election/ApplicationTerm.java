@@ -4,6 +4,7 @@ import io.latchkey.client.FencingToken;
 import io.latchkey.client.Leadership;
 import io.latchkey.client.LockGuard;
 import io.latchkey.client.LossReason;
+import io.latchkey.client.RedactedException;
 import io.latchkey.spring.Elected;
 import io.latchkey.spring.internal.locked.InterruptibleTask;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class ApplicationTerm implements Leadership {
             if (isValid() || !isCausedByInterrupt(e)) {
                 throw e;
             }
-            LOG.debug("A listener was interrupted because term {} ended", epoch(), e);
+            LOG.debug("A listener was interrupted because term {} ended", epoch(), RedactedException.of(e));
             return null;
         } finally {
             listener.task.end();

@@ -6,6 +6,7 @@ import io.latchkey.client.LeadershipListener;
 import io.latchkey.client.LossReason;
 import io.latchkey.spring.Deposed;
 import io.latchkey.spring.Elected;
+import io.latchkey.spring.internal.connection.LogRedaction;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,7 @@ final class Candidacy implements LeadershipListener {
     private final ElectionTerms elections;
     private final RunningJobs jobs;
     private final ApplicationContext context;
+    private final LogRedaction redaction;
     private final Duration stopTimeout;
     private final CompletableFuture<Void> handover = new CompletableFuture<>();
     private volatile CompletableFuture<Void> deposed = CompletableFuture.completedFuture(null);
@@ -39,6 +41,7 @@ final class Candidacy implements LeadershipListener {
         this.elections = elections;
         this.jobs = jobs;
         this.context = context;
+        this.redaction = LogRedaction.of(context);
         this.stopTimeout = stopTimeout;
     }
 
@@ -80,7 +83,7 @@ final class Candidacy implements LeadershipListener {
             LOG.error(
                     "An Elected listener of election '{}' failed; the term and the other listeners continue",
                     election.name(),
-                    e);
+                    redaction.apply(e));
         }
     }
 
@@ -108,7 +111,7 @@ final class Candidacy implements LeadershipListener {
         try {
             delivery.run();
         } catch (RuntimeException e) {
-            LOG.error("A Deposed listener of election '{}' failed", election.name(), e);
+            LOG.error("A Deposed listener of election '{}' failed", election.name(), redaction.apply(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.latchkey.spring.internal.health;
 
 import io.latchkey.client.ConfigView;
+import io.latchkey.spring.internal.connection.LogRedaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +40,14 @@ public final class CanaryHealthMonitor implements AutoCloseable {
             new ScheduledThreadPoolExecutor(1, CanaryHealthMonitor::newThread, new ThreadPoolExecutor.DiscardPolicy());
     private final ExecutorService indicatorThreads = Executors.newCachedThreadPool(CanaryHealthMonitor::newThread);
     private final HealthProbe probe;
+    private final LogRedaction redaction;
 
     /** @param availability null if the application does not track its availability */
-    public CanaryHealthMonitor(List<HealthSource> sources, @Nullable ApplicationAvailability availability) {
+    public CanaryHealthMonitor(
+            List<HealthSource> sources, @Nullable ApplicationAvailability availability, LogRedaction redaction) {
+        this.redaction = redaction;
         this.availability = availability;
-        this.probe = new HealthProbe(sources, indicatorThreads);
+        this.probe = new HealthProbe(sources, indicatorThreads, redaction);
     }
 
     private static Thread newThread(Runnable task) {
@@ -97,7 +101,7 @@ public final class CanaryHealthMonitor implements AutoCloseable {
         try {
             statuses.putAll(probe.statuses());
         } catch (RuntimeException | LinkageError e) {
-            LOG.warn("Cannot evaluate the health indicators", e);
+            LOG.warn("Cannot evaluate the health indicators", redaction.apply(e));
             statuses.put("the health check", "DOWN");
         }
         if (availability != null) {

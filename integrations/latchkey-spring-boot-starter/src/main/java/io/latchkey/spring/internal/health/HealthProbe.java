@@ -1,5 +1,6 @@
 package io.latchkey.spring.internal.health;
 
+import io.latchkey.spring.internal.connection.LogRedaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,11 @@ final class HealthProbe {
 
     private final List<HealthSource> sources;
     private final Executor threads;
+    private final LogRedaction redaction;
     private Map<String, CompletableFuture<String>> calls = Map.of();
 
-    HealthProbe(List<HealthSource> sources, Executor threads) {
+    HealthProbe(List<HealthSource> sources, Executor threads, LogRedaction redaction) {
+        this.redaction = redaction;
         this.sources = List.copyOf(sources);
         this.threads = threads;
     }
@@ -69,7 +72,7 @@ final class HealthProbe {
 
     private CompletableFuture<String> evaluate(String name, Supplier<String> indicator) {
         return CompletableFuture.supplyAsync(indicator, threads).exceptionally(failure -> {
-            LOG.debug("Health indicator '{}' failed", name, failure);
+            LOG.debug("Health indicator '{}' failed", name, redaction.apply(failure));
             return "DOWN";
         });
     }

@@ -6,6 +6,7 @@ import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.StaleCause;
 import io.latchkey.spring.internal.connection.LazyClient;
+import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.environment.ImportedKey;
 import io.latchkey.spring.internal.environment.ImportedNamespace;
 import io.latchkey.spring.internal.environment.LatchkeyResource;
@@ -41,6 +42,7 @@ public final class ConfigRefresher implements AutoCloseable {
 
     private final Reconciler reconciler;
     private final CanaryHealthMonitor health;
+    private final LogRedaction redaction;
     private final Map<ImportedNamespace, ConfigView> views = new ConcurrentHashMap<>();
     private final AtomicBoolean recheckQueued = new AtomicBoolean();
     private final ExecutorService thread = newThread();
@@ -52,7 +54,8 @@ public final class ConfigRefresher implements AutoCloseable {
     private boolean failed;
     private final Set<ImportedNamespace> monitored = new HashSet<>();
 
-    ConfigRefresher(Reconciler reconciler, CanaryHealthMonitor health) {
+    ConfigRefresher(Reconciler reconciler, CanaryHealthMonitor health, LogRedaction redaction) {
+        this.redaction = redaction;
         this.health = health;
         this.reconciler = reconciler;
     }
@@ -142,8 +145,8 @@ public final class ConfigRefresher implements AutoCloseable {
                 recheckQueued.set(false);
                 try {
                     refresh();
-                } catch (RuntimeException e) {
-                    LOG.error("Failed to refresh the configuration; retrying on the next change", e);
+                } catch (Exception | AssertionError e) {
+                    LOG.error("Failed to refresh the configuration; retrying on the next change", redaction.apply(e));
                 }
             });
         }

@@ -4,6 +4,7 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.protocol.HealthReport;
 import io.latchkey.spring.internal.connection.LazyClient;
+import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.environment.StartupFailureReporter;
 import io.latchkey.spring.internal.health.CanaryHealthMonitor;
 import io.latchkey.spring.internal.health.HealthSource;
@@ -50,12 +51,15 @@ public final class ConfigWatchLifecycle implements SmartLifecycle, SmartApplicat
     public void start() {
         Reconciler reconciler = LiveConfigurationInitializer.reconcilerOf(context);
         if (reconciler != null) {
+            LogRedaction redaction = LogRedaction.of(context);
             ConfigRefresher started = new ConfigRefresher(
                     reconciler,
                     new CanaryHealthMonitor(
                             context.getBeanProvider(HealthSource.class).stream().toList(),
                             context.getBeanProvider(ApplicationAvailability.class)
-                                    .getIfUnique()));
+                                    .getIfUnique(),
+                            redaction),
+                    redaction);
             started.start(connection, onOpened);
             refresher = started;
         }

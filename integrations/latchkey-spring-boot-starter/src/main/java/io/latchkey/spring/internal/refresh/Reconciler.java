@@ -10,6 +10,7 @@ import io.latchkey.spring.internal.beans.Rejection;
 import io.latchkey.spring.internal.beans.SpringCloudBridge;
 import io.latchkey.spring.internal.beans.TrialBinders;
 import io.latchkey.spring.internal.beans.WriteFailedException;
+import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.environment.ImportedKey;
 import io.latchkey.spring.internal.environment.ImportedNamespace;
 import io.latchkey.spring.internal.environment.PendingChange;
@@ -321,7 +322,10 @@ final class Reconciler {
             });
             return null;
         } catch (RuntimeException e) {
-            LOG.error("A listener failed on a change of {}", event.names(), e);
+            LOG.error(
+                    "A listener failed on a change of {}",
+                    event.names(),
+                    LogRedaction.of(context).apply(e));
             Set<ConfigurationPropertyName> changed = diff.under(ConfigurationPropertyName.EMPTY);
             return new Rejection(
                     changes -> changes.under(ConfigurationPropertyName.EMPTY).stream()

@@ -1,5 +1,6 @@
 package io.latchkey.spring.internal.status;
 
+import io.latchkey.client.RedactedException;
 import io.latchkey.spring.internal.beans.ReconciliationRound;
 import io.latchkey.spring.internal.environment.Lookups;
 import io.latchkey.spring.internal.environment.PropertyChanges;
@@ -79,7 +80,7 @@ final class ConditionReplay {
                                     .isMatch()
                             == decision.matched());
         } catch (RuntimeException | LinkageError e) {
-            LOG.debug("Cannot evaluate the condition of {}", decision.source(), e);
+            LOG.debug("Cannot evaluate the condition of {}", decision.source(), RedactedException.of(e));
             return false;
         }
     }
