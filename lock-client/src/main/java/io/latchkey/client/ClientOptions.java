@@ -429,11 +429,7 @@ public record ClientOptions(
             return this;
         }
 
-        /**
-         * Builds the options.
-         *
-         * @throws IllegalArgumentException if {@code LATCHKEY_TOKEN_FILE} applies and its file has no access token
-         */
+        /** Builds the options. */
         public ClientOptions build() {
             return new ClientOptions(
                     servers,

@@ -74,7 +74,12 @@ public final class SignIn {
         if (!token.isEmpty()) { // HTTP clients also accept the admin key in this variable.
             warn("LATCHKEY_TOKEN is ignored: an access token must start with lk_");
         }
-        return file.isBlank() ? null : new SignIn(USERS, "", TokenSource.ofFile(Path.of(file)), true);
+        try {
+            return file.isBlank() ? null : new SignIn(USERS, "", TokenSource.ofFile(Path.of(file)), true);
+        } catch (IllegalArgumentException e) { // The variable can be meant for the CLI.
+            warn("LATCHKEY_TOKEN_FILE is ignored: " + e.getMessage());
+            return null;
+        }
     }
 
     private static void warn(String message) {

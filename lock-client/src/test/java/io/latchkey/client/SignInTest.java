@@ -53,6 +53,11 @@ class SignInTest {
                 .isNull();
     }
 
+    @Test
+    void an_unusable_token_file_in_the_environment_does_not_stop_an_anonymous_client() {
+        assertThat(with("", "missing").build().signIn()).isNull();
+    }
+
     private static ClientOptions.Builder with(String token, String file) {
         return ClientOptions.builder("localhost")
                 .environment(Map.of("LATCHKEY_TOKEN", token, "LATCHKEY_TOKEN_FILE", file));
