@@ -181,12 +181,12 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         return Objects.requireNonNull(credentials, "the loop has not been started");
     }
 
-    /** Returns the configuration subscriptions. */
     /** Runs work on a worker thread, and completes on this event loop. */
     <T> Future<T> inBackground(Callable<T> work) {
         return vertx.executeBlocking(work, false);
     }
 
+    /** Returns the configuration subscriptions. */
     SubscriptionDispatcher feeds() {
         return Objects.requireNonNull(feeds, "the loop has not been started");
     }

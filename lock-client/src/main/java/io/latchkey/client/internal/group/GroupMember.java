@@ -111,11 +111,11 @@ final class GroupMember extends PendingOperation<Membership> implements Membersh
         ServerSession session = ownerSession;
         if (leaving && session == null) {
             finish();
+        } else if (session == null) {
+            create();
         } else if (leaving) {
             busy = true;
             NodeRemoval.tryOnce(core, path(), session, this::onResponse);
-        } else if (session == null) {
-            create();
         } else if (written != desiredData) {
             byte[] data = desiredData;
             busy = true;
