@@ -88,6 +88,7 @@ public final class LocalTreeView implements Subscriber {
     private DataTree tree = DataTree.empty();
     private ServerState state = new ServerState(0, Role.LOOKING, Phase.ELECTION, 0, -1);
     private boolean catchingUp;
+    private boolean hasServed;
 
     private LocalTreeView(Context loop, ZabServer engine, int waitingMax) {
         this.loop = loop;
@@ -131,6 +132,11 @@ public final class LocalTreeView implements Subscriber {
     /** Returns the server state, which is not serving until {@link #started}. */
     public ServerState state() {
         return state;
+    }
+
+    /** Returns whether this view has ever been serving. Until then, its tree may lack any of the cluster's data. */
+    public boolean hasServed() {
+        return hasServed;
     }
 
     /**
@@ -424,6 +430,7 @@ public final class LocalTreeView implements Subscriber {
         tree = batch.tree();
         treeBytes = tree.memoryBytes();
         state = batch.state();
+        hasServed |= state.serving();
         if (lost) {
             failPromises();
         }

@@ -172,6 +172,8 @@ class LeaderlessTest {
 
     @Test
     void stream_opened_without_a_leader_starts_with_a_resync_after_the_election() {
+        engine.serve();
+        engine.loseLeader();
         try (EventStreamReader events = EventStreamReader.open(server, "app", "")) {
             engine.commitElsewhere(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
             engine.serve();

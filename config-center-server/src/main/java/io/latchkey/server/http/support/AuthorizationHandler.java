@@ -60,6 +60,10 @@ public final class AuthorizationHandler {
     /** Passes the request on or rejects it, before its body is read. */
     public void check(RoutingContext context, Endpoint endpoint) {
         if (credentials.policy().isOpen()) {
+            if (!loop.view().hasServed() && !isDiagnostic(context.request(), endpoint)) {
+                Responses.fail(context, ProblemException.notServing()); // The cluster may have users.
+                return;
+            }
             AdminKey key = endpoint.administrative() ? loop.config().adminKey() : null;
             ProblemException problem = key == null ? null : adminKeyProblem(key, context.request());
             if (problem == null) {
@@ -86,6 +90,23 @@ public final class AuthorizationHandler {
             context.request().resume();
             decide(context, endpoint, found);
         });
+    }
+
+    /**
+     * Returns whether a request is handled before the access policy is known. An administrative request without
+     * credentials is, because its rejection specifies the admin key file.
+     */
+    private boolean isDiagnostic(HttpServerRequest request, Endpoint endpoint) {
+        AdminKey key = loop.config().adminKey();
+        String sent = request.getHeader("Authorization");
+        if (key != null && sent != null && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+                && key.matches(sent.substring(SCHEME.length()).strip())) {
+            return true;
+        } else if (key != null && endpoint.administrative()) {
+            return sent == null;
+        }
+        return endpoint.permission().kind() == RequiredPermission.Coverage.NOTHING
+                || (endpoint.permission().isOnCluster() && !endpoint.writes());
     }
 
     private void decide(RoutingContext context, Endpoint endpoint, Future<Authentication> authentication) {

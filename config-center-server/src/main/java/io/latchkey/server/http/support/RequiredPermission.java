@@ -34,6 +34,8 @@ public record RequiredPermission(
         SOME
     }
 
+    private static final Function<ApiRequest, Resource> CLUSTER = request -> Resource.ENSEMBLE;
+
     public static final RequiredPermission NOTHING =
             new RequiredPermission(Coverage.NOTHING, Action.READ, request -> Resource.ENSEMBLE);
     public static final RequiredPermission SIGNED_IN =
@@ -45,7 +47,12 @@ public record RequiredPermission(
     }
 
     public static RequiredPermission cluster(Action verb) {
-        return new RequiredPermission(Coverage.ALL, verb, request -> Resource.ENSEMBLE);
+        return new RequiredPermission(Coverage.ALL, verb, CLUSTER);
+    }
+
+    /** Returns whether {@link #cluster} created this permission. */
+    boolean isOnCluster() {
+        return target.equals(CLUSTER);
     }
 
     public static RequiredPermission namespace(Action verb) {
