@@ -33,6 +33,7 @@ public final class NodeProcess {
 
     private final ServerConfig config;
     private final ProcessContext context;
+    private volatile @Nullable NodeVerticle running;
     private volatile boolean started;
     private volatile boolean stopping;
 
@@ -89,10 +90,10 @@ public final class NodeProcess {
     private @Nullable Throwable runUntilStopped(Vertx vertx, NodeRun run, CompletableFuture<?> end)
             throws InterruptedException, ExecutionException {
         CompletableFuture<Void> fatal = new CompletableFuture<>();
+        NodeVerticle verticle = new NodeVerticle(config, NodeEnvironment.local(), run, fatal::completeExceptionally);
         String node;
         try {
-            node = vertx.deployVerticle(
-                            new NodeVerticle(config, NodeEnvironment.local(), run, fatal::completeExceptionally))
+            node = vertx.deployVerticle(verticle)
                     .toCompletionStage()
                     .toCompletableFuture()
                     .get();
@@ -103,10 +104,12 @@ public final class NodeProcess {
             throw e;
         }
         started = true;
+        running = verticle;
         try {
             CompletableFuture.anyOf(end, fatal).get();
             return null;
         } catch (ExecutionException e) {
+            running = null; // Otherwise its tree would stay in memory while the next run loads.
             vertx.undeploy(node).toCompletionStage().toCompletableFuture().get();
             return cause(e);
         }
@@ -178,6 +181,10 @@ public final class NodeProcess {
 
     private void stop(Vertx vertx) {
         stopping = true;
+        NodeVerticle node = running;
+        if (node != null) {
+            drain(node);
+        }
         try {
             vertx.close().toCompletionStage().toCompletableFuture().get(STOP_SECONDS, TimeUnit.SECONDS);
             if (started) {
@@ -185,6 +192,16 @@ public final class NodeProcess {
             }
         } catch (ExecutionException | TimeoutException e) {
             log.warn("server {} did not shut down cleanly: {}", config.id(), e.toString());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void drain(NodeVerticle node) {
+        try {
+            node.drain().toCompletionStage().toCompletableFuture().get(NodeDrain.TOTAL_MS, TimeUnit.MILLISECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            log.warn("server {} is stopping with requests in flight: {}", config.id(), e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

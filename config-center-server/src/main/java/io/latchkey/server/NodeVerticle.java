@@ -66,6 +66,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
@@ -112,6 +113,7 @@ public final class NodeVerticle extends VerticleBase {
     private final ClusterEvents events = new ClusterEvents();
     private volatile @Nullable ClusterStatus statuses;
     private final LocalSessionPresence present = new LocalSessionPresence();
+    private final HttpUsage httpUsage = new HttpUsage();
     private @Nullable ZkServer clients;
     private @Nullable LockMonitor locks;
     private @Nullable HttpApi http;
@@ -401,7 +403,7 @@ public final class NodeVerticle extends VerticleBase {
                 attention,
                 past,
                 certificates,
-                new HttpUsage(),
+                httpUsage,
                 webhooks,
                 machine.clock());
         return vertx.executeBlocking(components::http)
@@ -480,6 +482,20 @@ public final class NodeVerticle extends VerticleBase {
 
     private static <T> Future<T> cannotListen(String purpose, String address, String flag, Throwable cause) {
         return Future.failedFuture(PortCheck.cannotListen(purpose, address, flag, cause));
+    }
+
+    /** Moves leadership and clients to other servers before a planned stop; see {@link NodeDrain}. Thread-safe. */
+    Future<Void> drain() {
+        if (!isReady()) {
+            return Future.succeededFuture();
+        }
+        portsOpen = false;
+        ZabServer serving = Objects.requireNonNull(engine);
+        ZkServer port = Objects.requireNonNull(clients);
+        return Future.future(drained -> context.runOnContext(
+                ignored -> new NodeDrain(LocalTreeView.attach(context, serving), statuses(serving), port, httpUsage)
+                        .run()
+                        .onComplete(drained)));
     }
 
     @Override

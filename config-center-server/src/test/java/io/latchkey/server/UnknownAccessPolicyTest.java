@@ -15,10 +15,14 @@ class UnknownAccessPolicyTest {
         try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
             nodes.start(1, Map.of(Settings.HTTP_ADMIN_KEY, ApiUser.ADMIN_KEY));
 
-            var events = EmbeddedNodes.send(1, nodes.request(1, "/api/v1/namespaces/shop/events"), BodyHandlers.ofInputStream());
+            var events = EmbeddedNodes.send(
+                    1, nodes.request(1, "/api/v1/namespaces/shop/events"), BodyHandlers.ofInputStream());
             events.body().close();
             assertThat(events.statusCode()).isEqualTo(503);
-            assertThat(new ApiUser(nodes, "ann").send("DELETE", "access/users/bob", "").body()).contains("not-serving");
+            assertThat(new ApiUser(nodes, "ann")
+                            .send("DELETE", "access/users/bob", "")
+                            .body())
+                    .contains("not-serving");
             for (String path : List.of("/livez", "/metrics", "/api/v1/cluster")) {
                 assertThat(nodes.http(1, "GET", path).statusCode()).as(path).isEqualTo(200);
             }

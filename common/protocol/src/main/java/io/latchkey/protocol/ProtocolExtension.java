@@ -43,5 +43,11 @@ public final class ProtocolExtension {
     /** The maximum number of held keys that a subscription names. */
     public static final int HELD_KEYS_MAX = 1_000;
 
+    /**
+     * The type of the last watch event from a stopping server: it has processed no request to which it has not
+     * responded. Earlier clients ignore unknown types.
+     */
+    public static final int STOPPING_EVENT = 1_000;
+
     private ProtocolExtension() {}
 }

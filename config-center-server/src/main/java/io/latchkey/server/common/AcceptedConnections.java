@@ -50,6 +50,7 @@ public final class AcceptedConnections {
     private static final Logger log = LoggerFactory.getLogger(AcceptedConnections.class);
 
     private final Map<Integer, AdmissionPolicy> policies = new ConcurrentHashMap<>();
+    private final Map<Integer, Channel> listeners = new ConcurrentHashMap<>();
     private final FileDescriptorBudget descriptors = FileDescriptorBudget.ofProcess();
     // Shared by all connections, because there may be very many.
     private final ChannelFutureListener onClose = closed -> descriptors.closed();
@@ -119,6 +120,15 @@ public final class AcceptedConnections {
      */
     public void guardHighVolume(int port, Runnable onFull) {
         policies.put(port, new AdmissionPolicy(false, accepted -> true, onFull));
+    }
+
+    /** Closes the listening sockets of the guarded ports. Unlike in Vert.x, their connections stay open. */
+    public void stopAccepting() {
+        listeners.forEach((port, listener) -> {
+            if (policies.containsKey(port)) {
+                listener.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+            }
+        });
     }
 
     /** Returns the process's file descriptor budget, shared by all guarded ports. */
@@ -206,6 +216,16 @@ public final class AcceptedConnections {
 
         Entrance(AcceptedConnections connections) {
             this.connections = connections;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext listener) {
+            Channel channel = listener.channel();
+            if (channel.localAddress() instanceof InetSocketAddress address) {
+                connections.listeners.put(address.getPort(), channel);
+                channel.closeFuture().addListener(closed -> connections.listeners.remove(address.getPort(), channel));
+            }
+            listener.fireChannelActive();
         }
 
         @Override

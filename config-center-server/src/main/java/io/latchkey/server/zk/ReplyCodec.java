@@ -62,6 +62,15 @@ final class ReplyCodec {
         out.end(start);
     }
 
+    /** Writes {@link ProtocolExtension#STOPPING_EVENT}. */
+    void stopping() {
+        int start = begin(Xid.EVENT, 0);
+        out.int32(ProtocolExtension.STOPPING_EVENT);
+        out.int32(SYNC_CONNECTED);
+        out.string("/");
+        out.end(start);
+    }
+
     void stat(int xid, long zxid, Stat stat) {
         int start = begin(xid, zxid);
         out.stat(stat);

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.socket.DuplexChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
@@ -255,7 +256,17 @@ final class ReplyStream {
         send();
         if (closing && isAllWritten()) {
             closing = false;
-            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> endOutput());
+        }
+    }
+
+    /** A full close with unread requests resets the connection, which can discard the last responses. */
+    private void endOutput() {
+        if (loop.isDraining() && channel instanceof DuplexChannel socket) {
+            socket.config().setAutoRead(true);
+            socket.shutdownOutput().addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        } else {
+            channel.close().addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
         }
     }
 

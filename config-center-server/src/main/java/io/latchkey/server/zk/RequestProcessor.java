@@ -138,6 +138,16 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         connection.closeAfterReplies(reason);
     }
 
+    /** Closes the connection of a stopping server once every accepted request has its response. */
+    void closeIfDrained() {
+        if (loop.isDraining() && connection.isOpen() && order.isIdle()) {
+            if (extension > 0) {
+                replies.event(0, EVENT_BYTES, ReplyCodec::stopping);
+            }
+            closeAfterReplies("this server is shutting down");
+        }
+    }
+
     /** @throws MalformedRequestException if the frame lacks even a header */
     void onFrame(JuteReader frame) {
         int bytes = frame.remaining();

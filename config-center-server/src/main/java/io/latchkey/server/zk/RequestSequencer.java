@@ -73,6 +73,7 @@ final class RequestSequencer {
         ZkLimits limits = loop.server.config.limits();
         return unsubmitted == null
                 && !checking
+                && !loop.isDraining()
                 && waiting < limits.queuedRequestsMax()
                 && waitingBytes < limits.queuedBytesMax()
                 && (memoryBytes() <= BufferCharge.SMALL_BYTES || !loop.memory.ledger.requests.isFull());
@@ -86,6 +87,11 @@ final class RequestSequencer {
     /** Returns whether a local request can be served immediately. */
     boolean isEmpty() {
         return first == null;
+    }
+
+    /** Returns whether every accepted request has its response. */
+    boolean isIdle() {
+        return first == null && !checking;
     }
 
     /** @param validatedAt see {@link RequestMetadata#validatedAt} */
@@ -226,7 +232,9 @@ final class RequestSequencer {
         }
         if (head.request() instanceof ClientRequest.Local r) {
             writeBarriers -= head.delayedByPing ? 1 : 0;
+            remove(head); // First, because a subscription's initial push calls sendResponses again.
             processor.perform(r, head.xid);
+            return true;
         } else if (head.request() instanceof ClientRequest.Ordered r && committed != null) {
             if (r.op() == OpCode.RECONFIG) {
                 if (!isSettled(committed)) {

@@ -162,6 +162,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
                 // Each call handles one frame.
             }
             frames.compact();
+            processor.closeIfDrained();
         } catch (MalformedRequestException e) {
             loop.logRejection("malformed", "Closing the connection of " + addressAndPort() + ": " + e.getMessage());
             close(e.getMessage());

@@ -99,6 +99,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final List<ZkConnection> ended = new ArrayList<>();
     private final List<ZkConnection> touched = new ArrayList<>();
     private final RateLimitedLogger quietLog = new RateLimitedLogger(ZkLoop.class);
+    private final Promise<Void> drained = Promise.promise();
+    private boolean draining;
     private long ticks;
     private long departures;
     private AccessPolicy policy = AccessPolicy.OPEN;
@@ -150,6 +152,17 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             view.detach();
         }
         return Future.succeededFuture();
+    }
+
+    /** See {@link ZkServer#drain}. */
+    Future<Void> drain() {
+        draining = true;
+        List.copyOf(bySession.values()).forEach(ZkConnection::endTurn);
+        return bySession.isEmpty() ? Future.succeededFuture() : drained.future();
+    }
+
+    boolean isDraining() {
+        return draining;
     }
 
     LocalTreeView view() {
@@ -351,6 +364,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         connection.processor.leave();
         if (hadSession) {
             bySession.remove(connection.processor.sessionId(), connection);
+        }
+        if (draining && bySession.isEmpty()) {
+            drained.tryComplete();
         }
         setDeadline(connection);
     }

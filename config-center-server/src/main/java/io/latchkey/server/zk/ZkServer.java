@@ -248,6 +248,22 @@ public final class ZkServer {
         rejections.incrementAndGet();
     }
 
+    /**
+     * Stops accepting requests, and closes each connection after its last response.
+     *
+     * @return a future that completes when every accepted request has its response
+     */
+    public Future<?> drain() {
+        return Future.join(loops.stream()
+                .map(loop -> loop.callOnLoop(loop::drain).compose(drained -> drained))
+                .toList());
+    }
+
+    /** Returns whether any connection is open. */
+    public boolean hasConnections() {
+        return !connections.isEmpty();
+    }
+
     /** Stops listening and closes all connections. Their sessions remain until they time out. */
     public Future<Void> close() {
         String id = deploymentId;

@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
@@ -10,6 +11,13 @@ import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.Reservation;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.proto.ConnectResponse;
@@ -71,5 +79,59 @@ class RestoredWatchCapacityTest {
                 }
             });
         }
+    }
+
+    @Test
+    void curator_waiter_does_not_block_the_queue() throws Exception {
+        try (TestNode node = TestNode.start(TestNode.shortSessionConfig());
+                FaultProxy proxy = new FaultProxy(node.port());
+                CuratorFramework holder = curator(node.connectString(), 40_000);
+                CuratorFramework waiter = curator(proxy.address(), 6_000)) {
+            MemoryAccount watches = node.server().memory.watches;
+            InterProcessMutex held = new InterProcessMutex(holder, "/report");
+            held.acquire();
+            Thread waiting = new Thread(new FutureTask<>(() -> {
+                new InterProcessMutex(waiter, "/report").acquire();
+                return true;
+            }));
+            waiting.setDaemon(true);
+            waiting.start();
+            // While the thread awaits a response instead, a ZooKeeper method calls Object.wait.
+            Waiting.until(
+                    "the waiter watches the holder",
+                    () -> Stream.of(waiting.getStackTrace())
+                            .map(StackTraceElement::getMethodName)
+                            .collect(Collectors.joining(" "))
+                            .contains("wait internalLockLoop"));
+            List<String> queued = holder.getChildren().forPath("/report");
+            assertThat(queued).hasSize(2);
+
+            watches.reserve(watches.limit());
+            proxy.cut();
+            Waiting.until("the server rejects the watches", () -> node.server().rejections() > 0);
+            held.release();
+
+            Waiting.until("the waiter's entry is removed", () -> {
+                try {
+                    return holder.getChildren().forPath("/report").stream().noneMatch(queued::contains);
+                } catch (Exception e) {
+                    throw new AssertionError(e);
+                }
+            });
+            waiting.interrupt();
+        }
+    }
+
+    private static CuratorFramework curator(String server, int sessionMs) {
+        CuratorFramework curator = CuratorFrameworkFactory.builder()
+                .connectString(server)
+                .sessionTimeoutMs(sessionMs)
+                .connectionTimeoutMs(sessionMs)
+                .dontUseContainerParents()
+                .retryPolicy(new RetryForever(50))
+                .ensembleTracker(false)
+                .build();
+        curator.start();
+        return curator;
     }
 }

@@ -99,7 +99,9 @@ public final class AuthorizationHandler {
     private boolean isDiagnostic(HttpServerRequest request, Endpoint endpoint) {
         AdminKey key = loop.config().adminKey();
         String sent = request.getHeader("Authorization");
-        if (key != null && sent != null && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+        if (key != null
+                && sent != null
+                && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                 && key.matches(sent.substring(SCHEME.length()).strip())) {
             return true;
         } else if (key != null && endpoint.administrative()) {

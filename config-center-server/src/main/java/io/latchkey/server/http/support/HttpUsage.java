@@ -14,6 +14,9 @@ public final class HttpUsage {
     /** Essential requests that were admitted above the limits. */
     final AtomicInteger reserved = new AtomicInteger();
 
+    /** Whether the server is stopping, so that clients must move to another one. */
+    volatile boolean draining;
+
     private volatile IntSupplier connections = () -> 0;
 
     public void countConnections(IntSupplier source) {
@@ -26,5 +29,15 @@ public final class HttpUsage {
 
     public int waiting() {
         return waiting.get();
+    }
+
+    /** Makes clients leave their connections at their next request. */
+    public void drain() {
+        draining = true;
+    }
+
+    /** Returns whether a request other than an event stream or a long poll is in progress. */
+    public boolean isBusy() {
+        return requests.get() + reserved.get() > waiting.get();
     }
 }

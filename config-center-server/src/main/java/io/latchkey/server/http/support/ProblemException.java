@@ -258,6 +258,14 @@ public final class ProblemException extends RuntimeException {
                 "the server has no leader or is still synchronizing; nothing was changed, so retry");
     }
 
+    static ProblemException stopping() {
+        return of(
+                503,
+                "not-serving",
+                "Server unavailable",
+                "the server is shutting down; nothing was changed, so retry on another server");
+    }
+
     /** A subscriber holds keys that it may no longer read, or that the cluster has lost. */
     public static ProblemException withheld(Withheld reason, String namespace) {
         return reason == Withheld.DENIED

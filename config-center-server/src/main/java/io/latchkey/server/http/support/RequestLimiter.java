@@ -91,6 +91,14 @@ public final class RequestLimiter {
     private void admit(RoutingContext context, InFlightRequest visit) {
         HttpServerRequest request = context.request();
         ConnectionSlot slot = visit.slot;
+        if (usage.draining) {
+            if (request.version() == HttpVersion.HTTP_2) { // At GOAWAY, Java 17's client fails its open streams.
+                Responses.fail(context, ProblemException.stopping());
+                return;
+            }
+            // Proxies retry a refused connection on another server, but by default not a 503.
+            context.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+        }
         boolean inReserve = slot != null && !slot.isAdmitted();
         String rejection;
         if (inReserve) {

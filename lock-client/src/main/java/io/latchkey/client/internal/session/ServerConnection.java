@@ -9,6 +9,7 @@ import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -72,7 +73,7 @@ final class ServerConnection {
     private final FieldWriter out = new FieldWriter();
     private final Deque<PendingRequest<?>> inFlight = new ArrayDeque<>();
     private final SessionWatches watches;
-    /** The writes that this read-only server has rejected, and that the next server will receive. */
+    /** The requests that this read-only or stopping server has rejected, and that the next server will receive. */
     private final Deque<PendingRequest<?>> rejected = new ArrayDeque<>();
 
     private boolean draining;
@@ -286,6 +287,12 @@ final class ServerConnection {
         String path = chroot.toClient(in.readString());
         if (type >= 1 && type <= KINDS.length) {
             listener.onEvent(new WatchEvent(KINDS[type - 1], path, zxid));
+        } else if (type == ProtocolExtension.STOPPING_EVENT) {
+            if (!closing) {
+                rejected.addAll(inFlight);
+                inFlight.clear();
+            }
+            broken("the server is shutting down");
         }
     }
 
