@@ -242,7 +242,7 @@ final class InstanceSubscription {
         try {
             return client.poll(path, body, wait);
         } catch (AuthenticationRequiredException e) {
-            registeredToken = null; // It cannot close the registration, so the next token takes that over.
+            registeredToken = null; // A rejected token cannot close its registration.
             throw e;
         } catch (CliException e) {
             boolean predatesHeld =
