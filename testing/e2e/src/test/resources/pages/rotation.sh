@@ -1,0 +1,3 @@
+latchkey users add ann --role admin
+latchkey login
+latchkey tokens create orders --role service:orders --expires 90d >orders.token
