@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One application instance. A deployment replaces its process. */
 final class Application {
-    enum Type {
+    enum Client {
         SPRING,
         JAVA,
         PYTHON,
@@ -20,6 +20,8 @@ final class Application {
         SYNC
     }
 
+    static final String TOKEN_FILE = "orders.token";
+
     /** What a program would read when it reloads the synchronized files. */
     private static final String RELOAD = """
             now=$(python3 -c 'import time; print(time.monotonic_ns())')
@@ -27,7 +29,7 @@ final class Application {
             """;
 
     final String name;
-    final Type type;
+    final Client client;
 
     private final Path module;
     private final Deployment deployment;
@@ -35,9 +37,9 @@ final class Application {
     private volatile @Nullable Process process;
 
     /** @param module the directory of this Maven module */
-    Application(String name, Type type, Path module, Deployment deployment, Transcript transcript) {
+    Application(String name, Client client, Path module, Deployment deployment, Transcript transcript) {
         this.name = name;
-        this.type = type;
+        this.client = client;
         this.module = module;
         this.deployment = deployment;
         this.transcript = transcript;
@@ -46,10 +48,6 @@ final class Application {
     /** Returns the lock that this instance holds for as long as it runs. */
     String dedicatedLock() {
         return "orders/" + name;
-    }
-
-    String tokenFile() {
-        return name + ".token";
     }
 
     /** Stops the current process with SIGTERM, if there is one, and starts one with the installed version. */
@@ -63,11 +61,12 @@ final class Application {
         Build build = deployment.build();
         ProcessBuilder builder = deployment.process(command(build));
         builder.environment().put("PYTHONPATH", build.sources() + "/integrations/python");
-        builder.environment()
-                .put(
-                        "LATCHKEY_TOKEN",
-                        Files.readString(deployment.directory.resolve(tokenFile()))
-                                .strip());
+        if (build.rotatesTokens()) {
+            builder.environment().put("LATCHKEY_TOKEN_FILE", TOKEN_FILE);
+        } else {
+            String token = Files.readString(deployment.directory.resolve(TOKEN_FILE));
+            builder.environment().put("LATCHKEY_TOKEN", token.strip());
+        }
         Process started = builder.start();
         process = started;
         Thread reader = new Thread(() -> record(started), name);
@@ -85,7 +84,7 @@ final class Application {
     }
 
     private List<String> command(Build build) {
-        return switch (type) {
+        return switch (client) {
             case SPRING ->
                 java(
                         build,
@@ -107,7 +106,7 @@ final class Application {
                         "sync",
                         "orders",
                         "conf",
-                        "--token-file=" + tokenFile(),
+                        "--token-file=" + TOKEN_FILE,
                         "--exec=" + RELOAD);
         };
     }
@@ -119,7 +118,7 @@ final class Application {
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 Build.JVM_OPTION,
-                "--class-path=" + module + "/target/classes:" + sample + "/classes:" + sample + "/lib/*");
+                "--class-path=" + module + "/target/classes:" + sample + "/*:" + sample + "/lib/*");
         return Stream.concat(jvm, Stream.of(arguments)).toList();
     }
 }

@@ -28,6 +28,11 @@ record Build(Path sources, Path archive, Distribution servers) {
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
     }
 
+    /** Returns whether this version's clients read their access token from a file, as its rotation guide describes. */
+    boolean rotatesTokens() {
+        return Files.exists(sources.resolve("docs/run/rotation.md"));
+    }
+
     /** Builds {@link #RELEASED} from the history of the clone, unless an earlier run has, and returns its sources. */
     static Path released(Path home) throws IOException, InterruptedException {
         Path sources = Files.createDirectories(home.resolve("target/rehearsal").resolve(RELEASED));

@@ -1,7 +1,7 @@
 package io.latchkey.testing.rehearsal;
 
 import io.latchkey.testing.faults.check.CheckResult;
-import io.latchkey.testing.rehearsal.Application.Type;
+import io.latchkey.testing.rehearsal.Application.Client;
 import io.latchkey.testing.rehearsal.Observation.Kind;
 import io.latchkey.testing.rehearsal.application.Workload;
 import java.nio.file.Path;
@@ -26,12 +26,12 @@ final class Fleet {
         this.transcript = transcript;
         this.invariants = invariants;
         applications = List.of(
-                new Application("spring-1", Type.SPRING, module, deployment, transcript),
-                new Application("spring-2", Type.SPRING, module, deployment, transcript),
-                new Application("java", Type.JAVA, module, deployment, transcript),
-                new Application("python", Type.PYTHON, module, deployment, transcript),
-                new Application("node", Type.NODE, module, deployment, transcript),
-                new Application("sync", Type.SYNC, module, deployment, transcript));
+                new Application("spring-1", Client.SPRING, module, deployment, transcript),
+                new Application("spring-2", Client.SPRING, module, deployment, transcript),
+                new Application("java", Client.JAVA, module, deployment, transcript),
+                new Application("python", Client.PYTHON, module, deployment, transcript),
+                new Application("node", Client.NODE, module, deployment, transcript),
+                new Application("sync", Client.SYNC, module, deployment, transcript));
         // A sequence without mishaps has nothing to report.
         invariants.reporting.verified("observations", 0, 0);
     }
@@ -51,7 +51,7 @@ final class Fleet {
 
     /** Waits until every application has acquired the shared lock, has been elected, has published, and holds its dedicated lock. */
     void awaitCalls(long since) throws InterruptedException {
-        for (Application application : withClient()) {
+        for (Application application : withLocks()) {
             expect(invariants.recovery, application, since, "publish", seen -> seen.kind() == Kind.WROTE);
             for (String name : List.of(Workload.SHARED_LOCK, Workload.ELECTION, application.dedicatedLock())) {
                 expect(
@@ -66,7 +66,7 @@ final class Fleet {
 
     /** Waits until every application has given up the lock that the cluster can no longer confirm. */
     void awaitLoss(long since) throws InterruptedException {
-        for (Application application : withClient()) {
+        for (Application application : withLocks()) {
             expect(
                     invariants.reporting,
                     application,
@@ -88,7 +88,7 @@ final class Fleet {
                             && cause.matcher(seen.detail()).find());
         }
         long logged = transcript.now();
-        for (Application application : withClient()) {
+        for (Application application : withLocks()) {
             expect(
                     invariants.reporting,
                     application,
@@ -100,7 +100,7 @@ final class Fleet {
 
     /** Waits until a call of every application has failed with the cause. */
     void awaitFailure(long since, Pattern cause) throws InterruptedException {
-        for (Application application : withClient()) {
+        for (Application application : withLocks()) {
             expect(
                     invariants.reporting,
                     application,
@@ -111,8 +111,8 @@ final class Fleet {
         }
     }
 
-    private List<Application> withClient() {
-        return applications.stream().filter(one -> one.type != Type.SYNC).toList();
+    private List<Application> withLocks() {
+        return applications.stream().filter(one -> one.client != Client.SYNC).toList();
     }
 
     private void expect(

@@ -17,6 +17,9 @@ enum Operation {
     REPLACE_SERVER(Impact.NONE),
     RENEW_CERTIFICATES(Impact.NONE),
     BACK_UP(Impact.NONE),
+    ROTATE_TOKEN(Impact.NONE),
+    ROTATE_DURING_FAILOVER(Impact.UNANSWERED_PUBLISH),
+    EXPIRE_TOKEN(Impact.OUTAGE),
     REMOVE_READ_RULE(Impact.NONE),
     NARROW_READ_RULE(Impact.NONE),
     REMOVE_LOCK_RULE(Impact.OUTAGE),
@@ -29,7 +32,7 @@ enum Operation {
     enum Impact {
         /** No call fails, and no lock is lost. */
         NONE,
-        /** As {@link #NONE}, except that a released server stops without answering a publish that is in flight. */
+        /** As {@link #NONE}, except that a killed or released server does not answer a publish in flight. */
         UNANSWERED_PUBLISH,
         /** Calls may fail briefly, but no lock is lost. */
         INTERRUPTION,

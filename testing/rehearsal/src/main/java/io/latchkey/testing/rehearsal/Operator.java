@@ -17,7 +17,11 @@ final class Operator {
     private static final String READ_RULE = "'read orders/'";
     private static final String LOCK_RULES = "'lock orders/' 'lock election:dispatcher'";
     private static final Pattern DENIED = Pattern.compile("(?i)permission|denied|not allowed|no rule");
+    private static final Pattern REJECTED = Pattern.compile("(?i)access token|credential|authenticat");
     private static final Pattern UNAVAILABLE = Pattern.compile("(?i)stale|suspended|no server|unreachable");
+
+    /** More than the credentials to which a session can be bound. */
+    private static final int ROTATIONS = 10;
 
     /** Longer than a default session or lease, so that one that is not renewed expires during the mishap. */
     private static final Duration MISHAP_TIME = Duration.ofSeconds(12);
@@ -55,9 +59,8 @@ final class Operator {
         cluster.run(
                 "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >metrics.token");
         put();
+        cluster.run("latchkey tokens create orders --role orders --expires 90d >" + Application.TOKEN_FILE);
         for (Application application : fleet.applications) {
-            cluster.run("latchkey tokens create %s --role orders --expires 90d >%s"
-                    .formatted(application.name, application.tokenFile()));
             application.deploy();
         }
         verify();
@@ -83,6 +86,12 @@ final class Operator {
                 }
                 case RENEW_CERTIFICATES -> renewCertificates();
                 case BACK_UP -> cluster.run("latchkey backup backups --keep 14");
+                case ROTATE_TOKEN -> {
+                    rotateToken("90d");
+                    endOverlap();
+                }
+                case ROTATE_DURING_FAILOVER -> rotateDuringFailover();
+                case EXPIRE_TOKEN -> expireToken();
                 case REMOVE_READ_RULE -> replaceReadRule("");
                 case NARROW_READ_RULE -> replaceReadRule("'read orders/pool.timeout'");
                 case REMOVE_LOCK_RULE -> removeLockRules();
@@ -99,9 +108,11 @@ final class Operator {
 
     /** Returns the server that suffers a fault. It is the leader in two of three cases. */
     private int target(List<Integer> servers) throws IOException, InterruptedException {
-        return random.nextBoolean()
-                ? Integer.parseInt(cluster.run("latchkey status | awk '$2 == \"leader\" { print $1 }'"))
-                : servers.get(0);
+        return random.nextBoolean() ? leader() : servers.get(0);
+    }
+
+    private int leader() throws IOException, InterruptedException {
+        return Integer.parseInt(cluster.run("latchkey status | awk '$2 == \"leader\" { print $1 }'"));
     }
 
     private void upgrade(List<Integer> servers) throws IOException, InterruptedException {
@@ -149,6 +160,39 @@ final class Operator {
                                 .formatted(port, id));
             }
         }
+    }
+
+    private void rotateToken(String lifetime) throws IOException, InterruptedException {
+        cluster.run("latchkey tokens rotate orders --expires " + lifetime + " >orders.new && mv orders.new "
+                + Application.TOKEN_FILE);
+    }
+
+    /** Waits only for sessions and leases, so that long polls with the previous secret may still be open. */
+    private void endOverlap() throws IOException, InterruptedException {
+        cluster.until("latchkey tokens list -o json | grep -q '\"sessions\" *: *0'");
+        cluster.run("latchkey tokens end-overlap orders");
+    }
+
+    /** Kills the leader during one of the rotations, while the applications switch to the new secret. */
+    private void rotateDuringFailover() throws IOException, InterruptedException {
+        int leader = leader();
+        int fatal = random.nextInt(ROTATIONS);
+        for (int i = 0; i < ROTATIONS; i++) {
+            rotateToken("90d");
+            if (i == fatal) {
+                cluster.stop(leader, true);
+                cluster.start(List.of(leader));
+            }
+            endOverlap();
+        }
+    }
+
+    private void expireToken() throws IOException, InterruptedException {
+        long start = transcript.now();
+        rotateToken("3s");
+        fleet.awaitLoss(start);
+        fleet.awaitStale(start, REJECTED);
+        rotateToken("90d");
     }
 
     private void replaceReadRule(String replacement) throws IOException, InterruptedException {
@@ -209,7 +253,7 @@ final class Operator {
         long start = transcript.now();
         startEmpty(SERVERS);
         fleet.awaitLoss(start);
-        fleet.awaitStale(start, UNAVAILABLE);
+        fleet.awaitStale(start, REJECTED);
         for (int id : SERVERS) {
             cluster.stop(id, false);
         }

@@ -17,10 +17,9 @@ public final class PlainApplication {
     private PlainApplication() {}
 
     public static void main(String[] args) throws InterruptedException {
-        ClientOptions options = ClientOptions.builder(args[1])
-                .token(System.getenv("LATCHKEY_TOKEN"))
-                .tls(Path.of(System.getenv("LATCHKEY_CA")))
-                .build();
+        ClientOptions.Builder builder = ClientOptions.builder(args[1]).tls(Path.of(System.getenv("LATCHKEY_CA")));
+        String token = System.getenv("LATCHKEY_TOKEN"); // Released clients do not read the environment.
+        ClientOptions options = (token == null ? builder : builder.token(token)).build();
         LockClient locks = LockClient.connect(options);
         ConfigClient config = ConfigClient.connect(options);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
