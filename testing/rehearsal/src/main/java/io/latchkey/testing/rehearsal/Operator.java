@@ -181,10 +181,10 @@ final class Operator {
             rotateToken("90d");
             if (i == fatal) {
                 cluster.stop(leader, true);
-                cluster.start(List.of(leader));
             }
             endOverlap();
         }
+        cluster.start(List.of(leader));
     }
 
     private void expireToken() throws IOException, InterruptedException {
