@@ -38,10 +38,16 @@ class Http2StreamsTest {
     }
 
     private Future<HttpClientResponse> get(String path) {
-        return client.request(HttpMethod.GET, server.port(), "127.0.0.1", path).compose(HttpClientRequest::send).map(response -> {
- // This client receives only the head.
- if (path.startsWith("/api/")) { OpenApiResponses.check("HEAD", path, response.statusCode(), response.getHeader("Content-Type"), ""); }
- return response; });
+        return client.request(HttpMethod.GET, server.port(), "127.0.0.1", path)
+                .compose(HttpClientRequest::send)
+                .map(response -> {
+                    // This client receives only the head.
+                    if (path.startsWith("/api/")) {
+                        OpenApiResponses.check(
+                                "HEAD", path, response.statusCode(), response.getHeader("Content-Type"), "");
+                    }
+                    return response;
+                });
     }
 
     @ParameterizedTest

@@ -157,7 +157,8 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("access-19")
-    void revoked_lease_keeps_its_locks_for_the_ttl_even_if_a_proxy_reads_the_loss(boolean disconnects) throws Exception {
+    void revoked_lease_keeps_its_locks_for_the_ttl_even_if_a_proxy_reads_the_loss(boolean disconnects)
+            throws Exception {
         String name = "silent-" + disconnects;
         String user = createUserWithRules(name, "lock shop/");
         String lease = lease(user, SHORT_MS);

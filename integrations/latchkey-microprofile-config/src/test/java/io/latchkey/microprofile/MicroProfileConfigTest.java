@@ -142,7 +142,9 @@ class MicroProfileConfigTest {
                     "optional:shop",
                     "latchkey.servers",
                     secured.connectString(),
-                    "latchkey.connect-timeout", "2s", "latchkey.token-file",
+                    "latchkey.connect-timeout",
+                    "2s",
+                    "latchkey.token-file",
                     file.toString());
             Files.writeString(file, secured.addToken("shop", "shop"));
             await(config, "limit", "500");
