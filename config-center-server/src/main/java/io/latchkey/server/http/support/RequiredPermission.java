@@ -34,6 +34,7 @@ public record RequiredPermission(
         SOME
     }
 
+    @SuppressWarnings("UnnecessaryLambda") // isOnCluster() compares its identity
     private static final Function<ApiRequest, Resource> CLUSTER = request -> Resource.ENSEMBLE;
 
     public static final RequiredPermission NOTHING =
