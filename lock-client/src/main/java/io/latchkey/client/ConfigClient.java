@@ -46,9 +46,9 @@ public final class ConfigClient implements AutoCloseable {
     }
 
     /**
-     * Connects, blocking until a session is established. If that times out and the {@link
-     * ClientOptions.Builder#snapshotDir} contains snapshots, the client keeps retrying in the background and views
-     * serve the snapshots until it succeeds.
+     * Connects, blocking until a session is established. If that times out or the credentials are rejected, and the
+     * {@link ClientOptions.Builder#snapshotDir} contains snapshots, the client keeps retrying in the background and
+     * views serve the snapshots until it succeeds.
      *
      * @throws ServiceUnavailableException if no session is established within the connect timeout and there is no
      *     snapshot

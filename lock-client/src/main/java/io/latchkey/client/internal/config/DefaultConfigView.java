@@ -192,7 +192,8 @@ public final class DefaultConfigView implements ConfigView {
             core.onLoop(() -> {
                 if (store.load(saved)) {
                     LOG.warn(
-                            "no server is reachable: {} uses {} keys from the local snapshot of {} until a server responds",
+                            "{}: {} uses {} keys from the local snapshot of {} until it can connect",
+                            core.session().isAuthRejected() ? "authentication failed" : "no server is reachable",
                             prefix(),
                             saved.keys().size(),
                             saved.written());

@@ -83,13 +83,13 @@ public final class SharedClientState {
         return open(options, offer, false);
     }
 
-    /** @param withoutServer whether to keep connecting in the background after the connect timeout */
+    /** @param withoutServer whether to keep connecting in the background after a timeout or rejected credentials */
     public static SharedClientState open(ClientOptions options, RequestedFeatures offer, boolean withoutServer) {
         SharedClientState core = new SharedClientState(options, offer);
         CompletableFuture<Boolean> connected = core.connect();
         boolean open = false;
         try {
-            open = connected.get(core.startMillisMax(), TimeUnit.MILLISECONDS) || (withoutServer && !core.authRejected);
+            open = connected.get(core.startMillisMax(), TimeUnit.MILLISECONDS) || withoutServer;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ServiceUnavailableException("interrupted while connecting");
@@ -119,7 +119,7 @@ public final class SharedClientState {
         CompletableFuture<SharedClientState> opened = new CompletableFuture<>();
         var unused = core.connect()
                 .thenAccept(open -> core.callbacks.execute(() -> {
-                    if ((!open && (!withoutServer || core.authRejected)) || !opened.complete(core)) {
+                    if ((!open && !withoutServer) || !opened.complete(core)) {
                         core.close();
                         opened.completeExceptionally(core.noSession());
                     }
