@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.StaleCause;
 import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -83,6 +84,36 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
             assertThat(view.staleCause().orElseThrow().message()).contains("shop.snapshot");
         }
         awaitLive(ready(), Map.of("db/url", "prod"));
+    }
+
+    @Test
+    void restarted_application_serves_its_snapshot_while_its_token_is_rejected() throws Exception {
+        readyWithSnapshot();
+        awaitSnapshot(2);
+        stopApplications();
+        whileDisconnected(
+                "rebuilt",
+                () -> admin.ok("PUT", "access/users/root", "{\"password\":\"root-secret-12\",\"roles\":[\"admin\"]}"));
+
+        ConfigView view = readyWithSnapshot();
+
+        awaitStale(view, StaleCause.Kind.DISCONNECTED);
+        assertThat(view.staleCause().orElseThrow().message()).contains("authentication failed");
+    }
+
+    @Test
+    void client_that_connected_before_its_user_existed_is_authenticated_afterwards() throws Exception {
+        whileDisconnected("rebuilt", () -> VALUES.forEach(this::publish));
+        token = "";
+        ConfigView view = open(options().credentials("app", "app-secret-12")).ready(Waiting.BOUND);
+
+        admin.ok("PUT", "access/users/root", "{\"password\":\"root-secret-12\",\"roles\":[\"admin\"]}");
+        rule("read shop/");
+        admin.ok("PUT", "access/users/app", "{\"password\":\"app-secret-12\",\"roles\":[\"shop\"]}");
+        admin.ok("PUT", "access/roles/anonymous", "{\"rules\":[]}");
+        publish("limit", "600");
+
+        awaitLive(view, Map.of("limit", "600", "db/url", "prod"));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.common.Reservation;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authn.SaslDigest;
+import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
@@ -43,6 +44,9 @@ final class AuthRequestHandler {
 
     /** Null while the session is unbound and the client is unauthenticated. */
     private @Nullable SessionCredentials credentials;
+
+    /** The user whose password was accepted unchecked because no users existed; empty for an access token. */
+    private @Nullable String uncheckedUser;
 
     /** @param certificate the client certificate, or null */
     AuthRequestHandler(
@@ -96,6 +100,17 @@ final class AuthRequestHandler {
     /** See {@link SessionCredentials#isAwaitingOwner}. */
     boolean isAwaitingOwner() {
         return credentials != null && credentials.isAwaitingOwner();
+    }
+
+    /**
+     * Makes a client present its credentials again if they were accepted unchecked, and now apply or are required. It
+     * would otherwise remain anonymous for as long as it is connected.
+     */
+    void recheck(AccessPolicy policy) {
+        if (uncheckedUser != null && (policy.user(uncheckedUser) != null || policy.deniesAnonymous())) {
+            uncheckedUser = null;
+            connection.closeAfterReplies("authentication has been enabled");
+        }
     }
 
     /** Called when the connection starts to close. */
@@ -198,6 +213,11 @@ final class AuthRequestHandler {
         boolean own = auth.scheme().equals(ClientAuthenticator.SCHEME);
         if (authentication == null && (own ? !loop.policy().isOpen() : loop.server.signIn.required())) {
             return null;
+        }
+        if (own) {
+            String text = new String(auth.credentials(), StandardCharsets.UTF_8);
+            int colon = text.indexOf(':');
+            uncheckedUser = authentication != null ? null : text.substring(0, colon > ID_BYTES ? 0 : Math.max(0, colon));
         }
         Caller named = own ? caller : proved(auth);
         return named == null || authentication == null ? named : authenticatedCaller(named, authentication);

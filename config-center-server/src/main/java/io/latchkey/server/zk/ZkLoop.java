@@ -100,6 +100,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final List<ZkConnection> touched = new ArrayList<>();
     private final RateLimitedLogger quietLog = new RateLimitedLogger(ZkLoop.class);
     private final Promise<Void> drained = Promise.promise();
+    private AccessPolicy recheckedPolicy = AccessPolicy.OPEN;
     private boolean draining;
     private long ticks;
     private long departures;
@@ -554,11 +555,19 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         endPendingTurns();
         reportHeartbeats();
         view().catchUp();
-        policy(); // Otherwise an idle loop would retain the tree of its last read.
+        recheckCredentials(policy()); // Also keeps an idle loop from retaining the tree of its last read.
         bindDeferredSessions();
         server.unrestoredWatches.removeEndedSessions(view().tree());
         if (ticks % (AuditEventRecorder.FLUSH_MS / sweepMs) == 0) {
             flushTokenUsage();
+        }
+    }
+
+    private void recheckCredentials(AccessPolicy policy) {
+        if (policy != recheckedPolicy) {
+            recheckedPolicy = policy;
+            List.copyOf(connections()).forEach(connection -> connection.processor.auth.recheck(policy));
+            endPendingTurns();
         }
     }
 

@@ -70,6 +70,11 @@ public final class AccessPolicy {
         return users.isEmpty();
     }
 
+    /** Returns whether unauthenticated clients have no permissions. */
+    public boolean deniesAnonymous() {
+        return !isOpen() && roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS).rules().isEmpty();
+    }
+
     public Collection<User> users() {
         return List.copyOf(users.values());
     }
