@@ -88,6 +88,9 @@ final class DeliveryWait {
                 ? "no instance is subscribed to " + name
                 : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + what
                         + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
+        if (all == 0) {
+            warnAboutStaleInstances(client, name, warn);
+        }
         if (done < all) {
             throw new CliException(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
         }
@@ -99,6 +102,16 @@ final class DeliveryWait {
                 offline == 0
                         ? result
                         : result + "; not connected: " + String.join("; ", clients(report, OFFLINE::equals)));
+    }
+
+    /** The report of a change omits the instances that may not read it. */
+    private static void warnAboutStaleInstances(ApiClient client, KeyName name, Consumer<String> warn)
+            throws InterruptedException {
+        List<String> stale = clients(client.get(name.namespaceApiPath() + "/clients"), "pending"::equals);
+        if (!stale.isEmpty()) {
+            warn.accept("WARNING: these instances of '" + name.namespace()
+                    + "' are not up to date and may lack read permission: " + String.join("; ", stale));
+        }
     }
 
     /** An application may confirm a change asynchronously, so {@code --strict} keeps waiting for that. */

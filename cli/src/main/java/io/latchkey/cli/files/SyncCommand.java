@@ -1,6 +1,7 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.config.RemoteValues;
+import io.latchkey.cli.support.ProblemResponseException;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -275,7 +276,8 @@ public final class SyncCommand extends ClientCommand {
             } catch (CliException e) {
                 // Without files to preserve, a denial at startup is most likely a mistake in the command.
                 boolean denied = e instanceof AccessDeniedException && (waitReported || hasFiles());
-                String reason = e.getMessage() + advice(subscription.omittedKeys());
+                boolean responded = e instanceof AccessDeniedException || e instanceof ProblemResponseException;
+                String reason = e.getMessage() + (responded ? advice(subscription.omittedKeys()) : "");
                 if (once || !(denied || e.isTemporary())) {
                     throw new CliException(e.exitCode(), reason);
                 } else if (denied) {

@@ -119,6 +119,17 @@ class MissingKeysTest {
     }
 
     @Test
+    void put_wait_warns_about_denied_instances() throws Exception {
+        launch("is in sync", "sync", "web", path("conf"));
+        grant("lock web/");
+
+        CliRun put = server.run(
+                "put", "web/db/url", "next", "--wait", "1s", "--user", "ann", "--password-file", path("password"));
+
+        assertThat(put.err()).contains("may lack read permission");
+    }
+
+    @Test
     void sync_once_deletes_only_the_files_of_deleted_keys() throws Exception {
         asAdmin("put", "web/ui/font", "serif");
         assertThat(syncOnce().exitCode()).isZero();
