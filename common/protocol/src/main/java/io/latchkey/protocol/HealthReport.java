@@ -8,5 +8,11 @@ public final class HealthReport {
     /** Follows {@link #UNHEALTHY} if the process is terminating because of a failure. */
     public static final String CRASHED = "crashed: ";
 
+    /**
+     * Starts the text of a {@link DeliveryRemark#UNCONFIRMED} remark if the instance was already out of service before
+     * it received the gray values. It is then no evidence for or against them.
+     */
+    public static final String NOT_READY = "not ready: ";
+
     private HealthReport() {}
 }
