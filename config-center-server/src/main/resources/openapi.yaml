@@ -3495,6 +3495,7 @@ components:
               attempt: {type: string, minLength: 1, maxLength: 100, description: Idempotency key. Use a new one for each acquisition and the same one for retries}
               waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "Maximum wait in milliseconds. With 0, the lock is acquired only if it is free"}
               shared: {type: boolean, default: false, description: "Acquire a shared (read) lock, which other shared holders can hold concurrently"}
+              minHoldMs: {type: integer, format: int64, minimum: 0, maximum: 315360000000, default: 0, description: "Minimum hold in milliseconds, measured from the grant. Until it elapses, the lock stays unavailable even if it is released or the lease ends. Not valid for elections. Requires feature level 6"}
               owner: {type: string, description: "Description of the holder, visible to other clients. At most 200 bytes of UTF-8"}
     Release:
       required: true
@@ -4754,7 +4755,8 @@ components:
       required: [entry, mode, session, token, sinceMs, owner]
       properties:
         entry: {type: string, description: Name of the entry's znode}
-        mode: {type: string, enum: [MUTEX, READER, WRITER, DELAY], description: "DELAY is the tombstone of a lost holder, retained for its lock-delay"}
+        mode: {type: string, enum: [MUTEX, READER, WRITER, DELAY], description: "DELAY is the tombstone of a former holder, retained for its lock-delay or minimum hold"}
+        minHoldUntilMs: {$ref: "#/components/schemas/Moment", description: "End of the minimum hold, from the leader's clock. Absent if there is none"}
         session: {$ref: "#/components/schemas/SessionId"}
         token: {$ref: "#/components/schemas/Zxid", description: "The fencing token, once the lock is granted"}
         sinceMs: {$ref: "#/components/schemas/Moment", description: "Time at which the entry joined the queue, from the leader's clock"}

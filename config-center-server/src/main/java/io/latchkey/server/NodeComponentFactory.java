@@ -18,6 +18,7 @@ import io.latchkey.server.delivery.GrayRecords;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
+import io.latchkey.server.lock.MinHoldRule;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.membership.Feature;
@@ -193,6 +194,7 @@ final class NodeComponentFactory {
         return List.of(
                 new ClientPortAuthorizer(),
                 new ZnodeLimitRule(tree -> features.unsupportedReason(Feature.LARGE_ZNODES, members.of(tree))),
+                new MinHoldRule(tree -> features.hasOlderMember(Feature.MIN_HOLD, members.of(tree))),
                 new DigestAclRule(settings.get(Settings.CLIENT_DIGEST_ENABLED)),
                 new QuotaRule(settings.get(Settings.CLIENT_ENFORCE_QUOTA)),
                 new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), pending),

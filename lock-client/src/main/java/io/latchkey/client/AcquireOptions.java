@@ -73,6 +73,21 @@ public record AcquireOptions(
     }
 
     /**
+     * Returns these options with a minimum hold: the lock is not granted again until this long after its grant, even if
+     * it is released, the client is closed or the session expires. Use it to run a scheduled job once per tick. A
+     * release does not wait for the minimum hold, and a forced release ends it.
+     *
+     * <p>The servers enforce it for all clients with the leader's wall clock, so a leader change or restart does not
+     * extend it. Acquisition takes one more round trip, which the wait timeout does not limit. With ZooKeeper, or below
+     * feature level 6, it fails with {@link MinHoldUnsupportedException}.
+     *
+     * @param shortest at most 3650 days, rounded up to milliseconds, or zero for none
+     */
+    public LockOptions withMinHold(Duration shortest) {
+        return new LockOptions(this, shortest);
+    }
+
+    /**
      * Returns a copy with a lock-delay: if the session expires while the lock is held, the lock is not granted again
      * for this duration. The delay gives in-flight requests of the previous holder time to complete or time out. It
      * does not apply if the lock is released, the {@link #withMaxHold maximum hold time} elapses, or the client is

@@ -61,6 +61,15 @@ public interface DLock {
     Optional<LockLease> tryAcquire(AcquireOptions options) throws InterruptedException;
 
     /**
+     * Like {@link #tryAcquire(AcquireOptions)}, with a {@link AcquireOptions#withMinHold minimum hold}.
+     *
+     * @throws UnsupportedOperationException if a third-party implementation does not support an option
+     */
+    default Optional<LockLease> tryAcquire(LockOptions options) throws InterruptedException {
+        return tryAcquire(baseOnly(options));
+    }
+
+    /**
      * Acquires the lock without blocking. Cancelling the returned future, or failing it as {@code orTimeout} does,
      * removes the request from the queue and releases a lock that was granted concurrently.
      *
@@ -68,6 +77,22 @@ public interface DLock {
      *     {@link java.util.concurrent.TimeoutException} if the wait elapses.
      */
     CompletionStage<LockLease> acquireAsync(AcquireOptions options);
+
+    /**
+     * Like {@link #acquireAsync(AcquireOptions)}, with a {@link AcquireOptions#withMinHold minimum hold}.
+     *
+     * @throws UnsupportedOperationException if a third-party implementation does not support an option
+     */
+    default CompletionStage<LockLease> acquireAsync(LockOptions options) {
+        return acquireAsync(baseOnly(options));
+    }
+
+    private AcquireOptions baseOnly(LockOptions options) {
+        if (!options.minHold().isZero()) {
+            throw new UnsupportedOperationException(getClass() + " does not support a minimum hold");
+        }
+        return options.base();
+    }
 
     /** Reads the holders and waiters from the connected server. The result can be stale. */
     CompletionStage<LockInfo> inspectAsync();

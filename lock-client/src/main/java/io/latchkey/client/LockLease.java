@@ -75,6 +75,21 @@ public interface LockLease extends AutoCloseable {
     LockLease reenter();
 
     /**
+     * Replaces the limits of a lock that was acquired with a {@link AcquireOptions#withMinHold minimum hold}. Both are
+     * measured from the grant. The minimum hold can be changed for as long as it blocks the lock, even after this lease
+     * is released or lost. The client retries through outages and session expiry, until it is closed.
+     *
+     * @param minHold the minimum hold, or zero to end it
+     * @param maxHold the {@link AcquireOptions#withMaxHold maximum hold time}, which applies if the lease is still valid
+     * @return a {@code CompletionStage} that completes with false if this hold no longer blocks the lock. It fails with
+     *     {@link ServiceUnavailableException} if the servers reject the change or the client is closed.
+     * @throws IllegalStateException if the lock was acquired without a minimum hold
+     */
+    default CompletionStage<Boolean> changeHoldAsync(Duration minHold, Duration maxHold) {
+        throw new IllegalStateException(this + " was acquired without a minimum hold");
+    }
+
+    /**
      * Releases the lock without blocking. The lease is invalid immediately, and the client retries until a server
      * confirms the release or the session ends. Repeated calls return the result of the first.
      *

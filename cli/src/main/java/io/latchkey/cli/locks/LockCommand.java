@@ -4,6 +4,7 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.DLock;
 import io.latchkey.client.FencingToken;
@@ -40,6 +41,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  latchkey lock nightly-report -- ./report.sh --all",
             "  latchkey lock nightly-report --try -- ./report.sh   only if the lock is free",
+            "  latchkey lock sync --try --min-hold 30s -- ./sync   once per cron tick",
             "  latchkey lock deploy --timeout 30s -- sh -c 'echo $LATCHKEY_FENCING_TOKEN'",
             "  latchkey lock catalog --shared -- ./export.sh       with a shared (read) lock",
             "  latchkey lock stock --and invoice -- ./book.sh      acquire both atomically",
@@ -82,6 +84,14 @@ public final class LockCommand extends ClientCommand {
                     "Maximum time to connect and acquire, such as 30s. Connecting is allowed at least 1s. Default: wait for the lock indefinitely.")
     private @Nullable Duration timeout;
 
+    @Option(
+            names = "--min-hold",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description =
+                    "Keep the lock unavailable for this long after its grant, such as 30s, even if COMMAND exits earlier. Not valid with --and.")
+    private Duration minHold = Duration.ZERO;
+
     @Override
     protected int run() throws InterruptedException {
         if (onlyIfFree && timeout != null) {
@@ -89,6 +99,9 @@ public final class LockCommand extends ClientCommand {
         }
         if (shared && !others.isEmpty()) {
             throw usageError("--shared and --and cannot be combined");
+        }
+        if (!minHold.isZero() && !others.isEmpty()) {
+            throw usageError("--min-hold and --and cannot be combined");
         }
         names().forEach(LockedProcessOptions::checkName);
         long beginNanos = System.nanoTime();
@@ -130,9 +143,9 @@ public final class LockCommand extends ClientCommand {
 
     private Optional<LockedProcessRunner.HeldResource> acquireOne(LockClient client) throws InterruptedException {
         DLock lock = (shared ? client.readWriteLock(name).readLock() : client.lock(name)).throughOutages();
-        Optional<LockLease> granted = onlyIfFree
-                ? lock.tryAcquire()
-                : timeout != null ? lock.tryAcquire(timeout) : Optional.of(lock.acquire());
+        Optional<LockLease> granted = lock.tryAcquire(AcquireOptions.waitForever()
+                .withWaitAtMost(onlyIfFree ? Duration.ZERO : timeout)
+                .withMinHold(minHold));
         return granted.map(lease -> held(lease.token(), lease.lost(), lease::releaseAsync));
     }
 

@@ -11,6 +11,7 @@ import io.latchkey.zab.runtime.WriteClassifier;
 import io.latchkey.zab.runtime.WritePriority;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -72,7 +73,9 @@ public record WritePriorities(PendingStores stores) implements WriteClassifier {
                     .reduce(WritePriority.LOCK, WritePriority::min);
         } else if (request instanceof Request.TakePermits permits) {
             return priority(permits.entry());
-        } else if (request instanceof Request.OpenSession || request instanceof Request.Check) {
+        } else if (request instanceof Request.OpenSession
+                || request instanceof Request.Check
+                || MinHold.requestedBy(request) != null) {
             return WritePriority.LOCK;
         } else if (request instanceof Request.Delete || request instanceof Request.ReapContainer) {
             return WritePriority.DELETION;

@@ -4,6 +4,7 @@ import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +139,7 @@ public final class LockInspector {
     public static LockQueueEntry entry(String name, ZNode node) {
         LockMode mode = node.kind() == NodeKind.TOMBSTONE ? LockMode.DELAY : mode(name);
         return new LockQueueEntry(
-                name, mode, node.owner(), node.czxid(), node.stat().ctime(), owner(node));
+                name, mode, node.owner(), node.czxid(), node.stat().ctime(), owner(node), MinHold.of(node));
     }
 
     private static LockMode mode(String name) {

@@ -5,6 +5,6 @@ public enum LockMode {
     MUTEX,
     READER,
     WRITER,
-    /** The tombstone of a lost holder, which blocks the lock for the lock-delay. */
+    /** The tombstone of a former holder, which blocks the lock for its lock-delay or minimum hold. */
     DELAY
 }

@@ -38,7 +38,9 @@ public enum Feature {
     /** Older servers renew a session without checking its credential. */
     SESSION_BINDING(5, "binding sessions to credentials"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
-    TOKEN_ROTATION(6, "rotating an access token");
+    TOKEN_ROTATION(6, "rotating an access token"),
+    /** An older leader grants the lock again before the minimum hold has elapsed. */
+    MIN_HOLD(6, "a minimum hold");
 
     /** The level that this release supports. */
     public static final int SUPPORTED_LEVEL = TOKEN_ROTATION.level;

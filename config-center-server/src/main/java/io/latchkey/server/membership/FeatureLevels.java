@@ -33,6 +33,11 @@ public final class FeatureLevels {
         return level(members) >= feature.level;
     }
 
+    /** Returns whether a member has reported a lower level than the feature's. Ignores members that have never reported. */
+    public boolean hasOlderMember(Feature feature, QuorumConfig members) {
+        return members.ids().stream().anyMatch(id -> id != self && reported.get(id, feature.level) < feature.level);
+    }
+
     /** Returns the error message for a feature that is not available, or null if it is available. */
     public @Nullable String unsupportedReason(Feature feature, QuorumConfig members) {
         List<Integer> lagging = members.ids().stream()

@@ -12,6 +12,7 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.ZabServer.Subscriber;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Context;
@@ -196,7 +197,8 @@ public final class LocalTreeView implements Subscriber {
                 || request instanceof Request.Acquire
                 || request instanceof Request.TakePermits
                 || request instanceof Request.SetData
-                || request instanceof Request.SetAcl;
+                // A release may have to shorten its minimum hold.
+                || (request instanceof Request.SetAcl && MinHold.requestedBy(request) == null);
     }
 
     /**

@@ -14,6 +14,7 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.Id;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.Quotas;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
@@ -219,7 +220,7 @@ final class ReadRequestHandler {
         }
         long zxid = zxid();
         boolean masked = !seen.allows(node, Acl.ADMIN);
-        List<Acl> acl = TimeToLive.without(node.acl());
+        List<Acl> acl = MinHold.without(TimeToLive.without(node.acl()));
         replies.respond(
                 zxid, out -> out.acl(xid, zxid, masked ? masked(acl) : acl, HiddenDefaultNodes.stat(r.path(), node)));
     }

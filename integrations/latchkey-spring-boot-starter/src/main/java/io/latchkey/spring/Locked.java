@@ -14,7 +14,7 @@ import java.lang.annotation.Target;
  * public void ship(long id) { ... }
  *
  * @Scheduled(cron = "0 0 3 * * *")
- * @Locked(value = "nightly-report", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP)
+ * @Locked(value = "nightly-report", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP, minHold = "30s")
  * public void report() { ... }
  * }</pre>
  *
@@ -72,6 +72,14 @@ public @interface Locked {
      * calls that skip, or that wait no longer than that timeout, fail immediately. Shutdown ends every wait.
      */
     String waitAtMost() default "";
+
+    /**
+     * The {@link io.latchkey.client.AcquireOptions#withMinHold minimum hold}, in the syntax of {@link #waitAtMost}. The
+     * lock stays unavailable this long after its grant, even if the method returns or the instance crashes. For a
+     * scheduled job, it must exceed the difference between the instances' start times and be shorter than the period. A
+     * call that reenters a lock keeps the minimum hold of the outer call. Default: none.
+     */
+    String minHold() default "";
 
     /** The action when the wait elapses. */
     IfHeld ifHeld() default IfHeld.FAIL;

@@ -234,7 +234,7 @@ public final class DataTree {
         return Collections.unmodifiableCollection(indexes.queues().parents());
     }
 
-    /** Returns the sorted tombstones of locks with an active {@link LockDelay}. Scans all queue entries. */
+    /** Returns the sorted tombstones of locks with an active lock-delay or minimum hold. Scans all queue entries. */
     public List<String> tombstones() {
         List<String> found = indexes.queues().find(LockDelay::isTombstone);
         found.removeIf(path -> {

@@ -10,8 +10,8 @@ public enum NodeKind {
     /** Deleted after its last child is deleted. */
     CONTAINER(2),
     /**
-     * Holds the place of a lock holder whose session expired; see {@link LockDelay}. The leader creates it, and deletes
-     * it after the delay. Has no children.
+     * Holds the place of a lock holder during its {@link LockDelay} or {@link MinHold}. The leader creates it, and
+     * deletes it when both have elapsed. Has no children.
      */
     TOMBSTONE(3);
 

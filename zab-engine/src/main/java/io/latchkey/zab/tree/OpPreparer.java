@@ -1,6 +1,8 @@
 package io.latchkey.zab.tree;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.LockDelay;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +41,8 @@ final class OpPreparer {
         } else if (request instanceof Request.Check r) {
             return check(r);
         } else if (request instanceof Request.SetAcl r) {
-            return setAcl(r);
+            MinHoldRequest minHold = MinHold.requestedBy(r);
+            return minHold == null ? setAcl(r) : setMinHold(r.path(), minHold);
         } else if (request instanceof Request.Sync) {
             return new Txn.Noop();
         } else if (request instanceof Request.ReapContainer r) {
@@ -145,8 +148,33 @@ final class OpPreparer {
         if (!matches(r.version(), node.aversion())) {
             return failed(ErrorCode.BAD_VERSION);
         }
+        MinHold minHold = MinHold.of(node);
+        if (minHold != null) {
+            return new Txn.SetAcl(r.path(), minHold.addTo(acl), node.aversion() + 1);
+        }
         long ttlMs = TimeToLive.of(node.acl());
         return new Txn.SetAcl(r.path(), ttlMs == 0 ? acl : TimeToLive.with(acl, ttlMs), node.aversion() + 1);
+    }
+
+    /** Only the holder's session can start a minimum hold. Changing it requires that session or the key. */
+    private Txn setMinHold(String path, MinHoldRequest wanted) {
+        ZNode node = tree.node(path);
+        ErrorCode problem = problem(path, node, Acl.WRITE);
+        if (node == null || problem != null) {
+            return failed(problem == null ? ErrorCode.NO_NODE : problem);
+        }
+        MinHold was = MinHold.of(node);
+        String keyHash = wanted.keyHash();
+        boolean own = sessionId != 0 && node.owner() == sessionId;
+        if (!own && (was == null || !was.keyHash().equals(keyHash))) {
+            return failed(ErrorCode.NO_AUTH);
+        }
+        if (LockDelay.ms(path) == 0
+                || !tree.treeSoFar().queue(ZPath.parent(path)).isGranted(ZPath.name(path))) {
+            return failed(ErrorCode.BAD_ARGUMENTS);
+        }
+        MinHold now = new MinHold(was == null ? tree.timeMs() : was.sinceMs(), wanted.ms(), keyHash);
+        return new Txn.SetAcl(path, now.addTo(node.acl()), node.aversion() + 1);
     }
 
     private Txn check(Request.Check r) {

@@ -2,7 +2,6 @@ package io.latchkey.zab.tree;
 
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.LockDelay;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.tree.DataTree.Applied;
 import io.latchkey.zab.tree.Txn.TxnRecord;
@@ -226,14 +225,14 @@ public final class Preparer {
             }
             return txn instanceof Txn.Create create && edit.node(create.path()) != null
                     ? replaceUnusedNode(create)
-                    : extended(txn);
+                    : extended(txn, Tombstones.atRelease(edit, request, context));
         }
 
         /** Replaces an {@link HiddenDefaultNodes} node, using only operations that all versions support. */
         private Decision replaceUnusedNode(Txn.Create create) {
             Txn.Delete delete = new Txn.Delete(create.path());
             Result deleted = edit.apply(delete);
-            Decision created = extended(create);
+            Decision created = extended(create, List.of());
             return new Decision(
                     new Txn.Multi(List.of(delete, created.txn())),
                     new Result.Multi(List.of(deleted, created.result())));
@@ -268,8 +267,8 @@ public final class Preparer {
             return null;
         }
 
-        private Decision extended(Txn op) {
-            List<Txn> also = op instanceof Txn.Noop ? List.of() : applyRules(edit, op);
+        private Decision extended(Txn op, List<Txn> tombstones) {
+            List<Txn> also = op instanceof Txn.Noop ? List.of() : concat(applyRules(edit, op), tombstones);
             Result result = edit.apply(op);
             also.forEach(edit::apply);
             return new Decision(also.isEmpty() ? op : new Txn.Extended(op, also), result);
@@ -461,28 +460,13 @@ public final class Preparer {
             }
             List<String> paths = List.copyOf(speculativeTree.ephemerals(id));
             List<Txn> also = additionsOnDelete(paths);
-            List<Integer> delayed = expired ? withLockDelay(paths) : List.of();
+            List<Integer> delayed = Tombstones.atSessionEnd(speculativeTree, paths, expired, context.timeMs());
             Txn close = paths.stream().mapToLong(String::length).sum() <= LISTED_PATH_CHARS_MAX
                     ? new Txn.CloseSession(id, paths, expired, delayed)
                     : new Txn.CloseCrowdedSession(id, expired, delayed);
             Result result = edit.apply(close);
             also.forEach(edit::apply);
             return new Decision(also.isEmpty() ? close : new Txn.Extended(close, also), result);
-        }
-
-        /** Returns the indexes of an expired session's ephemerals that held a lock with a lock-delay. */
-        private List<Integer> withLockDelay(List<String> paths) {
-            List<Integer> delayed = new ArrayList<>(0);
-            for (int i = 0; i < paths.size(); i++) {
-                String path = paths.get(i);
-                ZNode node = LockDelay.ms(path) > 0 ? speculativeTree.node(path) : null;
-                if (node != null
-                        && speculativeTree.queue(ZPath.parent(path)).isGranted(ZPath.name(path))
-                        && speculativeTree.node(LockDelay.tombstone(path)) == null) {
-                    delayed.add(i);
-                }
-            }
-            return List.copyOf(delayed);
         }
 
         /**

@@ -1,7 +1,6 @@
 package io.latchkey.zab.tree;
 
 import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.LockDelay;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,6 +77,10 @@ final class TreeEdit {
             cachedTree = tree;
         }
         return tree;
+    }
+
+    long timeMs() {
+        return timeMs;
     }
 
     List<Change> changes() {
@@ -300,7 +303,7 @@ final class TreeEdit {
             ZNode node = NodePath.to(path, root).node;
             delete(path);
             if (next < txn.delayed().size() && txn.delayed().get(next) == i) {
-                createTombstone(path, node);
+                create(Tombstones.replacing(path, node));
                 next++;
             }
         }
@@ -312,11 +315,6 @@ final class TreeEdit {
         digest -= TreeDigest.session(session);
         changes.add(new Change.SessionClosed(txn.id(), txn.expired()));
         return new Result.Done();
-    }
-
-    /** Replaces the entry with a tombstone, which blocks the lock and keeps its last holder readable. */
-    private void createTombstone(String path, ZNode entry) {
-        create(new Txn.Create(LockDelay.tombstone(path), entry.data(), entry.acl(), NodeKind.TOMBSTONE, 0));
     }
 
     private Session existingSession(long id) {

@@ -6,7 +6,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.LockDelay;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.codec.TreeFormat;
-import io.latchkey.zab.runtime.leader.LockDelays;
+import io.latchkey.zab.runtime.leader.TombstoneDeadlines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -170,19 +170,23 @@ class LockDelayTest {
 
     @Test
     void lock_delay_is_never_due_early_and_restarts_on_reset() {
-        LockDelays delays = new LockDelays(20);
-        delays.add(TOMBSTONE, 1_000);
-        assertThat(delays.due(1_000 + 76)).isEmpty();
-        assertThat(delays.due(1_000 + 77)).containsExactly(TOMBSTONE);
-        assertThat(delays.due(1_000 + 78))
+        enqueue(8, "_" + DELAYED);
+        expire(8);
+        DataTree tree = leader.tree();
+        List<Change> expiry = leader.changes();
+        TombstoneDeadlines delays = new TombstoneDeadlines(20, leader::timeMs);
+        delays.onCommitted(expiry, 1_000);
+        assertThat(delays.due(tree, 1_000 + 76)).isEmpty();
+        assertThat(delays.due(tree, 1_000 + 77)).containsExactly(TOMBSTONE);
+        assertThat(delays.due(tree, 1_000 + 78))
                 .as("the tombstone is due until it is deleted")
                 .containsExactly(TOMBSTONE);
-        delays.remove(TOMBSTONE);
-        delays.remove(TOMBSTONE);
-        assertThat(delays.due(2_000)).isEmpty();
-        delays.add(TOMBSTONE, 2_000);
-        delays.reset(List.of(TOMBSTONE), 2_070);
-        assertThat(delays.due(2_070 + 76)).isEmpty();
-        assertThat(delays.due(2_070 + 77)).hasSize(1);
+        leader.submit(Submission.ofServer(new Request.Delete(TOMBSTONE, Request.ANY_VERSION)));
+        delays.onCommitted(leader.changes(), 1_080);
+        assertThat(delays.isDue(2_000)).isFalse();
+        delays.onCommitted(expiry, 2_000);
+        delays.reset(tree, 2_070);
+        assertThat(delays.due(tree, 2_070 + 76)).isEmpty();
+        assertThat(delays.due(tree, 2_070 + 77)).hasSize(1);
     }
 }

@@ -1,5 +1,7 @@
 package io.latchkey.server.http.locks;
 
+import io.latchkey.protocol.LockDelay;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.Sha256;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ProblemException;
@@ -19,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param queueEntry the entry to create in the lock's queue
  * @param retried whether an earlier request of the same attempt may have created the entry
  * @param waitMs how long to wait, or 0 not to wait
+ * @param minHoldMs the minimum hold, or 0 for none
  */
-record LockParameters(String name, Request.NewEntry queueEntry, boolean retried, int waitMs) {
+record LockParameters(String name, Request.NewEntry queueEntry, boolean retried, int waitMs, long minHoldMs) {
     private static final int OWNER_BYTES_MAX = 200;
-    static final Set<String> FIELDS = Set.of("lease", "attempt", "waitMs", "shared", "owner");
+    static final Set<String> FIELDS = Set.of("lease", "attempt", "waitMs", "shared", "owner", "minHoldMs");
     private static final Pattern ATTEMPT = Pattern.compile("[\\x21-\\x7e]{1,100}");
     private static final long VERSION_OURS = 8L << 12;
     private static final long VARIANT = 1L << 63;
@@ -38,10 +41,25 @@ record LockParameters(String name, Request.NewEntry queueEntry, boolean retried,
         if (owner.length > OWNER_BYTES_MAX) {
             throw ProblemException.badRequest("\"owner\" must not exceed " + OWNER_BYTES_MAX + " bytes in UTF-8");
         }
-        String prefix = "_c_" + uuid(attempt) + "-" + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
+        long minHoldMs = minHoldMs(kind, body);
+        String prefix =
+                "_c_" + uuid(attempt) + "-" + LockDelay.mark(minHoldMs == 0 ? 0 : MinHoldRequest.NOMINAL_DELAY_MS)
+                        + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
         Request.NewEntry queueEntry = new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);
         return new LockParameters(
-                name, queueEntry, attempt != null, BodyFields.number(body, "waitMs", 0, waitMsMax, 0));
+                name, queueEntry, attempt != null, BodyFields.number(body, "waitMs", 0, waitMsMax, 0), minHoldMs);
+    }
+
+    private static long minHoldMs(QueueKind kind, JsonObject body) {
+        Object value = body.getValue("minHoldMs", 0);
+        long ms = value instanceof Integer || value instanceof Long ? ((Number) value).longValue() : -1;
+        if (ms < 0 || ms > MinHoldRequest.MS_MAX) {
+            throw ProblemException.badRequest(
+                    "\"minHoldMs\" must be a whole number from 0 to " + MinHoldRequest.MS_MAX);
+        } else if (ms > 0 && kind != QueueKind.LOCK) {
+            throw ProblemException.badRequest("an election must not have \"minHoldMs\"; remove it, or use a lock");
+        }
+        return ms;
     }
 
     /**

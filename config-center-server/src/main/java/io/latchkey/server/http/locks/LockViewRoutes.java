@@ -22,6 +22,7 @@ import io.latchkey.server.lock.SortOrder;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.MinHold;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -160,13 +161,15 @@ public record LockViewRoutes(HttpLoopContext loop) {
     }
 
     static JsonObject entry(LockQueueEntry entry) {
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("entry", entry.name())
                 .put("mode", entry.mode().name())
                 .put("session", ApiJson.session(entry.session()))
                 .put("token", ApiJson.zxid(entry.token()))
                 .put("sinceMs", entry.sinceMs())
                 .put("owner", entry.owner());
+        MinHold minHold = entry.minHold();
+        return minHold == null ? json : json.put("minHoldUntilMs", minHold.untilMs());
     }
 
     static JsonObject deadlocks(DeadlockSnapshot state) {

@@ -1,6 +1,7 @@
 package io.latchkey.server.http.locks;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -13,11 +14,13 @@ import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.lock.LockQueueEntry;
+import io.latchkey.server.membership.Feature;
 import io.latchkey.server.replica.NotServingException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Session;
@@ -29,7 +32,10 @@ import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -228,6 +234,10 @@ public final class PendingLockRequest {
     private ProblemException rejection(ErrorCode reason, DataTree tree) {
         return switch (reason) {
             case NOT_EMPTY -> held(tree);
+            case INVALID_ACL ->
+                ProblemException.conflict(Objects.requireNonNullElse(
+                        loop.unsupportedReason(Feature.MIN_HOLD),
+                        "the leader does not support a minimum hold; upgrade all servers"));
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
@@ -282,7 +292,7 @@ public final class PendingLockRequest {
                 return retainAfterDisconnect(session, entry);
             }
             return isQueued(entry)
-                    ? giveUp(session, entry)
+                    ? giveUp(session, entry, () -> held(loop.view().tree()))
                     : confirmGrant(session, entry, loop.view().tree());
         });
     }
@@ -305,13 +315,13 @@ public final class PendingLockRequest {
     private Future<Void> confirmGrant(Session session, QueueEntry entry, DataTree tree) {
         ZNode node = tree.node(entry.path());
         if (node == null || !wanted.retried() || entry.mayBeHeld()) {
-            return sendResult(session, entry, tree);
+            return startMinHold(session, entry, tree);
         }
         Request write = new Request.SetData(entry.path(), node.data(), node.version());
         return loop.withTimeout(sessions.submit(session, write))
                 .compose(
                         committed -> switch (committed.result().error()) {
-                            case OK, NO_NODE -> sendResult(session, entry, committed.tree());
+                            case OK, NO_NODE -> startMinHold(session, entry, committed.tree());
                             case BAD_VERSION -> confirmGrant(session, entry, committed.tree());
                             default ->
                                 failUnconfirmed(
@@ -320,6 +330,31 @@ public final class PendingLockRequest {
                                         rejection(committed.result().error(), committed.tree()));
                         },
                         failure -> failUnconfirmed(session, entry, failure));
+    }
+
+    /** Starts the minimum hold, if any, and reports the grant. A later {@link #withdraw} cancels the minimum hold. */
+    private Future<Void> startMinHold(Session session, QueueEntry entry, DataTree tree) {
+        ZNode node = tree.node(entry.path());
+        if (node == null || wanted.minHoldMs() == 0 || MinHold.of(node) != null) {
+            return sendResult(session, entry, tree);
+        }
+        // Any further write comes from another request, which may report the grant.
+        QueueEntry confirmed =
+                new QueueEntry(entry.path(), entry.version() + (wanted.retried() ? 1 : 0), entry.mayBeHeld());
+        MinHoldRequest minHold =
+                new MinHoldRequest(wanted.minHoldMs(), UUID.randomUUID().toString());
+        return loop.withTimeout(sessions.submit(session, MinHold.request(entry.path(), minHold)))
+                .compose(
+                        committed -> switch (committed.result().error()) {
+                            case OK, NO_NODE -> sendResult(session, entry, committed.tree());
+                            // Without a minimum hold, no request has reported the grant.
+                            default ->
+                                giveUp(
+                                        session,
+                                        new QueueEntry(entry.path(), node.version()),
+                                        () -> rejection(committed.result().error(), committed.tree()));
+                        },
+                        failure -> failUnconfirmed(session, confirmed, failure));
     }
 
     private Future<Void> failUnconfirmed(Session session, QueueEntry entry, Throwable failure) {
@@ -343,11 +378,11 @@ public final class PendingLockRequest {
     }
 
     /** Deletes the entry before reporting that the lock was not acquired. */
-    private Future<Void> giveUp(Session session, QueueEntry entry) {
+    private Future<Void> giveUp(Session session, QueueEntry entry, Supplier<ProblemException> reason) {
         Promise<Void> gone = Promise.promise();
         withdraw(session, entry, gone);
         respond(loop.withTimeout(gone.future()).map(done -> {
-            throw held(loop.view().tree());
+            throw reason.get();
         }));
         return gone.future();
     }

@@ -5,6 +5,7 @@ import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Id;
+import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
@@ -166,10 +167,10 @@ public final class ClientPortAuthorizer implements WriteRule {
                 && (create.mode() == CreateMode.PERSISTENT || create.mode() == CreateMode.CONTAINER);
     }
 
-    /** Returns whether the path is the queue entry of another lock holder or waiter. */
+    /** Returns whether the path is a tombstone, or the queue entry of another lock holder or waiter. */
     private static boolean isForeignQueueEntry(DataTree before, Resource target, String path, long sessionId) {
         ZNode node = target.kind() == Resource.ResourceType.LOCK ? before.node(path) : null;
-        return node != null && node.owner() != 0 && node.owner() != sessionId;
+        return node != null && (node.kind() == NodeKind.TOMBSTONE || (node.owner() != 0 && node.owner() != sessionId));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.TimeToLive;
@@ -138,7 +139,7 @@ public record OfflineExport(ProgressListener progress) {
                 out.int32(session.timeoutMs());
             }
             acls.put(Acl.OPEN, ZooKeeperSnapshot.OPEN_ACL);
-            walk((path, node) -> acls.putIfAbsent(TimeToLive.without(node.acl()), (long) acls.size()));
+            walk((path, node) -> acls.putIfAbsent(MinHold.without(TimeToLive.without(node.acl())), (long) acls.size()));
             out.int32(acls.size() - 1);
             for (Map.Entry<List<Acl>, Long> acl : acls.entrySet()) {
                 if (acl.getValue() != ZooKeeperSnapshot.OPEN_ACL) {
@@ -161,7 +162,7 @@ public record OfflineExport(ProgressListener progress) {
             ttlNodes += ttl > 0 ? 1 : 0;
             out.string(path.equals(ZPath.ROOT) ? "" : path);
             out.buffer(path.equals(MEMBERS) ? NO_BYTES : node.data());
-            out.int64(Objects.requireNonNull(acls.get(TimeToLive.without(node.acl()))));
+            out.int64(Objects.requireNonNull(acls.get(MinHold.without(TimeToLive.without(node.acl())))));
             out.int64(node.czxid());
             out.int64(node.mzxid());
             out.int64(node.ctime());

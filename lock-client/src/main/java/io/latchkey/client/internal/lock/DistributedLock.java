@@ -4,6 +4,7 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockInfo;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockTracer;
 import io.latchkey.client.Registration;
 import io.latchkey.client.internal.recipe.ClientExceptions;
@@ -40,7 +41,7 @@ public final class DistributedLock implements DLock {
                         "lock " + path.name(),
                         new LockTracer.Subject(traceType(kind), path.name()),
                         SingleLease::holdsOf,
-                        LockLease::close,
+                        SingleLease::abandon,
                         false));
     }
 
@@ -83,6 +84,16 @@ public final class DistributedLock implements DLock {
     }
 
     @Override
+    public Optional<LockLease> tryAcquire(LockOptions options) throws InterruptedException {
+        return runner.await(options.base(), each -> attempt(each, options.minHold()));
+    }
+
+    @Override
+    public CompletionStage<LockLease> acquireAsync(LockOptions options) {
+        return runner.async(options.base(), each -> attempt(each, options.minHold()));
+    }
+
+    @Override
     public CompletionStage<LockLease> acquireAsync(AcquireOptions options) {
         return acquireAsync(options, () -> {});
     }
@@ -94,6 +105,10 @@ public final class DistributedLock implements DLock {
      */
     public CompletionStage<LockLease> acquireAsync(AcquireOptions options, Runnable onQueued) {
         return runner.async(options, each -> attempt(each, onQueued));
+    }
+
+    private AcquireAttempt<LockLease> attempt(AcquireOptions options, Duration minHold) {
+        return minHold.isZero() ? attempt(options, () -> {}) : new MinHoldAttempt(queues, path, kind, options, minHold);
     }
 
     private AcquireAttempt<LockLease> attempt(AcquireOptions options, Runnable onQueued) {

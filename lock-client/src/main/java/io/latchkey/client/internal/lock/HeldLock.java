@@ -60,13 +60,19 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
     /** The deadline of the maximum hold time, or null if there is none. */
     private volatile @Nullable Long endNanos;
 
+    private final Object limitLock = new Object();
+
     /** Null once another thread has used the lease, since that thread may release it. */
     private volatile @Nullable AcquisitionSite acquisitionSite;
 
     /** The number of this hold's leases that are attached to a thread. */
     final AtomicInteger attachments = new AtomicInteger();
 
+    /** Null unless the lock has a minimum hold. */
+    volatile @Nullable MinHoldWriter minHold;
+
     private volatile boolean threadBound;
+    private long grantedNanos;
     private Loop.@Nullable Timer timer;
     private boolean delayed;
     private boolean counted;
@@ -154,10 +160,14 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
         return state.get() == State.HELD ? Math.min(ownerSession.remainingNanos(), untilLimitNanos()) : 0;
     }
 
-    /** Returns the nanoseconds until the hold limit. It never increases, so an invalid hold stays invalid. */
+    /** Returns the nanoseconds until the hold limit. Once zero, it stays zero, so an invalid hold stays invalid. */
     private long untilLimitNanos() {
-        Long end = endNanos;
-        return end == null ? Long.MAX_VALUE : Math.max(0, end - nanos());
+        if (endNanos == null) {
+            return Long.MAX_VALUE;
+        }
+        synchronized (limitLock) {
+            return Math.max(0, endNanos - nanos());
+        }
     }
 
     /**
@@ -337,11 +347,26 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
 
     /** Starts the timer for the hold limit, if one is set. Confined to the event loop. */
     void startHoldTimer() {
+        grantedNanos = nanos();
         Duration maxHold = options.maxHold();
         if (maxHold != null) {
-            endNanos = nanos() + maxHold.toNanos();
+            endNanos = grantedNanos + maxHold.toNanos();
             countDown();
         }
+    }
+
+    /** Replaces the hold limit unless it has elapsed. Confined to the event loop. */
+    void changeMaxHold(Duration maxHold) {
+        synchronized (limitLock) {
+            if (!isValid()) {
+                return;
+            }
+            endNanos = grantedNanos + maxHold.toNanos();
+        }
+        if (timer != null) {
+            timer.cancel();
+        }
+        countDown();
     }
 
     private void countDown() {

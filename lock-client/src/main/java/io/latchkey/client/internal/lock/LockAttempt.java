@@ -15,6 +15,7 @@ import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.HeldLocksMarker;
 import io.latchkey.protocol.LockDelay;
+import io.latchkey.protocol.MinHoldRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -71,7 +72,12 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
         this.kind = kind;
         this.options = options;
         this.onEntered = onEntered;
-        prefix = prefix(queues.core.newId(), rank);
+        prefix = prefix(queues.core.newId(), rank, 0);
+    }
+
+    /** Names the entry so that it can have a minimum hold. Must be called first. */
+    void allowMinHold() {
+        prefix = prefix(queues.core.newId(), null, MinHoldRequest.NOMINAL_DELAY_MS);
     }
 
     @Override
@@ -80,11 +86,11 @@ final class LockAttempt extends AcquireAttempt<LockLease> implements LockQueues.
     }
 
     /** Returns the entry name prefix: a UUID, followed by the hold's attributes that other parties need. */
-    private String prefix(UUID id, @Nullable String rank) {
+    private String prefix(UUID id, @Nullable String rank, long delayMillisMin) {
         long ours = (id.getMostSignificantBits() & ~0xf000L)
                 | 8L << 12; // This UUID version identifies this library's entries.
         return "_c_" + new UUID(ours, id.getLeastSignificantBits()) + "-"
-                + LockDelay.mark(PendingOperation.millis(options.lockDelay()))
+                + LockDelay.mark(Math.max(delayMillisMin, PendingOperation.millis(options.lockDelay())))
                 + (options.victim() ? EntryName.VICTIM : "")
                 + (options.revocable() ? EntryName.REVOCABLE : "")
                 + (rank == null ? "" : CuratorLatches.mark(rank) + EntryName.CANDIDATE)

@@ -4,10 +4,13 @@ import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockGuard;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.LockOptions;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.ServiceUnavailableException;
+import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
+import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.Transaction;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.EntryKind;
@@ -35,6 +38,16 @@ final class SingleLease implements LockLease {
     /** Returns the hold of a lease created by this library. */
     static HeldLock holdOf(LockLease lease) {
         return ((SingleLease) lease).hold;
+    }
+
+    /** Releases a lease that the application never received, without its minimum hold. */
+    static void abandon(LockLease lease) {
+        HeldLock hold = holdOf(lease);
+        MinHoldWriter minHold = hold.minHold;
+        if (minHold != null) {
+            hold.queues.core.onLoop(minHold::cancel);
+        }
+        lease.close();
     }
 
     /** Returns the hold of a lease as a list. */
@@ -110,6 +123,29 @@ final class SingleLease implements LockLease {
     }
 
     @Override
+    public CompletionStage<Boolean> changeHoldAsync(Duration minHold, Duration maxHold) {
+        MinHoldWriter writer = hold.minHold;
+        if (writer == null) {
+            return LockLease.super.changeHoldAsync(minHold, maxHold);
+        }
+        LockOptions validated = hold.options.withMaxHold(maxHold).withMinHold(minHold);
+        SharedClientState core = hold.queues.core;
+        CompletableFuture<Boolean> changed = new CompletableFuture<>();
+        core.onLoop(() -> {
+            hold.changeMaxHold(maxHold);
+            writer.change(validated.minHold(), code -> {
+                if (code == ResultCode.OK || code == ResultCode.NO_NODE) {
+                    changed.complete(code == ResultCode.OK);
+                } else {
+                    changed.completeExceptionally(ClientExceptions.unavailable(
+                            core, "cannot change the minimum hold of lock " + hold.token.lock(), code));
+                }
+            });
+        });
+        return core.callbacks().publish(changed);
+    }
+
+    @Override
     public CompletionStage<Boolean> releaseAsync() {
         return hold.queues.core.callbacks().publish(startRelease());
     }
@@ -149,10 +185,14 @@ final class SingleLease implements LockLease {
      * Replaces this lease with a read lease. Completes on the event loop.
      *
      * @throws LeaseLostException if the lease is invalid
-     * @throws IllegalStateException if the hold has other leases
+     * @throws IllegalStateException if the hold has other leases or a minimum hold
      */
     CompletableFuture<LockLease> downgrade() {
         ensureValid();
+        if (hold.minHold != null) {
+            throw new IllegalStateException("lock " + token().lock()
+                    + " must not be downgraded because it has a minimum hold; release it instead");
+        }
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         boolean shared = hold.isShared();
         if (!shared && released.compareAndExchange(null, mine) != null) {

@@ -4,6 +4,7 @@ import io.latchkey.client.internal.session.ZkRequest.BodyWriter;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.OpCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,19 @@ public final class LockRequest {
                     return entries;
                 })
                 .requiringExtension(1);
+    }
+
+    /** Starts or changes the minimum hold of a granted entry or its tombstone. Idempotent. */
+    public static ZkRequest<Boolean> setMinHold(String path, MinHoldRequest wanted) {
+        BodyWriter body = (out, chroot) -> {
+            out.writeString(chroot.toServer(path));
+            out.writeInt(1); // One ACL entry.
+            out.writeInt(0); // No permissions.
+            out.writeString(MinHoldRequest.SCHEME);
+            out.writeString(wanted.id());
+            out.writeInt(-1); // Any version.
+        };
+        return ZkRequest.ordered(OpCode.SET_ACL, body, ZkRequest.DONE).requiringExtension(1);
     }
 
     private static void writeHeader(FieldWriter out, boolean onlyIfFree, boolean retried) {

@@ -13,6 +13,7 @@ public enum ResultCode {
     NO_CHILDREN_FOR_EPHEMERALS(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS),
     NODE_EXISTS(ErrorCode.NODE_EXISTS),
     NOT_EMPTY(ErrorCode.NOT_EMPTY),
+    INVALID_ACL(ErrorCode.INVALID_ACL),
     /** The server is rejecting writes. Latchkey does so while its disk is nearly full. */
     READ_ONLY(ErrorCode.NOT_READ_ONLY),
     /** The server requires authentication. */

@@ -84,8 +84,8 @@ enum ServerMutations implements SourceMutation {
             "a new leader ignores the existing tombstones",
             runtime(
                     "leader/Primary",
-                    "delays.reset(speculativeTree.tombstones(), ticks);",
-                    "delays.reset(List.of(), ticks);")),
+                    "tombstones.reset(speculativeTree, ticks);",
+                    "tombstones.reset(DataTree.empty(), ticks);")),
     DATA_LIMIT_EXCEEDED(
             30,
             Runs.WITHOUT_LOCKS,

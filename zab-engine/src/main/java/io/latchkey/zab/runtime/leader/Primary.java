@@ -15,7 +15,6 @@ import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.DataTree.Applied;
-import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
@@ -65,7 +64,7 @@ public final class Primary {
     private final Reconfiguration reconfiguration;
     private final SessionDeadlines sessions;
     private final LongSupplier wallClockMs;
-    private final LockDelays delays;
+    private final TombstoneDeadlines tombstones;
     private final ContainerSweep containers;
     private final TxnSizeLimit txnSizeLimit;
     private final DataLimit dataLimit;
@@ -106,7 +105,7 @@ public final class Primary {
         reconfiguration = new Reconfiguration(zab);
         this.wallClockMs = wallClockMs;
         sessions = new SessionDeadlines(config.tickMs(), config.sessionBucketTicks());
-        delays = new LockDelays(config.tickMs());
+        tombstones = new TombstoneDeadlines(config.tickMs(), () -> Math.max(lastTimeMs, wallClockMs.getAsLong()));
         containers = new ContainerSweep(config.containerCheckTicks());
         this.txnSizeLimit = txnSizeLimit;
         dataLimit = new DataLimit(() -> dataBytesMax.applyAsLong(zab.quorum()), classifier);
@@ -138,7 +137,7 @@ public final class Primary {
                     self, 0, Submission.ofServer(beginning))); // Must be proposed before anything else.
         }
         sessions.reset(speculativeTree.sessions(), ticks);
-        delays.reset(speculativeTree.tombstones(), ticks);
+        tombstones.reset(speculativeTree, ticks);
     }
 
     public void resign() {
@@ -305,6 +304,7 @@ public final class Primary {
         if (!leading) {
             return;
         }
+        tombstones.onCommitted(applied.changes(), ticks);
         for (Change change : applied.changes()) {
             if (change instanceof Change.SessionOpened c) {
                 sessions.add(c.session(), ticks);
@@ -312,10 +312,6 @@ public final class Primary {
                 sessions.touch(c.session().id(), ticks);
             } else if (change instanceof Change.SessionClosed c) {
                 sessions.remove(c.id());
-            } else if (change instanceof Change.Created c && c.node().kind() == NodeKind.TOMBSTONE) {
-                delays.add(c.path(), ticks);
-            } else if (change instanceof Change.Deleted c && c.was().kind() == NodeKind.TOMBSTONE) {
-                delays.remove(c.path());
             }
         }
     }
@@ -339,7 +335,7 @@ public final class Primary {
         return leading
                 && (!waiting.isEmpty()
                         || sessions.isDue(next)
-                        || delays.isDue(next)
+                        || tombstones.isDue(next)
                         || containers.isDue(next, speculativeTree));
     }
 
@@ -356,11 +352,8 @@ public final class Primary {
                 sessions.add(session, ticks);
             }
         }
-        for (String path : delays.due(ticks)) {
-            // The proposal removes the tombstone from the speculative tree. The deadline is removed on commit.
-            if (speculativeTree.node(path) != null) {
-                propose(self, 0, Submission.ofServer(new Request.Delete(path, Request.ANY_VERSION)));
-            }
+        for (String path : tombstones.due(speculativeTree, ticks)) {
+            propose(self, 0, Submission.ofServer(new Request.Delete(path, Request.ANY_VERSION)));
         }
         for (String path : containers.onTick(ticks, speculativeTree, wallClockMs.getAsLong())) {
             propose(self, 0, Submission.ofServer(new Request.ReapContainer(path)));

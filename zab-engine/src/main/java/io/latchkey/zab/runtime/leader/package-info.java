@@ -4,7 +4,7 @@
  * <p>{@link Primary} turns requests into transactions against the <i>speculative</i> tree, which includes all
  * proposals, and passes them to the core for broadcast. On each tick it expires sessions ({@link SessionDeadlines}),
  * and deletes empty containers and expired TTL nodes ({@code ContainerSweep}) and lock queue tombstones ({@link
- * LockDelays}).
+ * TombstoneDeadlines}).
  *
  * <p>None of this state is replicated. A new leader starts with full timeouts, so nothing expires early.
  *

@@ -4,6 +4,7 @@ import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.spring.Locked;
@@ -60,7 +61,8 @@ final class LockAcquirer {
             throw method.stoppingException();
         }
         if (stopping && lease.isEmpty()) {
-            lease = lock.tryAcquire(); // A task that the shutdown waits for still gets a free lock.
+            // A task that the shutdown waits for still gets a free lock.
+            lease = lock.tryAcquire(AcquireOptions.within(Duration.ZERO).withMinHold(request.minHold()));
         }
         if (lease.isPresent()) {
             return Optional.of(new HeldLock(lock, method, lease.get()));
@@ -73,12 +75,12 @@ final class LockAcquirer {
                 : method.heldException(lock.name(), request.options().waitAtMost());
     }
 
-    private Optional<LockLease> awaitGrant(LockClient client, DLock lock, AcquireOptions options)
+    private Optional<LockLease> awaitGrant(LockClient client, DLock lock, LockOptions options)
             throws InterruptedException {
         try {
             return lock.tryAcquire(options);
         } catch (LockUnavailableException e) {
-            if (!retriesAfterOutage(options) || clients.isLongOutage(client)) {
+            if (!retriesAfterOutage(options.base()) || clients.isLongOutage(client)) {
                 throw e;
             }
             lock.inspect(); // Returns when a server responds.

@@ -1,6 +1,7 @@
 package io.latchkey.spring.internal.locked;
 
 import io.latchkey.client.AcquireOptions;
+import io.latchkey.client.LockOptions;
 import io.latchkey.client.LockUnavailableException;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.protocol.ZPath;
@@ -51,6 +52,7 @@ final class LockedMethod {
     private final @Nullable Object skipValue;
     private final List<Expression> name;
     private final List<Expression> wait;
+    private final List<Expression> minHold;
     /** Mistakes that make every call fail. */
     private final List<String> errors = new ArrayList<>();
     /** Probable mistakes that do not prevent a call. */
@@ -64,8 +66,10 @@ final class LockedMethod {
         this.skipValue = SkipResults.emptyValue(method, targetClass, kind);
         this.name = parse("name", locked.value());
         this.wait = parse("waitAtMost", locked.waitAtMost());
+        this.minHold = parse("minHold", locked.minHold());
         checkName();
         checkWait();
+        checkMinHold();
         if (skips() && skipValue == null) {
             SkipResults.nonNullType(method, kind)
                     .ifPresent(
@@ -165,6 +169,25 @@ final class LockedMethod {
         }
     }
 
+    private void checkMinHold() {
+        if (minHold.size() == 1 && minHold.get(0) instanceof LiteralExpression literal) {
+            try {
+                var unused = withMinHold(AcquireOptions.waitForever(), literal.getExpressionString());
+            } catch (IllegalArgumentException e) {
+                errors.add(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private static LockOptions withMinHold(AcquireOptions options, String text) {
+        try {
+            return options.withMinHold(text.isEmpty() ? Duration.ZERO : DurationStyle.detectAndParse(text));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "minHold must be a duration such as 30s or 5m, but is \"" + text + "\"", e);
+        }
+    }
+
     private static AcquireOptions waitOptions(String text) {
         if (text.isEmpty()) {
             return AcquireOptions.waitForever();
@@ -197,16 +220,17 @@ final class LockedMethod {
                 + " or declare CompletionStage, CompletableFuture, Mono or Flux";
     }
 
-    /** The lock name and the wait of one call. */
-    record Request(LockNameParts name, AcquireOptions options) {
+    /** The lock name and the options of one call. */
+    record Request(LockNameParts name, AcquireOptions options, Duration minHold) {
         /** Returns the options with the time that was spent connecting deducted from the wait. */
-        AcquireOptions remainingSince(long startNanos) {
+        LockOptions remainingSince(long startNanos) {
             Duration wait = options.waitAtMost();
             if (wait == null) {
-                return options;
+                return options.withMinHold(minHold);
             }
             Duration left = wait.minusNanos(MonotonicClock.system().nanos() - startNanos);
-            return options.withWaitAtMost(left.isNegative() ? Duration.ZERO : left);
+            return options.withWaitAtMost(left.isNegative() ? Duration.ZERO : left)
+                    .withMinHold(minHold);
         }
     }
 
@@ -235,9 +259,12 @@ final class LockedMethod {
             });
             parts.addValue(value);
         }
-        String waitText =
-                wait.stream().map(part -> valueOf(part, context).toString()).collect(Collectors.joining());
-        return new Request(parts, waitOptions(waitText));
+        LockOptions options = withMinHold(waitOptions(textOf(wait, context)), textOf(minHold, context));
+        return new Request(parts, options.base(), options.minHold());
+    }
+
+    private String textOf(List<Expression> template, EvaluationContext context) {
+        return template.stream().map(part -> valueOf(part, context).toString()).collect(Collectors.joining());
     }
 
     /** Rejects null, which would make unrelated calls share a lock. */
