@@ -305,6 +305,9 @@ async function access() {
   await empty(client.DELETE("/api/v1/access/roles/{role}", { params: role }));
   const token = await done(client.POST("/api/v1/access/tokens", { body: { name: "shop", roles: ["viewer"] } }));
   expect((await done(client.GET("/api/v1/access/tokens"))).tokens.length === 1, "the token");
+  const rotated = await done(client.POST("/api/v1/access/tokens/{token}/rotate", { params: { path: { token: token.id } }, body: { overlapMs: 60_000, neverExpires: false } }));
+  expect(rotated.id === token.id, "the rotated token");
+  await empty(client.DELETE("/api/v1/access/tokens/{token}/overlap", { params: { path: { token: token.id } } }));
   await empty(client.DELETE("/api/v1/access/tokens/{token}", { params: { path: { token: token.id } } }));
   const decision = await done(client.GET("/api/v1/access/explain", { params: { query: { verb: "write", target: "orders/pool.max" } } }));
   expect(decision.allowed, "ann may");

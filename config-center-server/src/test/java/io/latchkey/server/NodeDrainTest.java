@@ -7,6 +7,7 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonObject;
+import io.latchkey.server.http.CheckedHttpClient;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -50,7 +51,7 @@ class NodeDrainTest {
                     .build())) {
                 for (String key : List.of("a", "b", "c")) {
                     AtomicInteger value = new AtomicInteger();
-                    HttpClient http = HttpClient.newHttpClient();
+                    HttpClient http = CheckedHttpClient.create();
                     URI first = nodes.request(stopped, KEYS + key).build().uri();
                     URI second = nodes.request(other, KEYS + key).build().uri();
                     publish(

@@ -38,7 +38,9 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             PUT    /api/v1/access/me/password                          names the old password
             DELETE /api/v1/access/roles/{role}                         is refused while somebody has the role
             POST   /api/v1/access/tokens                               makes a new one
-            DELETE /api/v1/access/tokens/{token}                       a token never changes
+            DELETE /api/v1/access/tokens/{token}                       applies to all of its secrets
+            POST   /api/v1/access/tokens/{token}/rotate                a concurrent rotation's secret gets the overlap too
+            DELETE /api/v1/access/tokens/{token}/overlap               applies to all previous secrets
             DELETE /api/v1/access/users/{user}                         whoever it is now is to go
             POST   /api/v1/access/users/{user}/sign-out                whoever it is now is to go
             POST   /api/v1/webhooks                                    creates a new one

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.PermissionTable;
 import io.latchkey.server.security.authz.TokenFormat;
@@ -143,6 +144,9 @@ class ClientPortPermissionsTest {
                 client.send(op, NoPermissionsTest.probe(op, path).body());
             }
             RawClient.Reply reply = client.read();
+            if (op == OpCode.FOLLOW && reply.err() == 0) { // A denied subscription stays open, so that it can recover.
+                return ByteBuffer.wrap(client.read().body()).getInt(Integer.BYTES) == ProtocolExtension.DENIED;
+            }
             return reply.err() == ErrorCode.NO_AUTH.code() || containsError(reply.body(), ErrorCode.NO_AUTH);
         }
     }
