@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class TokenFile {
     private final boolean reloadable;
 
     private final Consumer<String> notes;
+    private final ReentrantLock refreshing = new ReentrantLock();
     private volatile String current;
     /** The last usable content of the file. */
     private String offered;
@@ -68,7 +70,16 @@ final class TokenFile {
      * @param rejected whether a server has just rejected the current token
      * @throws CliException if no server responds
      */
-    synchronized void refresh(boolean rejected, Verifier verifier) throws InterruptedException {
+    void refresh(boolean rejected, Verifier verifier) throws InterruptedException {
+        refreshing.lockInterruptibly();
+        try {
+            refreshLocked(rejected, verifier);
+        } finally {
+            refreshing.unlock();
+        }
+    }
+
+    private void refreshLocked(boolean rejected, Verifier verifier) throws InterruptedException {
         if (!reloadable || (!rejected && System.nanoTime() - nextReadNanos < 0)) {
             return;
         }
