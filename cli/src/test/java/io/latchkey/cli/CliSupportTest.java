@@ -3,7 +3,7 @@ package io.latchkey.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.cli.config.ChangeOptions;
+import io.latchkey.cli.config.VersionOption;
 import io.latchkey.cli.support.ChangeStream.EventParser;
 import io.latchkey.cli.support.ChangeStream.EventParser.Event;
 import io.latchkey.cli.support.CliException;
@@ -127,9 +127,9 @@ class CliSupportTest {
 
     @Test
     void expected_version_maps_to_if_match_and_zero_to_if_none_match() {
-        assertThat(ChangeOptions.conditions(null)).isEmpty();
-        assertThat(ChangeOptions.conditions(0L)).isEqualTo(Map.of("If-None-Match", "*"));
-        assertThat(ChangeOptions.conditions(3L)).isEqualTo(Map.of("If-Match", "\"3\""));
+        assertThat(VersionOption.conditions(null)).isEmpty();
+        assertThat(VersionOption.conditions(0L)).isEqualTo(Map.of("If-None-Match", "*"));
+        assertThat(VersionOption.conditions(3L)).isEqualTo(Map.of("If-Match", "\"3\""));
     }
 
     @Test

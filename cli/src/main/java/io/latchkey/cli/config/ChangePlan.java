@@ -44,6 +44,11 @@ public record ChangePlan(
         public int version() {
             return current == null ? 0 : current.version();
         }
+
+        KeyChange change() {
+            boolean versioned = version() > 0 || kind == StepType.ADD; // Old keys may have no version.
+            return new KeyChange(key, value, versioned ? Long.valueOf(version()) : null);
+        }
     }
 
     public ChangePlan {

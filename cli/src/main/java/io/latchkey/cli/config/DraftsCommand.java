@@ -13,7 +13,6 @@ import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,7 +58,10 @@ public final class DraftsCommand extends CommandGroup {
         private final PlannedChange value = new PlannedChange();
 
         @Mixin
-        private final ChangeOptions signature = new ChangeOptions();
+        private final VersionOption condition = new VersionOption();
+
+        @Mixin
+        private final AuthorOptions signature = new AuthorOptions();
 
         @Mixin
         private final AudienceOptions first = new AudienceOptions();
@@ -71,7 +73,7 @@ public final class DraftsCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             KeyName name = value.key();
             byte[] bytes = value.read(context().stdin());
-            Map<String, String> headers = new TreeMap<>(signature.headers());
+            Map<String, String> headers = signature.attribution().headers(condition.expected());
             headers.put("Content-Type", "application/octet-stream");
             String path = name.apiPath("drafts") + query(bytes == null);
             JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
@@ -91,7 +93,7 @@ public final class DraftsCommand extends CommandGroup {
                 throw usageError("a draft cannot have both gray release rules and --steps or --at");
             } else if (plan.areGiven()) {
                 query += "&plan="
-                        + KeyName.encode(plan.applyTo(ApiClient.object()).toString());
+                        + KeyName.encode(plan.applyTo(RolloutPlan.EMPTY).json().toString());
             }
             return query.replaceFirst("&", "?");
         }
@@ -109,7 +111,7 @@ public final class DraftsCommand extends CommandGroup {
                     .with(
                             "GRAY RULE",
                             draft -> ListGrayCommand.audience(draft.path("first"))
-                                    + RolloutReport.plan(draft.path("plan")))
+                                    + RolloutPlan.of(draft.path("plan")).describe())
                     .with("STATE", ListDrafts::state);
             return new CommandResult(answer, table.rows(answer.path("drafts")));
         }
@@ -181,7 +183,7 @@ public final class DraftsCommand extends CommandGroup {
                 lines.add("gray rule: " + ListGrayCommand.audience(draft.path("first")));
             }
             if (draft.has("plan")) {
-                lines.add("plan: " + RolloutReport.plan(draft.path("plan")));
+                lines.add("plan: " + RolloutPlan.of(draft.path("plan")).describe());
             }
             return lines;
         }
@@ -252,19 +254,23 @@ public final class DraftsCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            ObjectNode body = signature.body();
+            ObjectNode body = signature.attribution().body();
             body.set("drafts", Json.tree(keys.isEmpty() ? true : keys));
             if (direct) {
                 body.put("rollout", false);
             }
-            JsonNode answer = BulkKeyRequest.publish(client(), KeyName.parsePrefix(namespace), body, check);
+            JsonNode answer = client().sendJson(
+                            "POST",
+                            KeyName.parsePrefix(namespace).namespaceApiPath() + "/releases",
+                            check.headers(),
+                            body);
             ForceOption.printWarnings(answer, this::printNote);
             if (answer.has("gray")) {
                 String gray = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/"
                         + answer.path("gray").asText();
                 GrayCommand.warnAboutAudience(client().get(gray + "?consistency=linearizable"), this::printNote);
             }
-            return new CommandResult(answer, BulkKeyRequest.outcome(answer));
+            return new CommandResult(answer, Publisher.outcome(answer));
         }
     }
 

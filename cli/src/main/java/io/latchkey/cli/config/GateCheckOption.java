@@ -1,6 +1,5 @@
 package io.latchkey.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.zab.platform.Platform;
@@ -25,18 +24,16 @@ final class GateCheckOption {
     }
 
     /** @throws CliException if the command would never run, which the user must not mistake for a passed check */
-    void requireGate(JsonNode plan) {
+    void requireGate(RolloutPlan plan) {
         if (command == null) {
             return;
         } else if (command.isBlank()) {
             throw new CliException(ExitCode.USAGE, "--check must be a command, but is empty");
-        } else if (plan.path("steps")
-                .valueStream()
-                .noneMatch(step -> step.asText().equals("gate"))) {
+        } else if (!plan.hasGate()) {
             throw new CliException(
                     ExitCode.USAGE,
                     "--check requires a plan with a gate, such as --steps 1,gate,all, but the plan is: "
-                            + RolloutReport.plan(plan));
+                            + plan.describe());
         }
     }
 
@@ -47,12 +44,12 @@ final class GateCheckOption {
     }
 
     /** Returns the exit code. The output goes to the notes, so that standard output stays valid JSON. */
-    int run(JsonNode rollout, Consumer<String> notes) throws InterruptedException {
+    int run(Rollout rollout, Consumer<String> notes) throws InterruptedException {
         ProcessBuilder shell =
                 new ProcessBuilder(Platform.current().shellCommand(String.valueOf(command))).redirectErrorStream(true);
-        shell.environment().put("ROLLOUT_NAMESPACE", rollout.path("namespace").asText());
-        shell.environment().put("ROLLOUT_NUMBER", rollout.path("number").asText());
-        shell.environment().put("ROLLOUT_STEP", rollout.path("step").asText());
+        shell.environment().put("ROLLOUT_NAMESPACE", rollout.namespace());
+        shell.environment().put("ROLLOUT_NUMBER", String.valueOf(rollout.number()));
+        shell.environment().put("ROLLOUT_STEP", String.valueOf(rollout.step()));
         shell.environment().put("ROLLOUT_CANARIES", RolloutReport.canaries(rollout));
         try {
             Process process = shell.start();
@@ -68,10 +65,10 @@ final class GateCheckOption {
             Runtime.getRuntime().removeShutdownHook(onSignal);
             return exitCode;
         } catch (IllegalStateException e) {
-            throw new CliException("interrupted; " + RolloutReport.name(rollout) + " waits at its gate");
+            throw new CliException("interrupted; " + rollout.name() + " waits at its gate");
         } catch (IOException e) {
             throw new CliException("cannot run --check: " + e.getMessage() + ". The rollout waits at its gate; run"
-                    + " 'latchkey rollout status " + RolloutReport.arguments(rollout) + "'");
+                    + " 'latchkey rollout status " + rollout.arguments() + "'");
         }
     }
 }

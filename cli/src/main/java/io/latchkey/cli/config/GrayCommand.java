@@ -132,16 +132,12 @@ public final class GrayCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             KeyName name = value.key();
-            ObjectNode body = signature.body().put("priority", priority).put("dryRun", dryRun);
+            ObjectNode body =
+                    signature.attribution().body().put("priority", priority).put("dryRun", dryRun);
             audience.addTo(body);
-            BulkKeyRequest request = new BulkKeyRequest(KeyName.parsePrefix(name.namespace()));
-            byte[] bytes = value.read(context().stdin());
-            if (bytes == null) {
-                request.delete(name.key());
-            } else {
-                request.put(name.key(), bytes);
-            }
-            JsonNode answer = request.sendGray(client(), body, check);
+            body.putArray("changes")
+                    .add(new KeyChange(name.key(), value.read(context().stdin()), null).json());
+            JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/gray", check.headers(), body);
             ForceOption.printWarnings(answer, this::printNote);
             warnAboutAudience(answer, this::printNote);
             int count = answer.path("clients").size();
@@ -170,17 +166,8 @@ public final class GrayCommand extends CommandGroup {
             },
             footer = "  latchkey gray widen orders 1 --percent 50")
     static final class WidenGray extends ApiCommand {
-        @Option(
-                names = "--author",
-                paramLabel = "NAME",
-                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
-        private String author = "";
-
-        @Option(
-                names = {"-m", "--comment"},
-                paramLabel = "TEXT",
-                description = "Comment to record in the history.")
-        private String comment = "";
+        @Mixin
+        private final AuthorOptions signature = new AuthorOptions();
 
         @Mixin
         private final AudienceOptions audience = new AudienceOptions();
@@ -194,7 +181,7 @@ public final class GrayCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number;
-            Map<String, String> headers = ChangeOptions.headers(ReleaseOptions.body(author, comment, false));
+            Map<String, String> headers = signature.attribution().headers();
             ObjectNode rules = audience.addTo(ApiClient.object());
             ApiClient client = client();
             JsonNode before = status(client, namespace, number, this::printNote);
@@ -237,10 +224,8 @@ public final class GrayCommand extends CommandGroup {
 
         /**
          * Returns the resulting release, or null if the gray release was aborted.
-         *
-         * @param signed the author and comment fields of the request
          */
-        abstract @Nullable JsonNode end(String path, ObjectNode signed) throws InterruptedException;
+        abstract @Nullable JsonNode end(String path, Attribution by) throws InterruptedException;
 
         final JsonNode currentStatus() throws InterruptedException {
             return status(client(), namespace, number, this::printNote);
@@ -249,10 +234,10 @@ public final class GrayCommand extends CommandGroup {
         @Override
         protected final CommandResult execute() throws InterruptedException {
             JsonNode release =
-                    end(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number, signature.body());
+                    end(KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/" + number, signature.attribution());
             String now = release == null
                     ? "aborted; its instances revert to the published values"
-                    : "promoted to all instances; " + BulkKeyRequest.outcome(release);
+                    : "promoted to all instances; " + Publisher.outcome(release);
             return new CommandResult(release, namespace + " gray release " + number + " " + now);
         }
     }
@@ -272,16 +257,17 @@ public final class GrayCommand extends CommandGroup {
         private boolean force;
 
         @Override
-        JsonNode end(String path, ObjectNode signed) throws InterruptedException {
+        JsonNode end(String path, Attribution by) throws InterruptedException {
+            ObjectNode body = by.body();
             if (force) {
-                signed.put("force", true);
+                body.put("force", true);
             }
             connectedClients(currentStatus())
                     .filter(client -> client.path("state").asText().equals("refused"))
                     .forEach(client -> printNote("WARNING: " + DeliveryCommand.name(client)
                             + " has rejected this gray release (" + DeliveryCommand.stateWithReason(client) + ")"));
             try {
-                JsonNode release = client().sendJson("POST", path + "/promote", signed);
+                JsonNode release = client().sendJson("POST", path + "/promote", body);
                 ForceOption.printWarnings(release, this::printNote);
                 return release;
             } catch (CliException e) {
@@ -318,8 +304,8 @@ public final class GrayCommand extends CommandGroup {
     static final class Abort extends EndGray {
         @Override
         @Nullable
-        JsonNode end(String path, ObjectNode signed) throws InterruptedException {
-            client().send("DELETE", path, ChangeOptions.headers(signed), null);
+        JsonNode end(String path, Attribution by) throws InterruptedException {
+            client().send("DELETE", path, by.headers(), null);
             return null;
         }
     }

@@ -153,13 +153,15 @@ public final class NamespaceCommand extends KeyCommand {
         set(wanted, "auditReads", auditReads);
         set(wanted, NamespacePlan.REQUIRED, rolloutRequired);
         if (steps.areGiven()) {
-            wanted.set(NamespacePlan.PLAN, steps.applyTo(new NamespacePlan(settings).plan()));
+            wanted.set(
+                    NamespacePlan.PLAN,
+                    steps.applyTo(new NamespacePlan(settings).plan()).json());
         } else if (noPlan && settings.has(NamespacePlan.PLAN)) {
             wanted.putNull(NamespacePlan.PLAN);
         }
         if (!wanted.equals(settings)) {
             if (override) {
-                wanted.put(ReleaseOptions.OVERRIDE, true).put("comment", comment);
+                wanted.put("override", true).put("comment", comment);
             }
             settings = client().sendJson("PUT", path, wanted);
             if (!settings.path("reviewEndAskedBy").asText().isEmpty()) {
@@ -174,7 +176,7 @@ public final class NamespaceCommand extends KeyCommand {
                 .forEach(each -> table.row(
                         each.getKey(),
                         each.getKey().equals(NamespacePlan.PLAN)
-                                ? RolloutReport.plan(each.getValue())
+                                ? RolloutPlan.of(each.getValue()).describe()
                                 : each.getValue().asText()));
         return new CommandResult(settings, table);
     }

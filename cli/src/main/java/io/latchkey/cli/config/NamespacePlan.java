@@ -1,7 +1,6 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
@@ -30,12 +29,6 @@ record NamespacePlan(@Nullable JsonNode settings) {
         }
     }
 
-    static ObjectNode builtIn() {
-        ObjectNode plan = ApiClient.object();
-        plan.putArray("steps").add("1").add("25%").add("all");
-        return plan;
-    }
-
     /** Returns whether a rollout is the default way to publish. */
     boolean isDefault() {
         return settings != null
@@ -43,7 +36,7 @@ record NamespacePlan(@Nullable JsonNode settings) {
     }
 
     /** Returns the plan of a rollout that specifies none. */
-    JsonNode plan() {
-        return settings != null && settings.has(PLAN) ? settings.path(PLAN) : builtIn();
+    RolloutPlan plan() {
+        return settings != null && settings.has(PLAN) ? RolloutPlan.of(settings.path(PLAN)) : RolloutPlan.BUILT_IN;
     }
 }

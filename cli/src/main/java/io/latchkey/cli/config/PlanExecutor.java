@@ -10,60 +10,71 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import java.io.PrintWriter;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes change plans, with one rollout or release per namespace unless a plan is too large. Nothing is written until every
  * release has been checked. Plans contain only what still differs, so rerunning an interrupted command resumes it.
- *
- * @param dryRun whether to only show what would be done
- * @param signed the author and comment fields of a release request
- * @param rollouts null to always publish directly
  */
-public record PlanExecutor(
-        boolean dryRun,
-        boolean allowIrreversible,
-        ForceOption check,
-        ObjectNode signed,
-        @Nullable RolloutOptions rollouts) {
-    /**
-     * Checks, prints and executes the plans.
-     *
-     * @return the JSON result for each plan, up to the first whose rollout fails or pauses
-     */
-    public ArrayNode perform(ApiClient client, List<ChangePlan> plans, PrintWriter out, Consumer<String> output)
-            throws InterruptedException {
-        PreflightReport report = preflight(client, plans);
-        report.enforce(dryRun, allowIrreversible, output);
-        return perform(client, plans, report, out, output);
+public final class PlanExecutor {
+    private final Publisher publisher;
+    private final boolean dryRun;
+    private final boolean allowIrreversible;
+    private final @Nullable RolloutOptions rollouts;
+    private final PrintWriter out;
+
+    /** @param results the JSON result for each plan, up to the first whose rollout does not complete */
+    public record Outcome(ArrayNode results, int exitCode) {
+        public CommandResult asResult() {
+            return new CommandResult(results, List.of()).with(exitCode);
+        }
+    }
+
+    /** @param rollouts null to always publish directly */
+    PlanExecutor(Publisher publisher, boolean dryRun, boolean allowIrreversible, @Nullable RolloutOptions rollouts) {
+        this.publisher = publisher;
+        this.dryRun = dryRun;
+        this.allowIrreversible = allowIrreversible;
+        this.rollouts = rollouts;
+        this.out = publisher.out();
+    }
+
+    public boolean dryRun() {
+        return dryRun;
+    }
+
+    Attribution attribution() {
+        return publisher.by();
+    }
+
+    /** Checks, prints and executes the plans. */
+    public Outcome perform(List<ChangePlan> plans) throws InterruptedException {
+        PreflightReport report = preflight(plans);
+        report.enforce(dryRun, allowIrreversible, publisher.notes());
+        return perform(plans, report);
     }
 
     /** Checks limits and retention for all plans together. */
-    PreflightReport preflight(ApiClient client, List<ChangePlan> plans) throws InterruptedException {
+    PreflightReport preflight(List<ChangePlan> plans) throws InterruptedException {
         PreflightReport all = PreflightReport.NONE;
         for (ChangePlan plan : plans) {
-            all = all.plus(preflight(client, plan, Math.max(0, all.memoryBytes())));
+            all = all.plus(preflight(plan, Math.max(0, all.memoryBytes())));
         }
         return all;
     }
 
-    private PreflightReport preflight(ApiClient client, ChangePlan plan, long reservedBytes)
-            throws InterruptedException {
-        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, signed);
+    private PreflightReport preflight(ChangePlan plan, long reservedBytes) throws InterruptedException {
+        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, publisher.by());
         if (parts.isEmpty()) {
             return PreflightReport.NONE;
         }
-        ObjectNode body = signed.deepCopy().put("reservedBytes", reservedBytes);
-        body.remove(ReleaseOptions.OVERRIDE);
+        ObjectNode body = publisher.by().withOverride(false).body().put("reservedBytes", reservedBytes);
         ArrayNode releases = body.putArray("releases");
         for (List<ChangePlan.Step> part : parts) {
             ObjectNode lengths = releases.addObject();
@@ -79,7 +90,7 @@ public record PlanExecutor(
         }
         PreflightReport report;
         try {
-            report = PreflightReport.request(client, plan.to(), body);
+            report = PreflightReport.request(publisher.client(), plan.to(), body);
         } catch (CliException e) {
             throw inNamespace(plan, e);
         }
@@ -96,26 +107,25 @@ public record PlanExecutor(
     }
 
     /** Executes plans whose preflight report has been enforced. */
-    ArrayNode perform(
-            ApiClient client, List<ChangePlan> plans, PreflightReport report, PrintWriter out, Consumer<String> output)
-            throws InterruptedException {
+    Outcome perform(List<ChangePlan> plans, PreflightReport report) throws InterruptedException {
         List<PlanRoute> routes = new ArrayList<>();
         for (ChangePlan plan : plans) {
-            PlanRoute route = PlanRoute.of(client, plan, rollouts, signed, output);
+            PlanRoute route = PlanRoute.of(publisher, plan, rollouts);
             routes.add(route);
-            show(plan, out);
+            show(plan);
             route.describe(dryRun).forEach(out::println);
         }
         List<Set<Obstacle>> obstacles = new ArrayList<>();
         for (PlanRoute route : routes) {
-            obstacles.add(validate(client, route, plans.size() > 1, out, output));
+            obstacles.add(validate(route, plans.size() > 1));
         }
         if (dryRun) {
             out.println("dry run: nothing was changed");
         }
         ArrayNode done = Json.array();
+        int exitCode = ExitCode.OK;
         try {
-            for (int i = 0; i < routes.size() && exitCode(done) == ExitCode.OK; i++) {
+            for (int i = 0; i < routes.size() && exitCode == ExitCode.OK; i++) {
                 ObjectNode result =
                         json(plans.get(i)).put("reviewNeeded", obstacles.get(i).contains(Obstacle.REVIEW));
                 if (obstacles.get(i).contains(Obstacle.ROLLOUT)) {
@@ -123,7 +133,7 @@ public record PlanExecutor(
                 }
                 report.irreversible().forEach(result.putArray("irreversible")::add);
                 done.add(result);
-                execute(client, routes.get(i), result, out, output);
+                exitCode = execute(routes.get(i), result);
             }
         } catch (CliException e) {
             throw withProgress(e, done);
@@ -132,13 +142,7 @@ public record PlanExecutor(
                 .filter(plan -> !plan.changes().isEmpty())
                 .forEach(plan ->
                         out.println(plan.to().namespace() + ": not changed, because a rollout did not complete"));
-        return done;
-    }
-
-    /** Returns the exit code for the results of {@link #perform}. */
-    public static int exitCode(ArrayNode done) {
-        JsonNode last = done.path(done.size() - 1);
-        return last.has("rollout") ? RolloutReport.exitCode(last.path("rollout")) : ExitCode.OK;
+        return new Outcome(done, exitCode);
     }
 
     /** A policy of the namespace that rejects a plan. */
@@ -160,11 +164,9 @@ public record PlanExecutor(
      *
      * @return the obstacles, which only a dry run tolerates
      */
-    private Set<Obstacle> validate(
-            ApiClient client, PlanRoute route, boolean several, PrintWriter out, Consumer<String> output)
-            throws InterruptedException {
+    private Set<Obstacle> validate(PlanRoute route, boolean several) throws InterruptedException {
         ChangePlan plan = route.plan();
-        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, signed);
+        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, publisher.by());
         if (route.rolloutPlan() != null && parts.size() > 1) {
             throw new CliException(
                     plan.to().namespace() + ": the change is too large for one rollout; submit it in parts,"
@@ -174,24 +176,25 @@ public record PlanExecutor(
         if (route.joinsActive() || !(dryRun || several || parts.size() > 1 || route.abortsActive())) {
             return found;
         }
-        ObjectNode rolloutPlan = route.rolloutPlan();
-        ActiveRollout active = route.active();
-        if (rolloutPlan != null && active != null && route.abortsActive()) {
-            // The rollout that this one replaces is still in progress, which rules out only an immediate start.
-            Instant later =
-                    Instant.ofEpochMilli(active.json().path("timeMs").asLong()).plus(Duration.ofDays(360));
-            rolloutPlan = rolloutPlan.deepCopy().put("at", later.toString());
-        }
+        Rollout replaced = route.rolloutPlan() != null && route.abortsActive() ? route.active() : null;
         for (List<ChangePlan.Step> part : parts) {
-            JsonNode response = send(client, plan, part, rolloutPlan, true, output);
+            ChangeRequest request = route.request(part);
+            JsonNode response = inNamespace(
+                    plan,
+                    () -> replaced == null
+                            ? publisher.preview(request)
+                            : publisher.previewReplacement(request, replaced));
+            if (dryRun) {
+                ForceOption.printWarnings(response, publisher.notes());
+            }
             Stream.of(Obstacle.values())
                     .filter(each -> response.path(each.field).asBoolean())
                     .forEach(found::add);
             if (dryRun && route.rolloutPlan() != null) {
                 out.println(plan.to().namespace() + ": would start a rollout ("
-                        + RolloutReport.plan(response.<ObjectNode>deepCopy().without("at")) + ")");
+                        + RolloutPlan.of(response).describe() + ")");
                 RolloutReport.reach(response).forEach(out::println);
-                RolloutReport.reachWarning(response).forEach(output);
+                RolloutReport.reachWarning(response).forEach(publisher.notes());
             }
         }
 
@@ -205,52 +208,54 @@ public record PlanExecutor(
         return found;
     }
 
-    private void execute(ApiClient client, PlanRoute route, ObjectNode result, PrintWriter out, Consumer<String> output)
-            throws InterruptedException {
+    /** Returns the exit code. */
+    private int execute(PlanRoute route, ObjectNode result) throws InterruptedException {
         ChangePlan plan = route.plan();
-        ActiveRollout active = route.active();
+        Rollout active = route.active();
         if (active != null) {
-            result.putObject("rolloutInProgress")
-                    .put("number", active.json().path("number").asInt())
-                    .put("aborted", route.abortsActive());
+            result.putObject("rolloutInProgress").put("number", active.number()).put("aborted", route.abortsActive());
         }
         if (!dryRun && active != null && route.abortsActive()) {
-            ObjectNode body = ReleaseOptions.body(
-                    signed.path("author").asText(), "its keys were applied with other values", false);
-            client.sendJson("POST", RolloutReport.apiPath(active.json()) + "/abort", body);
-            out.println(RolloutReport.name(active.json()) + " aborted");
+            ObjectNode body = publisher
+                    .by()
+                    .withComment("its keys were applied with other values")
+                    .body();
+            publisher.client().sendJson("POST", active.apiPath() + "/abort", body);
+            out.println(active.name() + " aborted");
         }
         if (dryRun || rollouts == null || route.rolloutPlan() == null) {
-            publish(client, plan, result.withArray("releases"), out, output);
-            return;
+            publish(route, result.withArray("releases"));
+            return ExitCode.OK;
         }
-        RolloutFollower follower = rollouts.follower(client, signed, out, output);
+        boolean detach = rollouts.detaches();
         CommandResult outcome = active != null && route.joinsActive()
-                ? follower.report(active.json(), rollouts.waits())
-                : follower.reportNew(
-                        send(client, plan, plan.changes(), route.rolloutPlan(), false, output), rollouts.waits());
+                ? publisher.follower().report(active.reload(publisher.client()), !detach)
+                : inNamespace(plan, () -> publisher.submit(route.request(plan.changes()), detach));
         outcome.lines().forEach(out::println);
-        JsonNode rollout = Objects.requireNonNull(outcome.json());
-        result.set("rollout", rollout);
-        if (rollout.has("release")) {
-            result.withArray("releases").add(rollout.path("release"));
+        Rollout rollout = new Rollout(Objects.requireNonNull(outcome.json()));
+        result.set("rollout", rollout.json());
+        if (rollout.release() != 0) {
+            result.withArray("releases").add(rollout.release());
         }
+        return outcome.exitCode();
     }
 
-    private void publish(ApiClient client, ChangePlan plan, ArrayNode numbers, PrintWriter out, Consumer<String> output)
-            throws InterruptedException {
-        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, signed);
+    private void publish(PlanRoute route, ArrayNode numbers) throws InterruptedException {
+        ChangePlan plan = route.plan();
+        List<List<ChangePlan.Step>> parts = ReleaseParts.split(plan, publisher.by());
         if (parts.size() > 1) {
-            output.accept(plan.to().namespace() + ": the change is too large for one release and is split into "
-                    + parts.size() + " releases");
+            publisher
+                    .notes()
+                    .accept(plan.to().namespace() + ": the change is too large for one release and is split into "
+                            + parts.size() + " releases");
         }
         if (dryRun) {
             return;
         }
         for (List<ChangePlan.Step> part : parts) {
-            JsonNode response = send(client, plan, part, null, false, output);
+            JsonNode response = inNamespace(plan, () -> publisher.send(route.request(part)));
             numbers.add(response.path("number"));
-            out.println(BulkKeyRequest.outcome(response));
+            out.println(Publisher.outcome(response));
         }
         if (parts.isEmpty()) {
             out.println(plan.to().namespace() + ": nothing to change");
@@ -281,7 +286,7 @@ public record PlanExecutor(
                 releases.add(0, number.asText());
             }
         });
-        String override = signed.has(ReleaseOptions.OVERRIDE) ? " --override -m REASON" : "";
+        String override = publisher.by().override() ? " --override -m REASON" : "";
         return releases.isEmpty()
                 ? null
                 : "latchkey rollback "
@@ -289,7 +294,7 @@ public record PlanExecutor(
                         + String.join(",", releases) + override;
     }
 
-    private static void show(ChangePlan plan, PrintWriter out) {
+    private void show(ChangePlan plan) {
         for (ChangePlan.Step step : plan.steps()) {
             String now = step.version() == 0 ? "" : "  (version " + step.version() + ")";
             out.println(step.kind().sign + " " + plan.to().namespace() + "/" + step.key() + now);
@@ -312,29 +317,9 @@ public record PlanExecutor(
         return json;
     }
 
-    /** @param rolloutPlan null for a release */
-    private JsonNode send(
-            ApiClient client,
-            ChangePlan plan,
-            List<ChangePlan.Step> part,
-            @Nullable ObjectNode rolloutPlan,
-            boolean rehearsal,
-            Consumer<String> output)
-            throws InterruptedException {
-        ObjectNode body = signed.deepCopy();
-        ArrayNode changes = body.putArray("changes");
-        part.forEach(step -> changes.add(ReleaseParts.change(step)));
-        if (rehearsal) {
-            body.put("dryRun", true);
-        }
+    private static <T> T inNamespace(ChangePlan plan, ApiClient.Query<T> call) throws InterruptedException {
         try {
-            JsonNode response = rolloutPlan == null
-                    ? BulkKeyRequest.publish(client, plan.to(), body, check)
-                    : BulkKeyRequest.rollOut(client, plan.to(), body.setAll(rolloutPlan), check);
-            if (dryRun || (!rehearsal && rolloutPlan == null)) {
-                ForceOption.printWarnings(response, output);
-            }
-            return response;
+            return call.send();
         } catch (CliException e) {
             throw inNamespace(plan, e);
         }

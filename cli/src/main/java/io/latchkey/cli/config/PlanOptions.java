@@ -1,5 +1,8 @@
 package io.latchkey.cli.config;
 
+import io.latchkey.cli.support.ApiClient;
+import java.io.PrintWriter;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,13 +29,15 @@ public final class PlanOptions {
         return check;
     }
 
-    /** Returns an executor that publishes directly. */
-    public PlanExecutor run() {
-        return run(null);
+    public Attribution attribution() {
+        return signature.attribution();
     }
 
-    /** Returns an executor that starts a rollout where the options or the namespace ask for one. */
-    public PlanExecutor run(@Nullable RolloutOptions rollouts) {
-        return new PlanExecutor(dryRun, allowIrreversible, check, signature.body(), rollouts);
+    /** @param rollouts null to publish directly even if the namespace has a rollout policy */
+    public PlanExecutor executor(
+            ApiClient client, @Nullable RolloutOptions rollouts, PrintWriter out, Consumer<String> notes) {
+        FollowOptions follow = rollouts == null ? new FollowOptions() : rollouts.follow();
+        return new PlanExecutor(
+                new Publisher(client, attribution(), check, follow, out, notes), dryRun, allowIrreversible, rollouts);
     }
 }

@@ -1,10 +1,7 @@
 package io.latchkey.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,30 +12,37 @@ import org.jspecify.annotations.Nullable;
  */
 record PlanRoute(
         ChangePlan plan,
-        @Nullable ObjectNode rolloutPlan,
-        @Nullable ActiveRollout active) {
+        @Nullable RolloutPlan rolloutPlan,
+        @Nullable Rollout active) {
     /** @param options null for a command that never starts a rollout */
-    static PlanRoute of(
-            ApiClient client,
-            ChangePlan plan,
-            @Nullable RolloutOptions options,
-            ObjectNode signed,
-            Consumer<String> notes)
+    static PlanRoute of(Publisher publisher, ChangePlan plan, @Nullable RolloutOptions options)
             throws InterruptedException {
         if (options == null) {
             return new PlanRoute(plan, null, null);
         }
-        ObjectNode rolloutPlan = plan.changes().isEmpty() ? null : options.planFor(client, plan.to(), signed);
+        RolloutPlan rolloutPlan = plan.changes().isEmpty() ? null : options.planFor(publisher, plan.to());
         if (rolloutPlan != null && plan.createsNamespace()) {
-            notes.accept(plan.to().namespace() + ": the namespace is new, so its keys are published without a rollout");
+            publisher
+                    .notes()
+                    .accept(plan.to().namespace()
+                            + ": the namespace is new, so its keys are published without a rollout");
             return new PlanRoute(plan, null, null);
         }
-        return new PlanRoute(plan, rolloutPlan, plan.createsNamespace() ? null : ActiveRollout.find(client, plan.to()));
+        return new PlanRoute(
+                plan, rolloutPlan, plan.createsNamespace() ? null : Rollout.inProgress(publisher.client(), plan.to()));
+    }
+
+    ChangeRequest request(List<ChangePlan.Step> part) {
+        return new ChangeRequest(
+                plan.to(), part.stream().map(ChangePlan.Step::change).toList(), rolloutPlan);
     }
 
     /** Returns whether the rollout in progress already makes the changes with the same plan, as after an interrupted command. */
     boolean joinsActive() {
-        return rolloutPlan != null && active != null && active.delivers(plan.changes()) && active.follows(rolloutPlan);
+        return rolloutPlan != null
+                && active != null
+                && active.delivers(plan.changes())
+                && active.plan().satisfies(rolloutPlan);
     }
 
     /** Returns whether the rollout in progress would overwrite the declared state. A direct publish supersedes it anyway. */
@@ -46,7 +50,7 @@ record PlanRoute(
         if (active == null || joinsActive()) {
             return false;
         }
-        Set<String> keys = active.values().keySet();
+        Set<String> keys = Set.copyOf(active.keys());
         boolean superseded = rolloutPlan == null && plan.changes().stream().anyMatch(step -> keys.contains(step.key()));
         return !superseded && keys.stream().anyMatch(plan.declares());
     }

@@ -1,7 +1,6 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
@@ -9,9 +8,10 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,7 +36,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class PutCommand extends ApiCommand {
     @Mixin
-    private final ChangeOptions signature = new ChangeOptions();
+    private final VersionOption condition = new VersionOption();
+
+    @Mixin
+    private final ReleaseOptions signature = new ReleaseOptions();
 
     @Mixin
     private final ForceOption check = new ForceOption();
@@ -69,12 +72,6 @@ public final class PutCommand extends ApiCommand {
     private List<Path> files = List.of();
 
     @Option(
-            names = "--override",
-            description =
-                    "Bypass review and a required rollout. Requires --comment and the administer permission on the namespace.")
-    private boolean override;
-
-    @Option(
             names = "--at",
             paramLabel = "TIME",
             converter = RolloutPlanOptions.TimeConverter.class,
@@ -92,42 +89,27 @@ public final class PutCommand extends ApiCommand {
         if (at != null && delivery.isRequested()) {
             throw usageError("--at cannot be combined with --wait");
         }
-        if (at != null && rollouts.hasCheck()) {
-            throw usageError("--at cannot be combined with --check");
+        rollouts.follow().rejectIf(at != null, "cannot be combined with --at");
+        boolean folder = files.size() > 1 || (!files.isEmpty() && isFolder());
+        KeyName target = folder ? KeyName.parsePrefix(key) : KeyName.parse(key);
+        List<KeyChange> changes = folder ? filesAsKeys(target) : List.of(singleKey(target));
+        Publisher publisher = new Publisher(
+                client(), signature.attribution(), check, rollouts.follow(), humanOutput(), this::printNote);
+        RolloutPlan plan = rollouts.planFor(publisher, target);
+        if (at != null) {
+            plan = Objects.requireNonNullElse(plan, RolloutPlan.EMPTY).startingAt(at);
+            Rollout scheduled = new Rollout(publisher.send(new ChangeRequest(target, changes, plan)));
+            return new CommandResult(
+                    scheduled.json(),
+                    RolloutReport.heading(scheduled) + "; cancel it with: latchkey rollout abort "
+                            + scheduled.arguments());
         }
-        if (files.size() > 1 || (!files.isEmpty() && isFolder())) {
-            return putAll();
+        CommandResult result = publisher.submit(new ChangeRequest(target, changes, plan), rollouts.detaches());
+        if (plan != null) {
+            return result;
         }
-        Path file = files.isEmpty() ? null : files.get(0);
-        KeyName name = KeyName.parse(key);
-        if (override && signature.ifVersion != null) {
-            throw usageError("--override cannot be combined with --if-version");
-        }
-        Map<String, String> headers = new TreeMap<>(signature.headers());
-        byte[] bytes = bytes(file);
-        ObjectNode plan = rollouts.planFor(client(), name, signature.body(override));
-        if (override || at != null || plan != null) {
-            return putAsRelease(name, bytes, plan);
-        }
-        headers.putAll(check.headers());
-        headers.put("Content-Type", isText(bytes) ? "text/plain; charset=utf-8" : "application/octet-stream");
-        JsonNode answer = client().send("PUT", name.apiPath("keys"), headers, bytes);
-        print(new CommandResult(
-                answer, name + " version " + answer.path("version").asText()));
-        ForceOption.printWarnings(answer, this::printNote);
-        String encoding = isText(bytes) ? null : guessEncoding(bytes);
-        if (encoding != null) {
-            printNote("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
-                    + ", convert it with: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
-                    + " | latchkey put " + name);
-        }
-        delivery.await(
-                client(),
-                name,
-                answer.path("zxid").asText(),
-                "version " + answer.path("version").asText(),
-                asJson() ? this::printNote : out()::println,
-                this::printNote);
+        print(result);
+        awaitDelivery(target, Objects.requireNonNull(result.json()));
         return CommandResult.NONE;
     }
 
@@ -136,59 +118,49 @@ public final class PutCommand extends ApiCommand {
         return key.endsWith("/") || KeyName.parsePrefix(key).key().isEmpty();
     }
 
-    private CommandResult putAsRelease(KeyName name, byte[] bytes, @Nullable ObjectNode plan)
-            throws InterruptedException {
-        BulkKeyRequest release = new BulkKeyRequest(new KeyName(name.namespace(), ""));
-        release.put(name.key(), bytes);
-        if (signature.ifVersion != null) {
-            release.requireVersion(signature.ifVersion);
+    private KeyChange singleKey(KeyName name) {
+        Long expected = condition.expected();
+        Path file = files.isEmpty() ? null : files.get(0);
+        byte[] bytes = bytes(file);
+        String encoding = ValueFormatter.text(bytes) != null ? null : guessEncoding(bytes);
+        if (encoding != null) {
+            printNote("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
+                    + ", convert it with: iconv -f " + encoding + " -t UTF-8 " + (file == null ? "FILE" : file)
+                    + " | latchkey put " + name);
         }
-        return send(release, plan);
+        return new KeyChange(name.key(), bytes, expected);
     }
 
-    private CommandResult putAll() throws InterruptedException {
+    private List<KeyChange> filesAsKeys(KeyName folder) {
         if (!isFolder()) {
             throw usageError("with several files, " + key + " must be a namespace or end with a slash");
-        } else if (signature.ifVersion != null) {
+        } else if (condition.expected() != null) {
             throw usageError("--if-version applies only to a single key");
         }
-        BulkKeyRequest release = new BulkKeyRequest(KeyName.parsePrefix(key));
-        for (Path one : files) {
-            release.put(one, bytes(one));
+        List<KeyChange> changes = new ArrayList<>();
+        for (Path file : files) {
+            Path name = file.getFileName();
+            if (name == null || name.toString().equals("-")) {
+                throw new CliException(ExitCode.USAGE, "cannot derive a key name from " + file);
+            }
+            changes.add(new KeyChange(folder.key() + name, bytes(file), null));
         }
-        return send(release, rollouts.planFor(client(), KeyName.parsePrefix(key), signature.body(override)));
+        return changes;
     }
 
-    /** @param plan the plan of a rollout, or null to publish to all instances at once */
-    private CommandResult send(BulkKeyRequest release, @Nullable ObjectNode plan) throws InterruptedException {
-        ObjectNode body = signature.body(override);
-        if (plan != null && at == null) {
-            return rollouts.run(client(), release, body.setAll(plan), check, humanOutput(), this::printNote);
-        } else if (at != null) {
-            body.putArray("steps");
-            if (plan != null) {
-                body.setAll(plan);
-            }
-            JsonNode scheduled = release.sendRollout(client(), body.put("at", at.toString()), check);
-            ForceOption.printWarnings(scheduled, this::printNote);
-            return new CommandResult(
-                    scheduled,
-                    RolloutReport.heading(scheduled) + "; cancel it with: latchkey rollout abort "
-                            + RolloutReport.arguments(scheduled));
-        }
-        JsonNode answer = release.send(client(), body, check);
-        ForceOption.printWarnings(answer, this::printNote);
-        print(new CommandResult(answer, BulkKeyRequest.outcome(answer)));
-        if (answer.path("changed").asInt() > 0) {
+    /** @param published a key or a release */
+    private void awaitDelivery(KeyName target, JsonNode published) throws InterruptedException {
+        if (published.has("version") || published.path("changed").asInt() > 0) {
             delivery.await(
                     client(),
-                    KeyName.parsePrefix(key),
-                    answer.path("zxid").asText(),
-                    "the release",
+                    target,
+                    published.path("zxid").asText(),
+                    published.has("version")
+                            ? "version " + published.path("version").asText()
+                            : "the release",
                     asJson() ? this::printNote : out()::println,
                     this::printNote);
         }
-        return CommandResult.NONE;
     }
 
     /** Suggests how to write what was probably meant: an empty value, or KEY=VALUE as one word. */
@@ -224,9 +196,5 @@ public final class PutCommand extends ApiCommand {
         boolean control = IntStream.range(0, bytes.length)
                 .anyMatch(i -> bytes[i] >= 0 && Character.isISOControl(bytes[i]) && !Character.isWhitespace(bytes[i]));
         return control ? null : "GBK";
-    }
-
-    private static boolean isText(byte[] bytes) {
-        return ValueFormatter.text(bytes) != null; // Otherwise the content is binary, which is a valid value.
     }
 }

@@ -1,7 +1,6 @@
 package io.latchkey.cli.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
@@ -37,7 +36,10 @@ public final class RmCommand extends KeyCommand {
     static final String WITH_SETTINGS = "?withSettings=true";
 
     @Mixin
-    private final ChangeOptions signature = new ChangeOptions();
+    private final VersionOption condition = new VersionOption();
+
+    @Mixin
+    private final ReleaseOptions signature = new ReleaseOptions();
 
     @Parameters(
             paramLabel = "KEY",
@@ -48,12 +50,6 @@ public final class RmCommand extends KeyCommand {
             names = {"-r", "--recursive"},
             description = "Delete all keys under the prefix, or the whole namespace. Prompts for confirmation.")
     private boolean recursive;
-
-    @Option(
-            names = "--override",
-            description =
-                    "Bypass review and a required rollout. Requires --comment and the administer permission on the namespace.")
-    private boolean override;
 
     @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
     private boolean allowIrreversible;
@@ -72,36 +68,36 @@ public final class RmCommand extends KeyCommand {
                     + "/ --recursive");
         } else if (recursive) {
             return all(KeyName.parsePrefix(key), namespace);
-        } else if (confirmation.dryRun() || (override && namespace)) {
+        } else if (confirmation.dryRun() || (signature.attribution().override() && namespace)) {
             throw usageError((confirmation.dryRun() ? "--dry-run" : "--override")
                     + " requires --recursive; nothing was deleted");
-        } else if (namespace && signature.ifVersion != null) {
+        } else if (namespace && condition.expected() != null) {
             throw usageError("--if-version applies only to a key, not to a namespace");
         }
         KeyName name = namespace ? KeyName.parsePrefix(key) : KeyName.parse(key);
-        ObjectNode plan = namespace ? null : rollouts.planFor(client(), name, signature.body(override));
-        if (plan != null || override) {
-            return deleteInRelease(name, plan);
+        if (namespace) {
+            return new CommandResult(
+                    client().send(
+                                    "DELETE",
+                                    name.namespaceApiPath(),
+                                    signature.attribution().headers(),
+                                    null),
+                    name + " deleted");
         }
-        String path = namespace ? name.namespaceApiPath() : name.apiPath("keys");
-        return new CommandResult(client().send("DELETE", path, signature.headers(), null), name + " deleted");
+        List<KeyChange> deletion = List.of(new KeyChange(name.key(), null, condition.expected()));
+        Publisher publisher = publisher(humanOutput());
+        RolloutPlan plan = rollouts.planFor(publisher, name);
+        CommandResult result = publisher.submit(new ChangeRequest(name, deletion, plan), rollouts.detaches());
+        return plan == null ? new CommandResult(result.json(), name + " deleted") : result;
     }
 
-    /** @param plan the plan of a rollout, or null to delete the key for all instances at once */
-    private CommandResult deleteInRelease(KeyName name, @Nullable ObjectNode plan) throws InterruptedException {
-        BulkKeyRequest request = new BulkKeyRequest(new KeyName(name.namespace(), ""));
-        request.delete(name.key());
-        if (signature.ifVersion != null) {
-            request.requireVersion(signature.ifVersion);
-        }
-        ObjectNode body = signature.body(override);
-        return plan == null
-                ? new CommandResult(request.send(client(), body, new ForceOption()), name + " deleted")
-                : rollouts.run(client(), request, body.setAll(plan), new ForceOption(), humanOutput(), this::printNote);
+    private Publisher publisher(PrintWriter out) {
+        return new Publisher(
+                client(), signature.attribution(), new ForceOption(), rollouts.follow(), out, this::printNote);
     }
 
     private CommandResult all(KeyName name, boolean namespace) throws InterruptedException {
-        if (signature.ifVersion != null) {
+        if (condition.expected() != null) {
             throw usageError("--if-version cannot be combined with --recursive");
         }
         ApiClient client = client();
@@ -129,18 +125,15 @@ public final class RmCommand extends KeyCommand {
         } else {
             what += " of " + key;
         }
-        PlanExecutor run = new PlanExecutor(
-                confirmation.dryRun(),
-                allowIrreversible,
-                new ForceOption(),
-                signature.body(override),
-                namespace ? null : rollouts);
-        report = report.plus(run.preflight(client, List.of(plan)));
+        Publisher publisher = publisher(keys == 0 ? CommandOutput.discarding() : humanOutput());
+        PlanExecutor run =
+                new PlanExecutor(publisher, confirmation.dryRun(), allowIrreversible, namespace ? null : rollouts);
+        report = report.plus(run.preflight(List.of(plan)));
         report.enforce(run.dryRun(), allowIrreversible, this::printNote);
         if (!run.dryRun()) {
             confirmation.require(this, (report.isReversible() ? "delete " : "irreversibly delete ") + what + "?");
         }
-        return delete(client, run, plan, report, what, namespace);
+        return delete(run, plan, report, what, namespace);
     }
 
     static String counted(int number, String what) {
@@ -159,18 +152,21 @@ public final class RmCommand extends KeyCommand {
     }
 
     private CommandResult delete(
-            ApiClient client, PlanExecutor run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
+            PlanExecutor run, ChangePlan plan, PreflightReport report, String what, boolean namespace)
             throws InterruptedException {
-        PrintWriter out = plan.steps().isEmpty() ? CommandOutput.discarding() : humanOutput();
-        ArrayNode results = run.perform(client, List.of(plan), report, out, this::printNote);
-        ObjectNode done = (ObjectNode) results.get(0);
+        PlanExecutor.Outcome outcome = run.perform(List.of(plan), report);
+        ObjectNode done = (ObjectNode) outcome.results().get(0);
         if (done.has("rollout") && !done.path("rollout").has("release")) {
-            return new CommandResult(done, List.of()).with(PlanExecutor.exitCode(results));
+            return new CommandResult(done, List.of()).with(outcome.exitCode());
         }
         @Nullable String back = run.undoCommand(done);
         if (namespace && !run.dryRun()) {
             try {
-                client.send("DELETE", plan.to().namespaceApiPath() + WITH_SETTINGS, signature.headers(), null);
+                client().send(
+                                "DELETE",
+                                plan.to().namespaceApiPath() + WITH_SETTINGS,
+                                signature.attribution().headers(),
+                                null);
             } catch (CliException e) {
                 throw new CliException(
                         e.exitCode(),

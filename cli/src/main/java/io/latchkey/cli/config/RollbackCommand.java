@@ -34,7 +34,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class RollbackCommand extends ApiCommand {
     @Mixin
-    private final ChangeOptions signature = new ChangeOptions();
+    private final VersionOption condition = new VersionOption();
+
+    @Mixin
+    private final AuthorOptions signature = new AuthorOptions();
 
     @Parameters(index = "0", paramLabel = "KEY", description = "NAMESPACE/KEY, or a NAMESPACE.")
     private String key = "";
@@ -104,7 +107,7 @@ public final class RollbackCommand extends ApiCommand {
 
     private CommandResult namespace() throws InterruptedException {
         KeyName name = KeyName.parsePrefix(key);
-        if (!name.key().isEmpty() || signature.ifVersion != null) {
+        if (!name.key().isEmpty() || condition.expected() != null) {
             throw usageError(
                     "--release, --to-release, --at and --with-settings apply only to a whole namespace: latchkey"
                             + " rollback " + name.namespace());
@@ -132,7 +135,7 @@ public final class RollbackCommand extends ApiCommand {
                     restored, warning -> printNote(warning + "; the gray releases were not restored"));
             humanOutput().println(name + ": restored its settings, drafts and gray releases, but no rollouts");
         }
-        ObjectNode body = signature.body(override);
+        ObjectNode body = signature.attribution().withOverride(override).body();
         if (report != null) { // Older servers reject the field.
             body.put("split", true);
         }
@@ -168,7 +171,7 @@ public final class RollbackCommand extends ApiCommand {
     private @Nullable PreflightReport preflight(
             ApiClient client, KeyName name, @Nullable String moment, List<Integer> releases)
             throws InterruptedException {
-        ObjectNode body = signature.body(false);
+        ObjectNode body = signature.attribution().body();
         if (moment != null) {
             body.put("at", moment);
         } else {
@@ -221,7 +224,7 @@ public final class RollbackCommand extends ApiCommand {
                                 e.getMessage() + ". The rollback is incomplete; run the command again to resume");
             }
             responses.add(answer);
-            humanOutput().println(BulkKeyRequest.outcome(answer));
+            humanOutput().println(Publisher.outcome(answer));
         } while (answer.path("more").asBoolean());
     }
 
@@ -231,12 +234,12 @@ public final class RollbackCommand extends ApiCommand {
             throw new CliException(
                     ExitCode.USAGE, "VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
         }
-        @Nullable Long expected = signature.ifVersion;
+        @Nullable Long expected = condition.expected();
         JsonNode answer = client().sendJson(
                         "POST",
                         name.apiPath("rollback"),
-                        ChangeOptions.conditions(expected != null ? expected : currentVersion(name)),
-                        signature.body(false).put("version", version));
+                        VersionOption.conditions(expected != null ? expected : currentVersion(name)),
+                        signature.attribution().body().put("version", version));
         return new CommandResult(
                 answer, name + " version " + answer.path("version").asText() + ", restored from version " + version);
     }

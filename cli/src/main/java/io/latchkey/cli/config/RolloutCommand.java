@@ -11,13 +11,13 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,9 +54,8 @@ public final class RolloutCommand extends CommandGroup {
 
     /** Describes each active rollout and scheduled release, such as {@code rollout 3 (running)}. */
     static List<String> active(ApiClient client, KeyName namespace) throws InterruptedException {
-        return ActiveRollout.withSchedules(client, namespace).stream()
-                .map(rollout -> "rollout " + rollout.path("number").asText() + " ("
-                        + rollout.path("state").asText() + ")")
+        return Rollout.active(client, namespace).stream()
+                .map(rollout -> "rollout " + rollout.number() + " (" + rollout.state() + ")")
                 .toList();
     }
 
@@ -67,15 +66,15 @@ public final class RolloutCommand extends CommandGroup {
             active(client, namespace).forEach(rollout -> notes.accept("WARNING: the restore would end " + rollout));
             return;
         }
-        ObjectNode body = ReleaseOptions.body(
-                run.signed().path("author").asText(), "the namespace was restored from a backup", false);
+        ObjectNode body = run.attribution()
+                .withComment("the namespace was restored from a backup")
+                .body();
         try {
-            for (JsonNode rollout : ActiveRollout.withSchedules(client, namespace)) {
-                String number = rollout.path("number").asText();
-                client.sendJson("POST", namespace.namespaceApiPath() + "/rollouts/" + number + "/abort", body);
-                notes.accept("WARNING: " + RolloutReport.name(rollout)
+            for (Rollout rollout : Rollout.active(client, namespace)) {
+                client.sendJson("POST", rollout.apiPath() + "/abort", body);
+                notes.accept("WARNING: " + rollout.name()
                         + " is aborted and will not be published; see: latchkey rollout status "
-                        + RolloutReport.arguments(rollout));
+                        + rollout.arguments());
             }
         } catch (CliException e) {
             throw new CliException(
@@ -102,25 +101,22 @@ public final class RolloutCommand extends CommandGroup {
             if (number != null) {
                 return path(namespace) + "/" + number;
             }
-            JsonNode all =
-                    client.get(path(namespace) + "?consistency=linearizable").path("rollouts");
+            List<Rollout> all = Rollout.list(client, KeyName.parsePrefix(namespace));
             if (all.isEmpty()) {
                 throw new CliException(ExitCode.NOT_FOUND, "namespace '" + namespace + "' has no rollouts");
             }
-            List<JsonNode> active = all.valueStream()
-                    .filter(each -> each.path("active").asBoolean())
-                    .toList();
-            JsonNode chosen = active.stream()
-                    .filter(each -> each.has("gray"))
+            List<Rollout> active = all.stream().filter(Rollout::isActive).toList();
+            Rollout chosen = active.stream()
+                    .filter(Rollout::hasStarted)
                     .findFirst()
                     .orElseGet(() -> active.isEmpty() ? all.get(0) : nextScheduled(active, changing));
-            return path(namespace) + "/" + chosen.path("number").asText();
+            return path(namespace) + "/" + chosen.number();
         }
 
-        private JsonNode nextScheduled(List<JsonNode> scheduled, boolean changing) {
+        private Rollout nextScheduled(List<Rollout> scheduled, boolean changing) {
             if (changing && scheduled.size() > 1) {
                 List<String> numbers = scheduled.stream()
-                        .map(each -> each.path("number").asText())
+                        .map(each -> String.valueOf(each.number()))
                         .toList();
                 throw new CliException(
                         ExitCode.USAGE,
@@ -130,17 +126,18 @@ public final class RolloutCommand extends CommandGroup {
             }
             return Collections.min(
                     scheduled,
-                    Comparator.comparing(each -> Instant.parse(each.path("at").asText())));
+                    Comparator.comparing(
+                            each -> Objects.requireNonNull(each.plan().at())));
         }
     }
 
     /** A command that can print a rollout's progress until it pauses or ends. */
     private abstract static class Following extends ApiCommand {
         @Mixin
-        final GateCheckOption gates = new GateCheckOption();
+        final FollowOptions following = new FollowOptions();
 
-        final RolloutFollower follower(String author) {
-            return new RolloutFollower(client(), gates, author, humanOutput(), this::printNote);
+        final RolloutFollower follower(Attribution by) {
+            return new RolloutFollower(client(), following, by, humanOutput(), this::printNote);
         }
     }
 
@@ -190,33 +187,29 @@ public final class RolloutCommand extends CommandGroup {
             KeyName name = value.key();
             rejectRepeatedNamespace(name);
             plan.validate();
-            BulkKeyRequest request = new BulkKeyRequest(KeyName.parsePrefix(name.namespace()));
             byte[] bytes = value.read(context().stdin());
-            if (bytes == null) {
-                request.delete(name.key());
-            } else if (bytes.length == 0 && value.isFromStandardInput()) {
+            if (bytes != null && bytes.length == 0 && value.isFromStandardInput()) {
                 throw usageError("no value given and standard input is empty; to roll out an empty value, pass ''");
-            } else {
-                request.put(name.key(), bytes);
             }
-            more.forEach((key, text) -> request.put(key, text.getBytes(StandardCharsets.UTF_8)));
-            ObjectNode body = signature.body();
-            body.setAll(plan.applyTo(NamespacePlan.read(client(), name).plan()));
-            gates.requireGate(body);
-            if (gates.isGiven() && (detach || body.has("at"))) {
-                throw usageError(
-                        "--check cannot be combined with --detach or --at; use it with 'rollout status --follow'");
-            } else if (dryRun) {
-                return preview(request.sendRollout(client(), body.put("dryRun", true), check));
-            }
-            return follower(body.path("author").asText())
-                    .reportNew(request.sendRollout(client(), body, check), !detach);
+            List<KeyChange> changes = new ArrayList<>(List.of(new KeyChange(name.key(), bytes, null)));
+            more.forEach((key, text) -> changes.add(new KeyChange(key, text.getBytes(StandardCharsets.UTF_8), null)));
+            RolloutPlan requested =
+                    plan.applyTo(NamespacePlan.read(client(), name).plan());
+            following.check().requireGate(requested);
+            following.rejectIf(
+                    detach || requested.at() != null,
+                    "cannot be combined with --detach or --at; use it with 'rollout status --follow'");
+            Publisher publisher =
+                    new Publisher(client(), signature.attribution(), check, following, humanOutput(), this::printNote);
+            ChangeRequest request = new ChangeRequest(name, changes, requested);
+            return dryRun ? preview(publisher.preview(request)) : publisher.submit(request, detach);
         }
 
         private CommandResult preview(JsonNode response) {
             ForceOption.printWarnings(response, this::printNote);
             RolloutReport.reachWarning(response).forEach(this::printNote);
-            List<String> lines = new ArrayList<>(List.of(RolloutReport.plan(response)));
+            List<String> lines =
+                    new ArrayList<>(List.of(RolloutPlan.of(response).describe()));
             lines.addAll(RolloutReport.reach(response));
             if (response.path("reviewNeeded").asBoolean()) {
                 lines.add("the namespace requires a review; save drafts with this plan and get them approved");
@@ -256,12 +249,10 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            if (gates.isGiven() && !follow) {
-                throw usageError("--check requires --follow");
-            }
-            JsonNode rollout = client().get(target.apiPath(client(), false) + "?consistency=linearizable");
-            gates.requireGate(rollout);
-            return follower("").report(rollout, follow);
+            following.rejectIf(!follow, "requires --follow");
+            Rollout rollout = new Rollout(client().get(target.apiPath(client(), false) + "?consistency=linearizable"));
+            following.check().requireGate(rollout.plan());
+            return follower(new Attribution("", "", false)).report(rollout, follow);
         }
     }
 
@@ -277,9 +268,9 @@ public final class RolloutCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             JsonNode response = client().get(path(namespace));
             Table table = Table.of("NUMBER, STATE, TIME=timeMs, AUTHOR, KEYS, PLAN, OUTCOME")
-                    .with("KEYS", RolloutReport::keys)
-                    .with("PLAN", RolloutReport::plan)
-                    .with("OUTCOME", rollout -> rollout.at("/outcome/summary").asText());
+                    .with("KEYS", row -> Table.abbreviate(new Rollout(row).keys()))
+                    .with("PLAN", row -> RolloutPlan.of(row).describe())
+                    .with("OUTCOME", row -> new Rollout(row).outcome().summary());
             return new CommandResult(response, table.rows(response.path("rollouts")));
         }
     }
@@ -290,17 +281,8 @@ public final class RolloutCommand extends CommandGroup {
         @Mixin
         private final Target target = new Target();
 
-        @Option(
-                names = "--author",
-                paramLabel = "NAME",
-                description = "Author to record. Default: $$LATCHKEY_AUTHOR, then your user name.")
-        private String author = "";
-
-        @Option(
-                names = {"-m", "--comment"},
-                paramLabel = "TEXT",
-                description = "Comment to record with the rollout.")
-        private String comment = "";
+        @Mixin
+        private final AuthorOptions signature = new AuthorOptions();
 
         Control(String action) {
             this.action = action;
@@ -308,17 +290,15 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected final CommandResult execute() throws InterruptedException {
-            JsonNode rollout = client().sendJson(
+            Rollout rollout = new Rollout(client().sendJson(
                             "POST",
                             target.apiPath(client(), true) + "/" + action,
-                            ReleaseOptions.body(author, comment, false));
-            String next = rollout.path("mayStillHaveValue").isEmpty()
+                            signature.attribution().body()));
+            String next = rollout.mayStillHaveValue().isEmpty()
                     ? ""
                     : "; its instances revert to the published values, see: latchkey rollout status "
-                            + RolloutReport.arguments(rollout);
-            return new CommandResult(
-                    rollout,
-                    RolloutReport.name(rollout) + " " + rollout.path("state").asText() + next);
+                            + rollout.arguments();
+            return new CommandResult(rollout.json(), rollout.name() + " " + rollout.state() + next);
         }
     }
 
@@ -370,13 +350,13 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            JsonNode rollout = client().sendJson("POST", target.apiPath(client(), true) + "/promote", signature.body());
+            Rollout rollout = new Rollout(client().sendJson(
+                            "POST",
+                            target.apiPath(client(), true) + "/promote",
+                            signature.attribution().body()));
             return new CommandResult(
-                    rollout,
-                    RolloutReport.name(rollout) + " completed"
-                            + (rollout.has("release")
-                                    ? " as release " + rollout.path("release").asText()
-                                    : ""));
+                    rollout.json(),
+                    rollout.name() + " completed" + (rollout.release() != 0 ? " as release " + rollout.release() : ""));
         }
     }
 
@@ -409,22 +389,18 @@ public final class RolloutCommand extends CommandGroup {
 
         @Override
         protected CommandResult execute() throws InterruptedException {
-            if (gates.isGiven() && detach) {
-                throw usageError("--check cannot be combined with --detach");
-            }
-            JsonNode failed = number != null ? client().get(path(namespace) + "/" + number) : latestFailed();
-            gates.requireGate(failed);
-            ObjectNode body = signature.body();
-            JsonNode started =
-                    client().sendJson("POST", RolloutReport.apiPath(failed) + "/retry", check.headers(), body);
-            return follower(body.path("author").asText()).reportNew(started, !detach);
+            following.rejectIf(detach, "cannot be combined with --detach");
+            Rollout failed =
+                    number != null ? new Rollout(client().get(path(namespace) + "/" + number)) : latestFailed();
+            following.check().requireGate(failed.plan());
+            Attribution by = signature.attribution();
+            JsonNode started = client().sendJson("POST", failed.apiPath() + "/retry", check.headers(), by.body());
+            return follower(by).reportNew(new Rollout(started), !detach);
         }
 
-        private JsonNode latestFailed() throws InterruptedException {
-            return client().get(path(namespace) + "?consistency=linearizable")
-                    .path("rollouts")
-                    .valueStream()
-                    .filter(each -> each.path("retryable").asBoolean())
+        private Rollout latestFailed() throws InterruptedException {
+            return Rollout.list(client(), KeyName.parsePrefix(namespace)).stream()
+                    .filter(Rollout::isRetryable)
                     .findFirst()
                     .orElseThrow(() -> new CliException(
                             ExitCode.NOT_FOUND,

@@ -1,13 +1,8 @@
 package io.latchkey.cli.config;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
-import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
-import java.io.PrintWriter;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,60 +25,45 @@ public final class RolloutOptions {
     private final StepOptions steps = new StepOptions();
 
     @Mixin
-    private final GateCheckOption check = new GateCheckOption();
+    private final FollowOptions follow = new FollowOptions();
 
     @Option(names = "--detach", description = "Exit once a rollout has started.")
     private boolean detach;
 
     public boolean isRequested() {
-        return rollout || steps.areGiven() || check.isGiven();
+        return rollout || steps.areGiven() || follow.check().isGiven();
     }
 
-    boolean waits() {
-        return !detach;
+    boolean detaches() {
+        return detach;
     }
 
-    boolean hasCheck() {
-        return check.isGiven();
+    FollowOptions follow() {
+        return follow;
     }
 
-    /**
-     * Returns the plan for a change to this namespace, or null to publish it directly.
-     *
-     * @param signed the request fields; an override publishes directly unless a rollout is requested
-     */
-    @Nullable
-    ObjectNode planFor(ApiClient client, KeyName namespace, ObjectNode signed) throws InterruptedException {
+    /** Reports invalid options without contacting a server. */
+    public void validate() {
         steps.validate();
+        follow.rejectIf(detach, "cannot be combined with --detach");
         if (direct && isRequested()) {
             throw new CliException(ExitCode.USAGE, "--no-rollout cannot be combined with the options of a rollout");
-        } else if (detach && check.isGiven()) {
-            throw new CliException(ExitCode.USAGE, "--check cannot be combined with --detach");
-        } else if (direct || (signed.has(ReleaseOptions.OVERRIDE) && !isRequested())) {
+        }
+    }
+
+    /** Returns the plan for a change, or null to publish it directly, as an override does unless a rollout is requested. */
+    @Nullable
+    RolloutPlan planFor(Publisher publisher, KeyName namespace) throws InterruptedException {
+        validate();
+        if (direct || (publisher.by().override() && !isRequested())) {
             return null;
         }
-        NamespacePlan policy = NamespacePlan.read(client, namespace);
+        NamespacePlan policy = NamespacePlan.read(publisher.client(), namespace);
         if (!policy.isDefault() && !isRequested()) {
             return null;
         }
-        ObjectNode plan = steps.applyTo(policy.plan());
-        check.requireGate(plan);
+        RolloutPlan plan = steps.applyTo(policy.plan());
+        follow.check().requireGate(plan);
         return plan;
-    }
-
-    /** Starts a rollout and reports its progress. */
-    CommandResult run(
-            ApiClient client,
-            BulkKeyRequest changes,
-            ObjectNode planned,
-            ForceOption force,
-            PrintWriter out,
-            Consumer<String> notes)
-            throws InterruptedException {
-        return follower(client, planned, out, notes).reportNew(changes.sendRollout(client, planned, force), waits());
-    }
-
-    RolloutFollower follower(ApiClient client, ObjectNode signed, PrintWriter out, Consumer<String> notes) {
-        return new RolloutFollower(client, check, signed.path("author").asText(), out, notes);
     }
 }

@@ -1,7 +1,5 @@
 package io.latchkey.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.DurationConverter;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,8 +61,7 @@ final class RolloutPlanOptions {
     }
 
     /** Returns the plan that these options make of a default plan, which may be empty. */
-    ObjectNode applyTo(JsonNode defaults) {
-        ObjectNode plan = steps.applyTo(defaults);
-        return at == null ? plan : plan.put("at", at.toString());
+    RolloutPlan applyTo(RolloutPlan defaults) {
+        return steps.applyTo(defaults).startingAt(at);
     }
 }

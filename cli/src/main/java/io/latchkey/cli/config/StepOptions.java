@@ -1,7 +1,5 @@
 package io.latchkey.cli.config;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
@@ -72,9 +70,8 @@ final class StepOptions {
     }
 
     /** Returns the plan that these options make of a default plan, which may be empty. */
-    ObjectNode applyTo(JsonNode defaults) {
-        ObjectNode plan = defaults.deepCopy();
-        if (steps.isEmpty() && !plan.has("steps") && areGiven()) {
+    RolloutPlan applyTo(RolloutPlan defaults) {
+        if (steps.isEmpty() && defaults.steps().isEmpty() && areGiven()) {
             throw new CliException(ExitCode.USAGE, "--hold, --on-harm and --exclude require --steps");
         }
         if (excluded.stream().anyMatch(String::isBlank)) {
@@ -84,24 +81,19 @@ final class StepOptions {
         if (error != null) {
             throw new CliException(ExitCode.USAGE, "invalid --steps '" + String.join(",", steps) + "': " + error);
         }
-        if (!steps.isEmpty()) {
-            steps.forEach(plan.putArray("steps")::add);
-        }
-        if (hold != null) {
-            plan.put("holdMs", hold.toMillis());
-        }
-        if (onHarm != null) {
-            plan.put("onHarm", onHarm.name());
-        }
-        if (!excluded.isEmpty()) {
-            excluded.stream().distinct().forEach(plan.putArray("exclude")::add);
-        }
-        return plan;
+        return new RolloutPlan(
+                steps.isEmpty() ? defaults.steps() : steps,
+                hold == null ? defaults.hold() : hold,
+                onHarm == null ? defaults.onHarm() : onHarm.name(),
+                excluded.isEmpty()
+                        ? defaults.exclude()
+                        : excluded.stream().distinct().toList(),
+                defaults.at());
     }
 
     /** Reports invalid options without contacting a server. */
     void validate() {
-        applyTo(NamespacePlan.builtIn());
+        applyTo(RolloutPlan.BUILT_IN);
     }
 
     /** Returns why the steps are invalid, or null if they are valid. */

@@ -3,8 +3,8 @@ package io.latchkey.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.config.BulkKeyRequest;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.KeyChange;
 import io.latchkey.cli.config.PlanExecutor;
 import io.latchkey.cli.config.PlanOptions;
 import io.latchkey.cli.config.RemoteValues;
@@ -188,11 +188,11 @@ public final class RestoreCommand extends PrintingCommand {
             ApiClient client = api.client();
             RemoteValues live = RemoteValues.read(client, wanted);
             ChangePlan plan = ChangePlan.of(wanted, then, live, prune);
-            PlanExecutor run = options.run();
+            PlanExecutor run = options.executor(client, null, out, output);
             if (run.dryRun()) {
                 plan.steps().forEach(step -> show(wanted.namespace(), step, out));
             }
-            JsonNode done = run.perform(client, List.of(plan), out, output).path(0);
+            JsonNode done = run.perform(List.of(plan)).results().path(0);
             if (run.dryRun()) {
                 addValues(plan, done.withArray("changes"));
             }
@@ -292,7 +292,7 @@ public final class RestoreCommand extends PrintingCommand {
             if (value == null) {
                 change.putNull(name);
             } else {
-                BulkKeyRequest.putValue(change.putObject(name), value);
+                KeyChange.putValue(change.putObject(name), value);
             }
         }
     }

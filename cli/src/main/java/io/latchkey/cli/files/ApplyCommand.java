@@ -1,7 +1,6 @@
 package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
 import io.latchkey.cli.config.PlanExecutor;
 import io.latchkey.cli.config.PlanOptions;
@@ -101,16 +100,16 @@ public final class ApplyCommand extends ApiCommand {
             plans.add(ChangePlan.of(to, values, RemoteValues.read(client, to), prune)
                     .declaring(key -> prune || values.containsKey(key)));
         }
-        PlanExecutor run = options.run(rollouts);
         PrintWriter out = humanOutput();
-        ArrayNode done = run.perform(client, plans, out, this::printNote);
-        for (JsonNode one : done) {
+        PlanExecutor run = options.executor(client, rollouts, out, this::printNote);
+        PlanExecutor.Outcome outcome = run.perform(plans);
+        for (JsonNode one : outcome.results()) {
             String back = prune ? run.undoCommand(one) : null;
             if (back != null) {
                 out.println("undo with: " + back);
             }
         }
-        return new CommandResult(done, List.of()).with(PlanExecutor.exitCode(done));
+        return outcome.asResult();
     }
 
     private static boolean covers(String pattern, String name) {

@@ -2,7 +2,6 @@ package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
-import io.latchkey.cli.config.PlanExecutor;
 import io.latchkey.cli.config.PlanOptions;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.RolloutOptions;
@@ -88,16 +87,16 @@ public final class CopyCommand extends KeyCommand {
         ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), live, prune);
         List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
         if (draft && !options.isDryRun()) {
-            ArrayNode drafts = DraftBatch.save(
-                    client, target.namespace(), unsaved, options.run().signed());
+            ArrayNode drafts = DraftBatch.save(client, target.namespace(), unsaved, options.attribution());
             return new CommandResult(
                     drafts,
                     target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
                             + " saved; publish with: latchkey drafts publish "
                             + KeyName.shellQuote(target.namespace()));
         }
-        ArrayNode done = options.run(rollouts).perform(client, List.of(plan), humanOutput(), this::printNote);
-        return new CommandResult(done, List.of()).with(PlanExecutor.exitCode(done));
+        return options.executor(client, rollouts, humanOutput(), this::printNote)
+                .perform(List.of(plan))
+                .asResult();
     }
 
     private SortedMap<String, byte[]> wanted(SortedMap<String, byte[]> all) {

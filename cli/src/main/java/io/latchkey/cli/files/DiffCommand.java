@@ -1,7 +1,7 @@
 package io.latchkey.cli.files;
 
-import io.latchkey.cli.config.ActiveRollout;
 import io.latchkey.cli.config.RemoteValues;
+import io.latchkey.cli.config.Rollout;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -91,7 +91,7 @@ public final class DiffCommand extends ClientCommand {
         }
         KeyName folder = ImportCommand.folder(place);
         RemoteValues values = RemoteValues.read(client, folder, at);
-        ActiveRollout active = at.isEmpty() ? ActiveRollout.find(client, folder) : null;
+        Rollout active = at.isEmpty() ? Rollout.inProgress(client, folder) : null;
         if (active != null) {
             printNote(active.describe() + "; the comparison uses the published values");
         }

@@ -3,7 +3,7 @@ package io.latchkey.cli.files;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.latchkey.cli.config.ChangeOptions;
+import io.latchkey.cli.config.Attribution;
 import io.latchkey.cli.config.ChangePlan;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
@@ -75,12 +75,11 @@ final class DraftBatch {
         return draft.path("base").asInt() == step.version() && Arrays.equals(value, step.value());
     }
 
-    /** @param signed the author and comment fields of a release request */
-    static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, ObjectNode signed)
+    static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
             throws InterruptedException {
         ArrayNode saved = Json.array();
-        for (List<ChangePlan.Step> part : split(steps, signed.toString().length())) {
-            ObjectNode body = signed.deepCopy().retain("author", "comment");
+        for (List<ChangePlan.Step> part : split(steps, by.body().toString().length())) {
+            ObjectNode body = by.withOverride(false).body();
             ArrayNode changes = body.putArray("changes");
             for (ChangePlan.Step step : part) {
                 byte[] value = step.value();
@@ -95,7 +94,7 @@ final class DraftBatch {
                 String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts";
                 client.sendJson("POST", path, body).path("drafts").forEach(saved::add);
             } catch (UnsupportedMethodException e) {
-                saved.addAll(saveSeparately(client, namespace, part, signed));
+                saved.addAll(saveSeparately(client, namespace, part, by));
             }
         }
         return saved;
@@ -120,10 +119,9 @@ final class DraftBatch {
 
     /** Earlier servers save only one draft per request. */
     private static ArrayNode saveSeparately(
-            ApiClient client, String namespace, List<ChangePlan.Step> steps, ObjectNode signed)
+            ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
             throws InterruptedException {
-        Map<String, String> headers = ChangeOptions.headers(signed);
-        headers.putAll(ChangeOptions.conditions(0L));
+        Map<String, String> headers = by.headers(0L);
         headers.put("Content-Type", "application/octet-stream");
         ArrayNode saved = Json.array();
         for (ChangePlan.Step step : steps) {

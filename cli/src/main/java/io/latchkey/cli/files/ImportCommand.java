@@ -159,8 +159,10 @@ public final class ImportCommand extends ApiCommand {
         } else if (onConflict == OnConflict.skip) {
             plans.replaceAll(ChangePlan::keepingConflicts);
         }
-        ArrayNode done = options.run(rollouts).perform(client, plans, humanOutput(), this::printNote);
-        int exitCode = PlanExecutor.exitCode(done);
+        PlanExecutor.Outcome outcome = options.executor(client, rollouts, humanOutput(), this::printNote)
+                .perform(plans);
+        ArrayNode done = outcome.results();
+        int exitCode = outcome.exitCode();
         int imported = done.size() - (exitCode == ExitCode.OK ? 0 : 1);
         for (int i = 0; i < imported; i++) {
             ImportBatch one = incoming.get(i);

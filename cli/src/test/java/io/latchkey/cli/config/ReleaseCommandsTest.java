@@ -140,6 +140,22 @@ class ReleaseCommandsTest {
     }
 
     @Test
+    void override_of_put_and_rm_is_conditional_on_the_version() {
+        runOk("put", "guarded/max", "1");
+        runOk("namespace", "guarded", "--require-rollout", "true");
+
+        assertThat(run("put", "guarded/max", "2", "--override", "-m", "incident", "--if-version", "0")
+                        .exitCode())
+                .isEqualTo(ExitCode.CONFLICT);
+        runOk("put", "guarded/max", "2", "--override", "-m", "incident", "--if-version", "1");
+
+        assertThat(run("rm", "guarded/max", "--override", "-m", "incident", "--if-version", "1")
+                        .exitCode())
+                .isEqualTo(ExitCode.CONFLICT);
+        runOk("rm", "guarded/max", "--override", "-m", "incident", "--if-version", "2");
+    }
+
+    @Test
     void promoting_a_gray_release_over_a_concurrent_update_requires_force() {
         runOk("put", "bank/rate", "20");
         assertThat(run("gray", "start", "bank/rate", "50", "--percent", "100").err())

@@ -2,7 +2,6 @@ package io.latchkey.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import org.junit.jupiter.api.Test;
@@ -11,13 +10,15 @@ class RolloutReportTest {
     private static final String SHOP =
             "{'application': 'shop', 'total': 4, 'selected': 2, 'applied': 1, 'observable': true}";
 
-    private static JsonNode rollout(String fields) throws Exception {
-        return Json.parse(("{'namespace': 'orders', 'number': 1, " + fields + "}").replace('\'', '"'));
+    private static Rollout rollout(String fields) throws Exception {
+        return new Rollout(Json.parse(("{'namespace': 'orders', 'number': 1, " + fields + "}").replace('\'', '"')));
     }
 
     @Test
     void plan_summary_lists_the_excluded_applications() throws Exception {
-        assertThat(RolloutReport.plan(rollout("'steps': ['all'], 'holdMs': 1000, 'exclude': ['batch', 'cron']")))
+        assertThat(rollout("'steps': ['all'], 'holdMs': 1000, 'exclude': ['batch', 'cron']")
+                        .plan()
+                        .describe())
                 .isEqualTo("steps all, hold 1s, exclude batch, exclude cron");
     }
 
@@ -50,8 +51,7 @@ class RolloutReportTest {
     @Test
     void the_outcome_is_printed_once_after_a_restore_rewinds_the_version() throws Exception {
         String pause = "{'type': 'paused', 'summary': 'a backup was restored'}";
-        JsonNode restored =
-                rollout("'version': 2, 'events': [{'type': 'started'}, " + pause + "], 'outcome': " + pause);
+        Rollout restored = rollout("'version': 2, 'events': [{'type': 'started'}, " + pause + "], 'outcome': " + pause);
         RolloutReport report = new RolloutReport();
         assertThat(report.progress(rollout("'version': 3, 'events': [{'type': 'holding'}]")))
                 .isEmpty();
@@ -63,8 +63,7 @@ class RolloutReportTest {
 
     @Test
     void report_states_that_a_pause_for_lack_of_evidence_ends_automatically() throws Exception {
-        JsonNode paused =
-                rollout("'state': 'paused', 'gray': 1, 'outcome': {'cause': 'no-evidence', 'awaiting': true}");
+        Rollout paused = rollout("'state': 'paused', 'gray': 1, 'outcome': {'cause': 'no-evidence', 'awaiting': true}");
 
         assertThat(RolloutReport.advice(paused)).singleElement().asString().contains("continues automatically");
         assertThat(RolloutReport.exitCode(paused)).isEqualTo(ExitCode.ROLLOUT_PAUSED);

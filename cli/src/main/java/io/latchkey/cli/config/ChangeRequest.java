@@ -1,0 +1,34 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.KeyName;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An atomic change to the keys of one namespace.
+ *
+ * @param target the key, prefix or namespace that the user specified
+ * @param plan null to publish to all instances now
+ */
+record ChangeRequest(
+        KeyName target, List<KeyChange> changes, @Nullable RolloutPlan plan) {
+    ChangeRequest {
+        changes = List.copyOf(changes);
+    }
+
+    /** Returns whether the target is the only key that changes. */
+    boolean isSingleKey() {
+        return changes.size() == 1 && changes.get(0).key().equals(target.key());
+    }
+
+    ObjectNode body(Attribution by) {
+        ObjectNode body = by.body();
+        changes.stream().map(KeyChange::json).forEach(body.putArray("changes")::add);
+        if (plan != null) {
+            body.putArray("steps"); // The server would take omitted steps from the namespace's plan.
+            body.setAll(plan.json());
+        }
+        return body;
+    }
+}

@@ -1,0 +1,116 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.ProblemResponseException;
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Submits the changes of a command: selects the endpoint, prints the server's warnings, and follows a rollout.
+ *
+ * @param out for human-readable progress
+ * @param notes for standard error
+ */
+record Publisher(
+        ApiClient client,
+        Attribution by,
+        ForceOption force,
+        FollowOptions follow,
+        PrintWriter out,
+        Consumer<String> notes) {
+    /** Publishes, schedules or rolls out a change, and returns the outcome. */
+    CommandResult submit(ChangeRequest request, boolean detach) throws InterruptedException {
+        RolloutPlan plan = request.plan();
+        if (plan != null) {
+            return follower().reportNew(new Rollout(post(request, request.body(by))), !detach);
+        } else if (request.isSingleKey() && !by.override()) {
+            return writeKey(request.target(), request.changes().get(0));
+        }
+        JsonNode release = send(request);
+        return new CommandResult(release, outcome(release));
+    }
+
+    /** Sends a change as a release or a rollout, and returns the response without following it. */
+    JsonNode send(ChangeRequest request) throws InterruptedException {
+        JsonNode response = post(request, request.body(by));
+        ForceOption.printWarnings(response, notes);
+        return response;
+    }
+
+    /** Validates a change without publishing it. */
+    JsonNode preview(ChangeRequest request) throws InterruptedException {
+        return post(request, request.body(by).put("dryRun", true));
+    }
+
+    /** Validates a rollout as if the one in progress had been aborted. */
+    JsonNode previewReplacement(ChangeRequest request, Rollout replaced) throws InterruptedException {
+        try {
+            return post(request, request.body(by).put("dryRun", true).put("replaces", replaced.number()));
+        } catch (ProblemResponseException e) {
+            if (!e.isBadRequest()) {
+                throw e;
+            }
+        }
+        // An earlier server checks the plan before it reports the conflict, and the values only afterwards.
+        try {
+            return preview(request);
+        } catch (ProblemResponseException e) {
+            if (!String.valueOf(e.getMessage()).contains("rollout " + replaced.number() + " is in progress")) {
+                throw e;
+            }
+            ObjectNode release = (ObjectNode) preview(new ChangeRequest(request.target(), request.changes(), null));
+            release.remove("rolloutNeeded");
+            return release.setAll(Objects.requireNonNull(request.plan()).json());
+        }
+    }
+
+    RolloutFollower follower() {
+        return new RolloutFollower(client, follow, by, out, notes);
+    }
+
+    private JsonNode post(ChangeRequest request, ObjectNode body) throws InterruptedException {
+        String path = request.target().namespaceApiPath() + (request.plan() == null ? "/releases" : "/rollouts");
+        return client.sendJson("POST", path, force.headers(), body);
+    }
+
+    private CommandResult writeKey(KeyName name, KeyChange change) throws InterruptedException {
+        Map<String, String> headers = by.headers(change.ifVersion());
+        byte[] value = change.value();
+        if (value == null) {
+            return new CommandResult(client.send("DELETE", name.apiPath("keys"), headers, null), name + " deleted");
+        }
+        headers.putAll(force.headers());
+        headers.put(
+                "Content-Type",
+                ValueFormatter.text(value) != null ? "text/plain; charset=utf-8" : "application/octet-stream");
+        JsonNode response = client.send("PUT", name.apiPath("keys"), headers, value);
+        ForceOption.printWarnings(response, notes);
+        return new CommandResult(
+                response, name + " version " + response.path("version").asText());
+    }
+
+    /** Describes the response to a release request. */
+    static String outcome(JsonNode response) {
+        String namespace = response.path("namespace").asText();
+        int changed = response.path("changed").asInt();
+        if (response.has("rollout")) {
+            String rollout = response.path("rollout").asText();
+            return namespace + " rollout " + rollout + " created; follow it with: latchkey rollout status " + namespace
+                    + " " + rollout + " --follow";
+        } else if (response.has("gray")) {
+            String gray = response.path("gray").asText();
+            return namespace + " gray release " + gray
+                    + " started; publish it to all instances with: latchkey gray promote " + namespace + " " + gray;
+        }
+        return changed == 0
+                ? namespace + ": already up to date, nothing was changed"
+                : namespace + " release " + response.path("number").asText() + ", " + changed
+                        + (changed == 1 ? " key" : " keys") + " changed";
+    }
+}
