@@ -21,6 +21,8 @@ export interface ClientOptions {
   retryTimeout?: number;
   /** @deprecated Use `retryTimeout`. */
   patience?: number;
+  /** Separates locks and elections from those of other scopes; `""` for none. Default: `$LATCHKEY_SCOPE`. */
+  scope?: string;
   /** Instance name, shown for locks and in the delivery status. Default: `pid@host`. */
   owner?: string;
   /** Application name in the delivery status. Default: the instance name. */

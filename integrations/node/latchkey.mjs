@@ -670,6 +670,13 @@ class Context {
     if (typeof logger?.warn !== "function" || typeof logger.error !== "function") {
       throw new TypeError("logger must have the methods warn and error");
     }
+    const scope = options.scope ?? process.env.LATCHKEY_SCOPE ?? "";
+    if (typeof scope !== "string" || !/^([A-Za-z0-9][\w.-]{0,63})?$/.test(scope)) {
+      const rule = "must have 1 to 64 ASCII letters, digits, '.', '_' or '-', and start with a letter or digit";
+      throw new TypeError(`invalid scope ${inspect(scope)}: it ${rule}`);
+    }
+    /** Precedes lock and election names in requests. */
+    this.scopePrefix = scope && scope + "/";
     this.logger = logger;
     this.cluster = new Cluster(servers, options, (message) => this.log("warn", message));
     this.sessionTimeout = Math.round(sessionTimeout);
@@ -972,7 +979,8 @@ export class Lease {
         const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
         const timeout = Math.min(end + RESPONSE_GRACE - sent, REQUEST_TIMEOUT);
         const body = { lease: this.#session, attempt: "1", owner, shared, waitMs };
-        const request = { method: "POST", path: path + encodeURIComponent(this.name), body, binding: this.#binding };
+        const name = encodeURIComponent(this.#context.scopePrefix + this.name);
+        const request = { method: "POST", path: path + name, body, binding: this.#binding };
         try {
           const grant = await cluster.attempt(request, timeout, stop.signal, waitMs >= timeout);
           signal.throwIfAborted();
@@ -1102,7 +1110,8 @@ export class Election {
 
   async leader(options) {
     const { signal } = checkOptions("leader()", options, "signal");
-    const query = new URLSearchParams({ path: "/elections/" + this.name, places: "1", consistency: "linearizable" });
+    const path = "/elections/" + this.#context.scopePrefix + this.name;
+    const query = new URLSearchParams({ path, places: "1", consistency: "linearizable" });
     const { locks } = await this.#context.call({ method: "GET", path: "locks?" + query }, signal);
     const holder = locks[0]?.holders[0];
     return holder ? { owner: holder.owner, epoch: BigInt(holder.token) } : null;

@@ -544,6 +544,16 @@ def _check_segments(text: str, path: str) -> None:
         raise ValueError(f"'{text}' must not be empty, have an extra slash, or contain a . or .. segment")
 
 
+def _scope_prefix(scope: str) -> str:
+    """Returns the text that precedes lock and election names in requests."""
+    if scope and not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}", scope):
+        raise ValueError(
+            f"invalid scope {scope!r}: it must have 1 to 64 ASCII letters, digits, '.', '_' or '-',"
+            " and start with a letter or digit"
+        )
+    return scope and scope + "/"
+
+
 def _split_name(text: str, is_prefix: bool) -> Tuple[str, str]:
     """Splits NAMESPACE/KEY like the CLI: it can start with /config/, and a prefix can end with a slash."""
     path = re.sub(r"^/config/", "", text)
@@ -819,6 +829,8 @@ class Client:
     ca_file: PEM file with CA certificates. Default: $LATCHKEY_CA, then the system truststore
     cert_file, key_file, key_password: PEM client certificate and private key for mutual TLS. The key can be in
         cert_file. Default: $LATCHKEY_CERT and $LATCHKEY_KEY
+    scope: separates locks and elections from those of other scopes, such as "prod"; "" for none. Default:
+        $LATCHKEY_SCOPE
     session_timeout: time without a heartbeat after which the servers release this client's locks
     retry_timeout: how long to retry before raising UnavailableError; math.inf retries indefinitely
     owner: instance name, shown for locks and in the delivery status. Default: pid@host
@@ -838,6 +850,7 @@ class Client:
         cert_file: Optional[str] = None,
         key_file: Optional[str] = None,
         key_password: Optional[str] = None,
+        scope: Optional[str] = None,
         session_timeout: float = 10,
         retry_timeout: float = 10,
         owner: Optional[str] = None,
@@ -854,6 +867,7 @@ class Client:
         urls = [_server_url(each) for each in (servers.split(",") if isinstance(servers, str) else servers)]
         if not 0 < session_timeout < math.inf:
             raise ValueError(f"session_timeout must be positive and finite, but is {session_timeout}")
+        self._scope_prefix = _scope_prefix(os.environ.get("LATCHKEY_SCOPE", "") if scope is None else scope)
         self.session_timeout = session_timeout
         self.retry_timeout = _seconds("retry_timeout", retry_timeout if patience is None else patience)
         self._owner = owner
@@ -1186,7 +1200,8 @@ class Lease:
             timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
             body = {"lease": self._session, "attempt": "1", "owner": self._client.owner, "shared": shared}
             body["waitMs"] = math.ceil(1000 * wait)
-            request = _Request("POST", path + quote(self.name, safe=""), body, binding=self._binding)
+            name = quote(self._client._scope_prefix + self.name, safe="")
+            request = _Request("POST", path + name, body, binding=self._binding)
             try:
                 grant = self._client._cluster.attempt(
                     request, timeout, lambda: cancelled() or not self.valid(), expect_timeout=wait >= timeout
@@ -1356,7 +1371,8 @@ class Election:
         return self._leader(_never)
 
     def _leader(self, cancelled: _Cancelled) -> Optional[Leader]:
-        query = urlencode({"path": "/elections/" + self.name, "places": 1, "consistency": "linearizable"})
+        path = "/elections/" + self._client._scope_prefix + self.name
+        query = urlencode({"path": path, "places": 1, "consistency": "linearizable"})
         for queue in self._client._call(_Request("GET", "locks?" + query), cancelled)["locks"]:
             for holder in queue["holders"]:
                 return Leader(holder["owner"], int(holder["token"]))
@@ -2141,6 +2157,7 @@ class AsyncClient:
         cert_file: Optional[str] = None,
         key_file: Optional[str] = None,
         key_password: Optional[str] = None,
+        scope: Optional[str] = None,
         session_timeout: float = 10,
         retry_timeout: float = 10,
         owner: Optional[str] = None,
@@ -2158,6 +2175,7 @@ class AsyncClient:
             cert_file=cert_file,
             key_file=key_file,
             key_password=key_password,
+            scope=scope,
             session_timeout=session_timeout,
             retry_timeout=retry_timeout,
             patience=patience,

@@ -84,6 +84,16 @@ function scenario(title, body) {
   });
 }
 
+scenario("the scope precedes the names of locks and elections", async ({ name, connect }) => {
+  const [scoped, plain] = [connect(API, { scope: name }), connect()];
+  await scoped.lock("job").acquire();
+  await scoped.election("job").campaign();
+  await assert.rejects(plain.lock(`${name}/job`).acquire({ timeout: 0 }), latchkey.LockTimeoutError);
+  assert.ok(await scoped.election("job").leader());
+  assert.ok(await plain.election(`${name}/job`).leader());
+  assert.throws(() => connect(API, { scope: "a/b" }), TypeError);
+});
+
 scenario("withLock returns the result, and releases the lock after a failure", async ({ name, client }) => {
   const first = await client.withLock(name, async (lease) => lease);
   assert.ok(first.signal.aborted);

@@ -140,6 +140,14 @@ class Base(unittest.TestCase):
 
 
 class LockTest(Base):
+    def test_scope_precedes_the_names_of_locks_and_elections(self):
+        scoped, name = self.connect(scope=self.name), "job"
+        with scoped.lock(name), scoped.election(name).campaign():
+            self.assertRaises(latchkey.LockTimeoutError, self.client.lock(f"{self.name}/{name}", timeout=0).acquire)
+            self.assertIsNotNone(scoped.election(name).leader())
+            self.assertIsNotNone(self.client.election(f"{self.name}/{name}").leader())
+        self.assertRaises(ValueError, self.connect, scope="a/b")
+
     def test_with_block_releases_the_lock_and_a_timeout_raises(self):
         with self.client.lock(self.name, timeout=LONG) as lease:
             with self.assertRaises((latchkey.LockTimeoutError, latchkey.UnavailableError)):

@@ -4,4 +4,5 @@ spring:
   config:
     import: optional:latchkey:orders
 latchkey:
+  scope: dev # Set LATCHKEY_SCOPE in each environment, so that they share no lock or election.
   elections: dispatcher

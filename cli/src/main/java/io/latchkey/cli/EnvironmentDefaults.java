@@ -37,6 +37,7 @@ final class EnvironmentDefaults implements IDefaultValueProvider {
     private static final Map<String, List<String>> VARIABLES = Map.ofEntries(
             Map.entry("--api", List.of(API, SERVER)),
             Map.entry("--server", List.of(SERVER, API)),
+            Map.entry("--scope", List.of("LATCHKEY_SCOPE")),
             Map.entry("--tls", List.of("LATCHKEY_TLS")),
             Map.entry("--ca", List.of("LATCHKEY_CA")),
             Map.entry(CERTIFICATE, List.of("LATCHKEY_CERT")),

@@ -1,5 +1,6 @@
 package io.latchkey.client;
 
+import io.latchkey.protocol.ScopeName;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.client.session.ConnectString;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param sessionTimeout the requested session timeout, which the server may clamp. Default: 10 seconds.
  * @param connectTimeout the timeout for establishing the first session. Default: 10 seconds.
  * @param requestTimeout the maximum time that a request waits for a connection. Default: 10 seconds.
- * @param lockRoot the parent znode of locks. Default: {@code /locks}.
- * @param electionRoot the parent znode of elections. Default: {@code /elections}.
+ * @param lockRoot the parent znode of locks, including any {@linkplain Builder#scope scope}. Default: {@code /locks}.
+ * @param electionRoot the parent znode of elections, including any scope. Default: {@code /elections}.
  * @param configRoot the parent znode of configuration. Default: {@code /config}.
  * @param stockProtocol whether to use only the standard ZooKeeper protocol, without Latchkey's extensions. Default:
  *     false.
@@ -148,6 +149,11 @@ public record ClientOptions(
                 null);
     }
 
+    /** Returns whether the lock root and the election root both end with this {@linkplain Builder#scope scope}. */
+    public boolean hasScope(String scope) {
+        return lockRoot.endsWith("/" + scope) && electionRoot.endsWith("/" + scope);
+    }
+
     /**
      * Returns a builder with the default options.
      *
@@ -171,6 +177,7 @@ public record ClientOptions(
         private String lockRoot = "/locks";
         private String electionRoot = "/elections";
         private String configRoot = "/config";
+        private @Nullable String scope;
         private boolean stockProtocol;
         private @Nullable String owner;
         private @Nullable Executor executor;
@@ -212,6 +219,23 @@ public record ClientOptions(
         /** Sets the maximum time that a request waits for a connection. Default: 10 seconds. */
         public Builder requestTimeout(Duration timeout) {
             this.requestTimeout = positive(timeout);
+            return this;
+        }
+
+        /**
+         * Separates this client's locks, elections and other recipes from those of other scopes, such as other
+         * environments. The scope is appended to {@link #lockRoot} and {@link #electionRoot}, so tools and permissions
+         * see the lock {@code report} of the scope {@code prod} as {@code prod/report}. Names in this client's API,
+         * including fencing tokens, omit it. Default: {@code LATCHKEY_SCOPE} in the {@link #environment}, or none.
+         *
+         * <p>Instances with different scopes do not exclude each other, so do not change it in a rolling deployment.
+         *
+         * @param scope up to 64 ASCII letters, digits, {@code .}, {@code _} or {@code -}, starting with a letter or
+         *     digit; empty for none
+         * @throws IllegalArgumentException if the scope is invalid
+         */
+        public Builder scope(String scope) {
+            this.scope = ScopeName.require(scope);
             return this;
         }
 
@@ -410,7 +434,8 @@ public record ClientOptions(
         /**
          * Sets the variables in which a client without credentials looks for {@code LATCHKEY_TOKEN}, then {@code
          * LATCHKEY_TOKEN_FILE}. They do not apply with a client certificate, a custom TLS context or the standard
-         * ZooKeeper protocol. Pass an empty map to ignore them. Default: the environment of the process.
+         * ZooKeeper protocol. {@code LATCHKEY_SCOPE} is the default {@link #scope} of any client. Pass an empty map to
+         * ignore all of them. Default: the environment of the process.
          */
         public Builder environment(Map<String, String> variables) {
             this.environment = Map.copyOf(variables);
@@ -431,13 +456,15 @@ public record ClientOptions(
 
         /** Builds the options. */
         public ClientOptions build() {
+            String chosen = scope != null ? scope : ScopeName.require(environment.getOrDefault("LATCHKEY_SCOPE", ""));
+            String suffix = chosen.isEmpty() ? "" : "/" + chosen;
             return new ClientOptions(
                     servers,
                     sessionTimeout,
                     connectTimeout,
                     requestTimeout,
-                    lockRoot,
-                    electionRoot,
+                    lockRoot + suffix,
+                    electionRoot + suffix,
                     configRoot,
                     stockProtocol,
                     owner,

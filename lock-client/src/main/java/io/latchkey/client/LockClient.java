@@ -167,6 +167,11 @@ public final class LockClient implements AutoCloseable {
         return new NodeGroup(core, trees, name);
     }
 
+    /** Returns whether this client's recipes are in the given {@linkplain ClientOptions.Builder#scope scope}. */
+    public boolean hasScope(String scope) {
+        return core.options().hasScope(scope);
+    }
+
     /** Returns this client's lock statistics. Does not contact a server. */
     public LockUsage usage() {
         return locks.usage();

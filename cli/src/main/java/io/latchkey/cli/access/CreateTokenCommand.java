@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
                 + " store only its hash.",
         footer = {
             "  (umask 077; latchkey tokens create billing --role service:billing --expires 90d > billing.token)",
+            "  latchkey tokens create orders --role reader:orders,scope:prod",
             "  latchkey tokens create ci --role editor:billing --expires 12h",
             "  latchkey tokens create old-device --role viewer:devices --expires never",
             "  latchkey tokens create shop --role service:shop --apollo"
@@ -38,7 +39,8 @@ final class CreateTokenCommand extends AdminCommand {
             hideParamSyntax = true,
             paramLabel = "ROLE[,ROLE...]",
             description =
-                    "Role to grant, such as service:orders (read that namespace, acquire locks); see 'latchkey roles list'."
+                    "Role to grant, such as reader:orders (read that namespace), scope:prod (locks and elections of that"
+                            + " scope) or service:orders (read that namespace, acquire any lock); see 'latchkey roles list'."
                             + " Repeatable.")
     private List<String> roles = List.of();
 
@@ -79,6 +81,7 @@ final class CreateTokenCommand extends AdminCommand {
             body.put("apollo", true);
         }
         JsonNode token = send("POST", TOKENS, body);
+        ScopeRoleWarning.of(roles).ifPresent(this::printNote);
         if (!asJson()) {
             printNote("created token " + token.path("id").asText() + " for " + name + ", expires: "
                     + ListTokensCommand.expiry(token) + "; it will not be shown again");

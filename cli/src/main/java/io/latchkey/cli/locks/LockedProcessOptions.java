@@ -59,6 +59,9 @@ final class LockedProcessOptions {
     private boolean tls;
 
     @Mixin
+    private final ScopeOption scope = new ScopeOption();
+
+    @Mixin
     private final CredentialOptions signIn = new CredentialOptions.DefaultOptions();
 
     @Option(
@@ -112,6 +115,7 @@ final class LockedProcessOptions {
         tls = ports.tls();
         ClientOptions.Builder options = ClientOptions.builder(servers)
                 .environment(Map.of())
+.scope(scope.value())
                 .sessionTimeout(session)
                 .connectTimeout(connect);
         if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {
@@ -164,7 +168,8 @@ final class LockedProcessOptions {
 
     private static String rejection() {
         return ": your roles do not permit this, or you are not authenticated (--token-file, --user or latchkey login);"
-                + " a lock requires the rule 'lock NAME', and an election the rule 'lock election:NAME'";
+                + " a lock requires the rule 'lock NAME', and an election the rule 'lock election:NAME'"
+                + "; the role scope:SCOPE allows both with --scope SCOPE";
     }
 
     private static boolean isDenied(String reason) {

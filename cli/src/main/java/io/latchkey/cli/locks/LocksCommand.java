@@ -71,6 +71,9 @@ public final class LocksCommand extends ApiCommand {
     private boolean watch;
 
     @Mixin
+    private final ScopeOption scope = new ScopeOption();
+
+    @Mixin
     private final ForcedReleaseRequest forcing = new ForcedReleaseRequest();
 
     /** The last output of {@code --watch}. */
@@ -89,6 +92,7 @@ public final class LocksCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
+        name = name == null ? null : scope.fullName(name);
         if (election && name == null) {
             throw usageError("--election requires NAME");
         }

@@ -37,6 +37,8 @@ public enum Feature {
     DRAFT_DECLINES(5, "declining a draft"),
     /** Older servers renew a session without checking its credential. */
     SESSION_BINDING(5, "binding sessions to credentials"),
+    /** Older servers grant nothing for these roles. */
+    SCOPE_ROLES(6, "assigning a scope: or reader: role"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
     TOKEN_ROTATION(6, "rotating an access token"),
     /** An older leader grants the lock again before the minimum hold has elapsed. */

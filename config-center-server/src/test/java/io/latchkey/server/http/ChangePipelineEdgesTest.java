@@ -104,6 +104,14 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
+    void assigning_a_scope_role_requires_every_member_to_support_it() {
+        otherMemberHasLevel(Feature.SCOPE_ROLES.level - 1);
+
+        assertThat(server.post("/api/v1/access/tokens", JsonObject.of("name", "a", "roles", JsonArray.of("scope:prod"))).body())
+                .contains("feature level 6");
+    }
+
+    @Test
     void rollout_policies_and_gates_require_every_member_to_support_them() {
         otherMemberHasLevel(4);
         JsonObject gated = changes(1, "2").put("steps", JsonArray.of("1", "gate"));

@@ -1,5 +1,6 @@
 package io.latchkey.spring;
 
+import io.latchkey.spring.internal.connection.ScopeCheck;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockClient;
@@ -54,6 +55,11 @@ public class LatchkeyAutoConfiguration {
         }
         return ClientOptionsMapper.map(
                 properties, Binder.get(environment), environment.getProperty("spring.application.name"));
+    }
+
+    @Bean
+    static ScopeCheck latchkeyScopeCheck(Environment environment) {
+        return new ScopeCheck(EnabledProperty.isEnabled(environment) ? ClientOptionsMapper.scope(Binder.get(environment)) : "");
     }
 
     @Bean

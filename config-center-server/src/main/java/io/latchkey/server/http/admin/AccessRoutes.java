@@ -145,6 +145,9 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
             throw ProblemException.badRequest(PasswordHash.PASSWORD_RULE);
         }
         List<String> roles = body.containsKey("roles") ? BodyFields.texts(body, "roles") : null;
+        if (roles != null && roles.stream().anyMatch(Role::isScopeOrReader)) {
+            loop.require(Feature.SCOPE_ROLES);
+        }
         Boolean disabled = body.containsKey("disabled") ? BodyFields.isTrue(body, "disabled") : null;
         String samePerson = body.containsKey(SAME_AS) ? samePerson(body) : null;
         boolean sasl = BodyFields.isTrue(body, "sasl");

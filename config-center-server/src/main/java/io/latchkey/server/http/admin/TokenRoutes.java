@@ -4,6 +4,8 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.membership.Feature;
+import io.latchkey.server.security.authz.Role;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.AttemptedWrite;
@@ -167,6 +169,9 @@ public record TokenRoutes(HttpLoopContext loop) {
             derived.requireAvailable(personal);
         }
         List<String> roles = personal ? List.of() : BodyFields.texts(body, "roles");
+        if (roles.stream().anyMatch(Role::isScopeOrReader)) {
+            loop.require(Feature.SCOPE_ROLES);
+        }
         TokenLifetimePolicy lives = loop.config().tokenLives();
         RequestedLifetime life = RequestedLifetime.fromRequest(body, lives, personal);
         if (caller.identity().kind() == Identity.IdentityType.ANYBODY) {

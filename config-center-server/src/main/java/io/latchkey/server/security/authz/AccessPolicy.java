@@ -26,7 +26,7 @@ public final class AccessPolicy {
 
     private final Map<String, User> users;
     private final Map<String, Role> roles; // The custom roles.
-    /** The custom roles, plus the assigned roles from {@link Role#ofNamespace}. */
+    /** The custom roles, plus the assigned roles from {@link Role#parameterized}. */
     private final Map<String, Role> assignableRoles;
 
     private final Map<String, Token> tokens;
@@ -54,7 +54,7 @@ public final class AccessPolicy {
     }
 
     private void use(String name) {
-        Role role = assignableRoles.containsKey(name) ? null : Role.ofNamespace(name);
+        Role role = assignableRoles.containsKey(name) ? null : Role.parameterized(name);
         if (role != null) {
             assignableRoles.put(name, role);
         }
@@ -114,7 +114,7 @@ public final class AccessPolicy {
     }
 
     public @Nullable Role role(String name) {
-        return find(List.of(name), assignableRoles).stream().findFirst().orElseGet(() -> Role.ofNamespace(name));
+        return find(List.of(name), assignableRoles).stream().findFirst().orElseGet(() -> Role.parameterized(name));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.latchkey.server.security.authz;
 
+import io.latchkey.protocol.ScopeName;
 import io.latchkey.protocol.ZPath;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,11 @@ public record Role(String name, List<Permission> rules) {
      * rules.
      */
     public static final String ANONYMOUS = "anonymous";
+
+    /** The prefix of the roles that allow all recipes of one scope. */
+    private static final String SCOPE = "scope:";
+    /** The prefix of the roles that read one namespace. Unlike {@code service:}, they allow no lock. */
+    private static final String READER = "reader:";
 
     /** The predefined, immutable roles. */
     static final Map<String, Role> BUILT_IN = builtIn();
@@ -32,19 +38,41 @@ public record Role(String name, List<Permission> rules) {
         return BUILT_IN.containsKey(name);
     }
 
+    /** Returns whether the name denotes a {@code scope:} or {@code reader:} role, which older servers ignore. */
+    public static boolean isScopeOrReader(String name) {
+        return name.startsWith(SCOPE) || name.startsWith(READER);
+    }
+
+    /** Returns the built-in role for one scope or namespace, or null if the name denotes none. */
+    static @Nullable Role parameterized(String name) {
+        String argument = name.substring(name.indexOf(':') + 1);
+        if (name.startsWith(SCOPE)) {
+            return ScopeName.isValid(argument)
+                    ? role(name, List.of("lock lock:" + argument, "lock election:" + argument))
+                    : null;
+        } else if (name.startsWith(READER)) {
+            return isNamespace(argument)
+                    ? new Role(name, List.of(new Permission(Action.READ, Resource.namespace(argument))))
+                    : null;
+        }
+        return ofNamespace(name);
+    }
+
+    private static boolean isNamespace(String name) {
+        return !name.contains("*") && ZPath.nameProblem(name) == null && ZPath.problem("/config/" + name) == null;
+    }
+
     /**
      * Returns a built-in role scoped to one namespace, such as {@code service:orders}, or null if the name denotes
      * none. It keeps the lock permissions of the unscoped role and omits those for the cluster and other paths.
      */
-    static @Nullable Role ofNamespace(String name) {
+    private static @Nullable Role ofNamespace(String name) {
         int colon = name.indexOf(':');
         Role whole = colon < 0 ? null : BUILT_IN.get(name.substring(0, colon));
         String namespace = name.substring(colon + 1);
         if (whole == null
                 || whole.name().equals(ADMIN)
-                || namespace.contains("*")
-                || ZPath.nameProblem(namespace) != null
-                || ZPath.problem("/config/" + namespace) != null) {
+                || !isNamespace(namespace)) {
             return null;
         }
         return new Role(

@@ -54,11 +54,12 @@ record QueuePath(String root, String name) {
 
     /** Returns the persistent ancestors of the queue. */
     List<String> persistentParents() {
-        return PathCreation.levels("", root);
+        return PathCreation.levels("", PathCreation.persistentPart(root));
     }
 
     /** Returns the nodes that the servers delete when empty: the queue's parent and the levels of its name. */
     List<String> containers() {
-        return PathCreation.levels(root, "/" + name);
+        String top = PathCreation.persistentPart(root);
+        return PathCreation.levels(top, path().substring(top.length()));
     }
 }

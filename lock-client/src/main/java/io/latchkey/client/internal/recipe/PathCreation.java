@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.recipe;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.session.ZkSession;
@@ -16,6 +17,15 @@ public final class PathCreation {
     private @Nullable ResultCode rejection;
 
     private PathCreation() {}
+
+    /**
+     * Returns the part of a recipe root that is persistent. A scope under a default root is a container, like any level
+     * of a name, so an unused scope leaves no znode and a new one can be created on a full server.
+     */
+    public static String persistentPart(String root) {
+        String parent = ZPath.parent(root);
+        return parent.equals("/locks") || parent.equals("/elections") ? parent : root;
+    }
 
     /** Returns the paths of all levels under a node. */
     public static List<String> levels(String above, String below) {

@@ -43,8 +43,9 @@ public record RecipePath(String root, String kind, String name) {
     }
 
     private void create(ZkSession session, int length, Consumer<ResultCode> done) {
-        String below = path().substring(root.length(), length);
-        PathCreation.create(session, PathCreation.levels("", root), PathCreation.levels(root, below), done);
+        String top = PathCreation.persistentPart(root);
+        String below = path().substring(top.length(), length);
+        PathCreation.create(session, PathCreation.levels("", top), PathCreation.levels(top, below), done);
     }
 
     /** Creates the persistent node if it is absent. Completes on the event loop. Thread-safe. */

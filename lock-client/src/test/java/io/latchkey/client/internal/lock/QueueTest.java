@@ -110,6 +110,13 @@ class QueueTest {
     }
 
     @Test
+    void scope_is_a_container() {
+        QueuePath path = new QueuePath("/locks/prod", "job");
+        assertThat(path.persistentParents()).containsExactly("/locks");
+        assertThat(path.containers()).containsExactly("/locks/prod", "/locks/prod/job");
+    }
+
+    @Test
     void invalid_lock_names_are_rejected() {
         for (String name : List.of("", "/a", "a/", "a//b", "..", "a/./b", "a\u0000", "x".repeat(513), node(1))) {
             assertThatThrownBy(() -> new QueuePath("/locks", name))

@@ -132,7 +132,7 @@ class OrdersApplicationTest {
             boolean aot, LatchkeyServer server, LockClient other, ConfigClient admin) throws Exception {
         String classPath = aot ? processAheadOfTime() : CLASS_PATH;
         admin.publish("orders/pool.max-size", "12").toCompletableFuture().join();
-        LockLease lease = other.lock("orders/report").acquire();
+        LockLease lease = other.lock("dev/orders/report").acquire();
         Process application = java(
                 classPath,
                 "-Dspring.aot.enabled=" + aot,
@@ -144,7 +144,7 @@ class OrdersApplicationTest {
             await(
                     application,
                     "a waiting job",
-                    () -> other.lock("orders/report").inspect().size() == 2);
+                    () -> other.lock("dev/orders/report").inspect().size() == 2);
             assertThat(log()).doesNotContain("Reporting on");
             assertThat(log().contains("Starting AOT-processed")).isEqualTo(aot);
             lease.close();

@@ -15,6 +15,8 @@ public final class ClientOptionsMapper {
     public static final String PREFIX = "latchkey";
     /** Bound separately, because {@link LatchkeyProperties} is a released record. */
     public static final String TOKEN_FILE = PREFIX + ".token-file";
+    /** Bound separately, like {@link #TOKEN_FILE}. */
+    public static final String SCOPE = PREFIX + ".scope";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientOptionsMapper.class);
 
@@ -35,6 +37,7 @@ public final class ClientOptionsMapper {
             LatchkeyProperties properties, Binder binder, @Nullable String application) {
         ClientOptions.Builder options = ClientOptions.builder(properties.servers())
                 .environment(Map.of()) // Spring maps the variables to properties.
+                .scope(scope(binder))
                 .sessionTimeout(properties.sessionTimeout())
                 .connectTimeout(properties.connectTimeout())
                 .requestTimeout(properties.requestTimeout());
@@ -59,6 +62,11 @@ public final class ClientOptionsMapper {
         decrypt(properties.cipher(), options);
         authenticate(properties, binder.bind(TOKEN_FILE, String.class).orElse(""), options);
         return options;
+    }
+
+    /** Returns the configured scope, which is empty for none. */
+    public static String scope(Binder binder) {
+        return binder.bind(SCOPE, String.class).orElse("");
     }
 
     private static void decrypt(LatchkeyProperties.Cipher cipher, ClientOptions.Builder options) {
