@@ -141,7 +141,7 @@ class Base(unittest.TestCase):
 
 class LockTest(Base):
     def test_scope_precedes_the_names_of_locks_and_elections(self):
-        scoped, name = self.connect(scope=self.name), "job"
+        scoped, name = self.connect(scope=self.name), "user-lock-1234567890"
         with scoped.lock(name), scoped.election(name).campaign():
             self.assertRaises(latchkey.LockTimeoutError, self.client.lock(f"{self.name}/{name}", timeout=0).acquire)
             self.assertIsNotNone(scoped.election(name).leader())

@@ -1,11 +1,11 @@
 package io.latchkey.client;
 
-import io.latchkey.protocol.ScopeName;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.client.session.ConnectString;
 import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.client.session.NetworkLoop;
+import io.latchkey.protocol.ScopeName;
 import io.latchkey.protocol.ZPath;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;

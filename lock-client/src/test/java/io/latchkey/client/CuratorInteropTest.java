@@ -31,6 +31,13 @@ class CuratorInteropTest extends ClientTestBase {
     }
 
     @Test
+    void name_that_ends_like_an_entry_is_the_same_lock_as_in_curator() throws Exception {
+        new InterProcessMutex(curator, "/locks/user-lock-1234567890").acquire();
+
+        assertThat(bench.direct().lock("user-lock-1234567890").tryAcquire()).isEmpty();
+    }
+
+    @Test
     void acquire_waits_for_a_curator_holder() throws Exception {
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
         mutex.acquire();

@@ -127,7 +127,7 @@ public final class UsersCommand extends CommandGroup {
                         "user " + name + " already exists; to change it, run: latchkey users set " + name);
             }
             Map<String, Object> body = new TreeMap<>(Map.of("roles", roles));
-ScopeRoleWarning.of(roles).ifPresent(this::printNote);
+            ScopeRoleWarning.of(roles).ifPresent(this::printNote);
             if (!withoutPassword) {
                 body.put("password", password.of(name));
             }
@@ -289,7 +289,7 @@ ScopeRoleWarning.of(roles).ifPresent(this::printNote);
             }
             if (!roles.isEmpty()) {
                 body.put("roles", roles);
-ScopeRoleWarning.of(roles).ifPresent(this::printNote);
+                ScopeRoleWarning.of(roles).ifPresent(this::printNote);
             }
             if (sameAs != null) {
                 body.put("samePersonAs", sameAs.isEmpty() ? null : sameAs);

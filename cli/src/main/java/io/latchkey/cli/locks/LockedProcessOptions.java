@@ -115,7 +115,7 @@ final class LockedProcessOptions {
         tls = ports.tls();
         ClientOptions.Builder options = ClientOptions.builder(servers)
                 .environment(Map.of())
-.scope(scope.value())
+                .scope(scope.value())
                 .sessionTimeout(session)
                 .connectTimeout(connect);
         if (!atMost.isZero() && atMost.compareTo(options.build().requestTimeout()) < 0) {

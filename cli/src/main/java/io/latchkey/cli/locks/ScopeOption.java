@@ -10,7 +10,8 @@ final class ScopeOption {
     @Option(
             names = "--scope",
             paramLabel = "SCOPE",
-            description = "Scope of NAME, such as prod; the full name is SCOPE/NAME. Default: $$LATCHKEY_SCOPE, then none.")
+            description =
+                    "Scope of NAME, such as prod; the full name is SCOPE/NAME. Default: $$LATCHKEY_SCOPE, then none.")
     private String scope = "";
 
     /**

@@ -20,6 +20,8 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     private static final String PROTECTED = "_c_";
     private static final String PERMIT = "lease-";
     private static final int DIGITS = 10;
+    private static final Pattern KAZOO_ENTRY = Pattern.compile("[0-9a-f]{32}__r?lock__");
+
     /** Latchkey's entries use UUID version 8, and Curator's use version 4. */
     private static final Pattern LATCHKEY_ENTRY = Pattern.compile(
             "_[cd]_[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}-(delay\\d+-)?(victim-)?");
@@ -45,6 +47,23 @@ public record EntryName(String name, EntryKind kind, int sequence) {
         EntryName positive = named(name, digits, number);
         boolean negative = positive == null && name.charAt(digits - 1) == '-';
         return negative ? named(name, digits - 1, -number) : positive;
+    }
+
+    /** Returns whether the name starts like the entries that Latchkey, Curator and kazoo generate. */
+    public boolean isGenerated() {
+        return name.startsWith(PROTECTED)
+                || name.startsWith("_d_")
+                || KAZOO_ENTRY.matcher(name).lookingAt();
+    }
+
+    /**
+     * Returns whether a segment must not be part of a lock name. A segment that merely ends like an entry, such as
+     * {@code user-lock-1234567890}, is allowed, because its znode shows that it is none. Older releases do not examine the
+     * znode, and a negative number could reorder the parent's queue in them.
+     */
+    public static boolean isReserved(String segment) {
+        EntryName entry = parse(segment);
+        return entry != null && (entry.isGenerated() || entry.sequence() < 0);
     }
 
     private static @Nullable EntryName named(String name, int end, long number) {

@@ -20,8 +20,9 @@ public final class ScopeName {
      */
     public static String require(String scope) {
         if (!scope.isEmpty() && !isValid(scope)) {
-            throw new IllegalArgumentException("invalid scope '" + scope
-                    + "': it must have 1 to 64 ASCII letters, digits, '.', '_' or '-', and start with a letter or digit");
+            throw new IllegalArgumentException(
+                    "invalid scope '" + scope
+                            + "': it must have 1 to 64 ASCII letters, digits, '.', '_' or '-', and start with a letter or digit");
         }
         return scope;
     }

@@ -93,7 +93,7 @@ public record ForcedReleases(LocalTreeView view) {
         String entry = ZPath.child(order.path(), order.entry());
         boolean possible = order.entry().indexOf('/') < 0 && EntryName.parse(order.entry()) != null;
         ZNode node = possible ? tree.node(entry) : null;
-        if (node == null || node.czxid() != order.token()) {
+        if (node == null || node.czxid() != order.token() || !EntryQueue.isEntry(entry, node.kind())) {
             // This server may lag behind the one that listed the entry.
             return round > 1
                     ? Future.failedFuture(new NoSuchEntryException("the entry with fencing token " + order.token()

@@ -111,12 +111,13 @@ final class LockTracker {
                 sessionEnd = closed.expired() ? ReleaseCause.SESSION_EXPIRED : ReleaseCause.SESSION_CLOSED;
             } else if (change instanceof Change.Created created) {
                 forced |= created.path().startsWith(ForcedReleases.PATH_PREFIX);
-                if (isEntry(created.path())) {
+                if (EntryQueue.isEntry(created.path(), created.node().kind())) {
                     queues = queues == null ? new LinkedHashMap<>() : queues;
                     touched(queues, created.path()).created.add(created);
                     rememberOwner(created.node());
                 }
-            } else if (change instanceof Change.Deleted deleted && isEntry(deleted.path())) {
+            } else if (change instanceof Change.Deleted deleted
+                    && EntryQueue.isEntry(deleted.path(), deleted.was().kind())) {
                 queues = queues == null ? new LinkedHashMap<>() : queues;
                 touched(queues, deleted.path()).deleted.add(deleted);
             }
@@ -143,10 +144,6 @@ final class LockTracker {
 
     private static QueueChange touched(Map<String, QueueChange> queues, String entry) {
         return queues.computeIfAbsent(ZPath.parent(entry), path -> new QueueChange());
-    }
-
-    private static boolean isEntry(String path) {
-        return EntryName.parse(path) != null;
     }
 
     private void apply(

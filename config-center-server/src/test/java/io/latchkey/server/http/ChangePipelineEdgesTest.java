@@ -107,7 +107,8 @@ class ChangePipelineEdgesTest {
     void assigning_a_scope_role_requires_every_member_to_support_it() {
         otherMemberHasLevel(Feature.SCOPE_ROLES.level - 1);
 
-        assertThat(server.post("/api/v1/access/tokens", JsonObject.of("name", "a", "roles", JsonArray.of("scope:prod"))).body())
+        assertThat(server.post("/api/v1/access/tokens", JsonObject.of("name", "a", "roles", JsonArray.of("scope:prod")))
+                        .body())
                 .contains("feature level 6");
     }
 

@@ -508,7 +508,7 @@ class LockApiTest {
         assertBadRequest(release("wrong", lease, "0"), "the fencing token as a string");
         assertBadRequest(server.get(LEASES + "/x"), "invalid lease ID");
         for (String name :
-                List.of("a%2F..%2Fb", "lock-0000000001", "a/..", "%00", "a".repeat(513), "a/".repeat(32) + "a")) {
+                List.of("a%2F..%2Fb", "_c_1-lock-0000000001", "a/..", "%00", "a".repeat(513), "a/".repeat(32) + "a")) {
             assertProblem(acquire(name, withLease(lease)), 400, "bad-name");
         }
         assertProblem(acquire("wrong", withLease(lease).put("owner", "x".repeat(5_000))), 413, "too-large");

@@ -1,6 +1,5 @@
 package io.latchkey.spring;
 
-import io.latchkey.spring.internal.connection.ScopeCheck;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.LockClient;
@@ -8,6 +7,7 @@ import io.latchkey.spring.internal.aot.LatchkeyRuntimeHints;
 import io.latchkey.spring.internal.connection.ClientOptionsMapper;
 import io.latchkey.spring.internal.connection.LazyClient;
 import io.latchkey.spring.internal.connection.LockTracing;
+import io.latchkey.spring.internal.connection.ScopeCheck;
 import io.latchkey.spring.internal.environment.EnabledProperty;
 import io.latchkey.spring.internal.refresh.ConfigWatchLifecycle;
 import io.latchkey.spring.internal.refresh.LiveConfigurationInitializer;
@@ -59,7 +59,8 @@ public class LatchkeyAutoConfiguration {
 
     @Bean
     static ScopeCheck latchkeyScopeCheck(Environment environment) {
-        return new ScopeCheck(EnabledProperty.isEnabled(environment) ? ClientOptionsMapper.scope(Binder.get(environment)) : "");
+        return new ScopeCheck(
+                EnabledProperty.isEnabled(environment) ? ClientOptionsMapper.scope(Binder.get(environment)) : "");
     }
 
     @Bean

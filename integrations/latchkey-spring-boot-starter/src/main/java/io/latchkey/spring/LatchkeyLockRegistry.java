@@ -2,7 +2,10 @@ package io.latchkey.spring;
 
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockClient;
-import io.latchkey.spring.internal.connection.LockClients;
+import io.latchkey.spring.internal.names.KeyText;
+import io.latchkey.spring.internal.names.LockNames;
+import io.latchkey.spring.internal.names.LockPair;
+import io.latchkey.spring.internal.names.RegistryKeys;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -12,7 +15,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
-import org.springframework.integration.util.UUIDConverter;
 
 /**
  * A Spring Integration lock registry. Locks are reentrant per thread, also when obtained again with an equal key, and
@@ -52,25 +54,16 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
     }
 
     /**
-     * Returns the lock for a key.
+     * Returns the lock for a key. With Spring Integration 7, it is a {@code DistributedLock} that ignores the TTL: the
+     * lock is held until it is unlocked or the session expires.
      *
      * @param key a string, number, enum or {@link UUID}, which becomes the lock name; or any other serializable object,
-     *     whose serialized form identifies the lock
-     * @throws IllegalArgumentException if the key is none of these
+     *     whose non-transient fields identify the lock
+     * @throws IllegalArgumentException if the key is none of these, or is cyclic
      */
     @Override
     public Lock obtain(Object key) {
-        return new RegistryLock(text(key));
-    }
-
-    private static String text(Object key) {
-        boolean plain = key instanceof CharSequence
-                || key instanceof Number
-                || key instanceof Boolean
-                || key instanceof Character
-                || key instanceof Enum<?>
-                || key instanceof UUID;
-        return plain ? key.toString() : UUIDConverter.getUUID(key).toString();
+        return DistributedLockAdapter.adapt(new RegistryLock(RegistryKeys.of(key)));
     }
 
     /**
@@ -82,9 +75,10 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
      */
     @Override
     public void renewLock(Object key) {
-        Held mine = held.get(mine(text(key)));
+        String text = RegistryKeys.of(key).canonical();
+        Held mine = held.get(mine(text));
         if (mine == null) {
-            throw new IllegalStateException("lock " + text(key) + " is not held by this thread");
+            throw new IllegalStateException("lock " + text + " is not held by this thread");
         }
         if (mine.view().tryLock()) { // Throws if the lock was lost.
             mine.view().unlock();
@@ -103,9 +97,11 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
     /** Stateless, so two objects with the same key are the same lock. */
     private final class RegistryLock implements Lock {
         private final String key;
+        private final LockNames names;
 
-        private RegistryLock(String key) {
-            this.key = key;
+        private RegistryLock(KeyText key) {
+            this.key = key.canonical();
+            this.names = LockNames.of(prefix, key);
         }
 
         /** Returns the view that this thread holds, or a new one. */
@@ -115,10 +111,12 @@ public final class LatchkeyLockRegistry implements RenewableLockRegistry {
                 return mine.view();
             }
             LockClient connected = client.get();
-            return connected
-                    .lock(LockClients.lockName(prefix, key, connected))
-                    .throughOutages()
-                    .asLock();
+            Lock view = connected.lock(names.name()).throughOutages().asLock();
+            return names.legacy() == null
+                    ? view
+                    : new LockPair(
+                            view,
+                            connected.lock(names.legacy()).throughOutages().asLock());
         }
 
         private void entered(Lock view) {

@@ -2,16 +2,17 @@ package io.latchkey.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.concurrent.ExecutionException;
-import io.latchkey.client.LeaderElection;
+
 import io.latchkey.client.ClientOptions;
-import io.latchkey.client.LockClient;
 import io.latchkey.client.LatchkeyException;
+import io.latchkey.client.LeaderElection;
+import io.latchkey.client.LockClient;
 import io.latchkey.test.LatchkeyServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -47,7 +48,8 @@ class ScopeTest {
 
     private LockClient client(String scope, String role, boolean stock) {
         String token = server.addToken("app", role, "reader:orders");
-        return server.lockClient("in-" + scope, options -> options.token(token).scope(scope).stockProtocol(stock));
+        return server.lockClient(
+                "in-" + scope, options -> options.token(token).scope(scope).stockProtocol(stock));
     }
 
     private static List<ThrowingCallable> recipes(LockClient client, String name) {
@@ -61,7 +63,10 @@ class ScopeTest {
                 () -> lead(client.election(name)),
                 () -> client.latch(name).trySetCount(1),
                 () -> client.barrier(name).set(),
-                () -> client.doubleBarrier(name, 1).enter(LockFixture.BOUND).orElseThrow().leave(LockFixture.BOUND),
+                () -> client.doubleBarrier(name, 1)
+                        .enter(LockFixture.BOUND)
+                        .orElseThrow()
+                        .leave(LockFixture.BOUND),
                 () -> client.group(name).join(new byte[0]).close());
     }
 
@@ -75,7 +80,7 @@ class ScopeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"job,false", "job,true"})
+    @CsvSource({"job,false", "job,true", "user-lock-1234567890,false", "user-lock-1234567890,true"})
     void scope_role_allows_every_recipe_in_its_scope_only(String name, boolean stock) throws Throwable {
         for (ThrowingCallable recipe : recipes(client("prod", "scope:prod", stock), name)) {
             recipe.call();
@@ -89,34 +94,55 @@ class ScopeTest {
 
     private AnnotationConfigApplicationContext application(String scope) {
         AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", Map.of(
-                "latchkey.servers", server.connectString(),
-                "latchkey.token", server.addToken(scope, "scope:" + scope),
-                "latchkey.elections", "scheduler",
-                "latchkey.scope", scope)));
+        context.getEnvironment()
+                .getPropertySources()
+                .addFirst(new MapPropertySource(
+                        "test",
+                        Map.of(
+                                "latchkey.servers",
+                                server.connectString(),
+                                "latchkey.token",
+                                server.addToken(scope, "scope:" + scope),
+                                "latchkey.elections",
+                                "scheduler",
+                                "latchkey.scope",
+                                scope)));
         context.register(LatchkeyAutoConfiguration.class, LocksAutoConfiguration.class, Report.class);
         return context;
     }
 
     @Test
     void applications_in_different_scopes_share_nothing() throws Exception {
-        try (var test = application("test"); var prod = application("prod")) {
+        try (var test = application("test");
+                var prod = application("prod")) {
             for (var context : List.of(test, prod)) {
                 context.refresh();
-                LockFixture.until("it leads", () -> context.getBean(Elections.class).hasLeadership("scheduler"));
-                assertThat(context.getBean(LatchkeyLockRegistry.class).obtain(42).tryLock()).isTrue();
+                LockFixture.until(
+                        "it leads", () -> context.getBean(Elections.class).hasLeadership("scheduler"));
+                assertThat(context.getBean(LatchkeyLockRegistry.class)
+                                .obtain(42)
+                                .tryLock())
+                        .isTrue();
                 var task = new LockConfiguration(Instant.now(), "task", Duration.ofHours(1), Duration.ZERO);
-                assertThat(context.getBean(LatchkeyLockProvider.class).lock(task)).isPresent();
+                assertThat(context.getBean(LatchkeyLockProvider.class).lock(task))
+                        .isPresent();
             }
-            assertThat(test.getBean(Report.class).run(() -> prod.getBean(Report.class).run(() -> "ran"))).isEqualTo("ran");
-            assertThat(client("", "scope:prod", false).lock("prod/spring/integration/42").tryAcquire()).isEmpty();
+            assertThat(test.getBean(Report.class)
+                            .run(() -> prod.getBean(Report.class).run(() -> "ran")))
+                    .isEqualTo("ran");
+            assertThat(client("", "scope:prod", false)
+                            .lock("prod/spring/integration/42")
+                            .tryAcquire())
+                    .isEmpty();
         }
     }
 
     @Test
     void options_bean_that_ignores_the_scope_fails_the_startup() {
         try (var context = application("prod")) {
-            context.registerBean(ClientOptions.class, () -> ClientOptions.builder(server.connectString()).build());
+            context.registerBean(
+                    ClientOptions.class,
+                    () -> ClientOptions.builder(server.connectString()).build());
 
             assertThatThrownBy(context::refresh).hasMessageContaining("latchkey.scope");
         }

@@ -1,12 +1,14 @@
 package io.latchkey.zab.tree;
 
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.regex.Pattern;
 import kotlinx.collections.immutable.ExtensionsKt;
 import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntryQueue {
     static final EntryQueue EMPTY = new EntryQueue(QueueOrder.EMPTY, QueueOrder.EMPTY, 0, 0, 0);
+
+    /** The directories of the recipes that have no queue, and whose znodes are named by applications. */
+    private static final Pattern OTHER_RECIPES =
+            Pattern.compile("/locks(/[^/]+)?/_(counters|latches|barriers|double_barriers|groups)(/|$)");
 
     private final QueueOrder all;
     /** Only the exclusive entries. The same instance as {@link #all} while there are no shared ones. */
@@ -37,6 +43,20 @@ public final class EntryQueue {
         this.size = size;
         this.sharedCount = sharedCount;
         this.latestRank = latestRank;
+    }
+
+    /** Returns whether the znode is in its parent's queue. */
+    public static boolean isEntry(String path, NodeKind kind) {
+        return EntryName.parse(path) != null && entry(ZPath.parent(path), ZPath.name(path), kind) != null;
+    }
+
+    /** Returns null unless the znode is an entry. A lock or counter named {@code user-lock-1234567890} is none. */
+    static @Nullable EntryName entry(String parent, String name, NodeKind kind) {
+        EntryName entry = EntryName.parse(name);
+        if (entry == null || entry.isGenerated()) {
+            return entry;
+        }
+        return kind == NodeKind.CONTAINER || OTHER_RECIPES.matcher(parent).find() ? null : entry;
     }
 
     /** Returns the entry's sequence number, extended to 64 bits. */

@@ -74,8 +74,8 @@ final class QueueIndex {
     }
 
     /** Returns the index after a node was created. */
-    QueueIndex adding(String parent, String name) {
-        EntryName entry = EntryName.parse(name);
+    QueueIndex adding(String parent, String name, NodeKind kind) {
+        EntryName entry = EntryQueue.entry(parent, name, kind);
         if (entry == null) {
             return EntryName.isPermit(name) ? counting(parent, 1) : this;
         }
@@ -83,8 +83,8 @@ final class QueueIndex {
         return new QueueIndex(byParent.putting(parent, queue), leases, attempts.adding(parent, name));
     }
 
-    QueueIndex removing(String parent, String name) {
-        EntryName entry = EntryName.parse(name);
+    QueueIndex removing(String parent, String name, NodeKind kind) {
+        EntryName entry = EntryQueue.entry(parent, name, kind);
         if (entry == null) {
             return EntryName.isPermit(name) ? counting(parent, -1) : this;
         }
@@ -97,8 +97,8 @@ final class QueueIndex {
 
     /** A queue entry from a snapshot. */
     record LoadedEntry(String name, EntryName entry, long czxid) {
-        static @Nullable LoadedEntry of(String name, NodeView node) {
-            EntryName entry = EntryName.parse(name);
+        static @Nullable LoadedEntry of(String parent, String name, NodeView node) {
+            EntryName entry = EntryQueue.entry(parent, name, node.kind());
             return entry == null ? null : new LoadedEntry(name, entry, node.czxid());
         }
     }

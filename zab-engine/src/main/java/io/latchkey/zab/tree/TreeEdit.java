@@ -171,7 +171,7 @@ final class TreeEdit {
         ZNode grown = parent.withCreated(name, node, zxid);
         replace(parentPath, way, grown);
         count(path, node);
-        queues = queues.adding(parentPath, name);
+        queues = queues.adding(parentPath, name, node.kind());
         quotas = quotas.created(root, path, node.dataLength());
         if (parent.isReapable()) {
             reapable = reapable.removing(parentPath);
@@ -232,7 +232,7 @@ final class TreeEdit {
         }
         ZNode shrunk = parent.withDeleted(name, zxid);
         replace(parentPath, way, shrunk);
-        queues = queues.removing(parentPath, name);
+        queues = queues.removing(parentPath, name, node.kind());
         digest -= node.digest(TreeDigest.path(path));
         nodes--;
         dataBytes -= path.length() + node.dataLength();

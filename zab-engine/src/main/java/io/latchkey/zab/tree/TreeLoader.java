@@ -217,7 +217,8 @@ public final class TreeLoader {
 
         /** Accounts for a child and its subtree. */
         void enter(String child, NodeView node) {
-            QueueIndex.LoadedEntry entry = QueueIndex.LoadedEntry.of(child, node);
+            QueueIndex.LoadedEntry entry =
+                    EntryName.parse(child) == null ? null : QueueIndex.LoadedEntry.of(path(), child, node);
             if (entry != null) {
                 entries.add(entry);
             } else if (EntryName.isPermit(child)) {

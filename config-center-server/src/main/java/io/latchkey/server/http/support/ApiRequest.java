@@ -417,8 +417,8 @@ public final class ApiRequest {
                 return "must not have more than " + LEVELS_MAX + " path segments";
             }
             for (String level : levels) {
-                if (EntryName.parse(level) != null) {
-                    return "'" + level + "' is reserved because it matches the name of a queue entry";
+                if (EntryName.isReserved(level)) {
+                    return "'" + level + "' is reserved because it matches the name of a queue entry; add a suffix";
                 }
             }
             return ZPath.problem(LockInspector.ELECTIONS + name); // Check the longest resulting path.

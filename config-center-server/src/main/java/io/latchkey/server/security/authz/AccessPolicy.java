@@ -72,7 +72,10 @@ public final class AccessPolicy {
 
     /** Returns whether unauthenticated clients have no permissions. */
     public boolean deniesAnonymous() {
-        return !isOpen() && roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS).rules().isEmpty();
+        return !isOpen()
+                && roles.getOrDefault(Role.ANONYMOUS, Role.DEFAULT_ANONYMOUS)
+                        .rules()
+                        .isEmpty();
     }
 
     public Collection<User> users() {

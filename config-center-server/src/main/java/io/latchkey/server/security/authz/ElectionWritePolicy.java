@@ -3,6 +3,7 @@ package io.latchkey.server.security.authz;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.ZNode;
@@ -27,7 +28,7 @@ final class ElectionWritePolicy {
         if (op instanceof Request.Create create) {
             return create.mode().kind() == NodeKind.EPHEMERAL
                     ? mayJoin(policy, identity, ZPath.parent(path)) && isLast(before, create)
-                    : mayCreateQueue(policy, identity, path);
+                    : mayCreateQueue(policy, identity, path, create.mode().kind());
 
         } else if (op instanceof Request.SetData) {
             return (mayJoin(policy, identity, path) && leads(before, path, sessionId))
@@ -36,10 +37,11 @@ final class ElectionWritePolicy {
         return false;
     }
 
-    private static boolean mayCreateQueue(AccessPolicy policy, Identity identity, String path) {
+    private static boolean mayCreateQueue(AccessPolicy policy, Identity identity, String path, NodeKind kind) {
         Resource election = Resource.electionAt(path);
         return election != null
-                && EntryName.parse(ZPath.name(path)) == null // Such a znode would stay in the queue indefinitely.
+                && !EntryName.isReserved(ZPath.name(path))
+                && !EntryQueue.isEntry(path, kind) // Such a znode would stay in the queue indefinitely.
                 && policy.allowsClientAnyUnder(identity, Action.LOCK, election);
     }
 

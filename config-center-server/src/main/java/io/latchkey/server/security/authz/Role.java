@@ -70,9 +70,7 @@ public record Role(String name, List<Permission> rules) {
         int colon = name.indexOf(':');
         Role whole = colon < 0 ? null : BUILT_IN.get(name.substring(0, colon));
         String namespace = name.substring(colon + 1);
-        if (whole == null
-                || whole.name().equals(ADMIN)
-                || !isNamespace(namespace)) {
+        if (whole == null || whole.name().equals(ADMIN) || !isNamespace(namespace)) {
             return null;
         }
         return new Role(

@@ -297,7 +297,11 @@ final class LockQueues {
                 QueueSnapshot queue = outcome.ok() ? QueueSnapshot.of(outcome.get()) : null;
                 RequestResult<QueueSnapshot> read =
                         new RequestResult<>(outcome.code(), queue, outcome.zxid(), outcome.serverSession());
-                callbacks.forEach(callback -> callback.accept(read));
+                NestedLockFilter.apply(
+                        session,
+                        key.path(),
+                        read,
+                        filtered -> callbacks.forEach(callback -> callback.accept(filtered)));
             });
         }
     }

@@ -26,9 +26,10 @@ record QueuePath(String root, String name) {
         }
         ZPath.requireBelow(root, name);
         for (String part : name.split("/", -1)) {
-            if (EntryName.parse(part) != null) {
+            if (EntryName.isReserved(part)) {
                 throw new IllegalArgumentException(
-                        "'" + part + "' must not be part of a lock name because it matches the name of a queue entry");
+                        "'" + part
+                                + "' must not be part of a lock name because it matches the name of a queue entry; add a suffix");
             }
         }
     }

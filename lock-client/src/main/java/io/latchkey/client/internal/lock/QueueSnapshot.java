@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One listing of a queue, in grant order. */
@@ -47,6 +48,16 @@ final class QueueSnapshot {
                     .thenComparing(EntryName::name));
         }
         return new QueueSnapshot(entries, otherChildren);
+    }
+
+    /** Returns the listing without these entries. */
+    QueueSnapshot without(Set<String> names) {
+        List<String> children = new ArrayList<>(otherChildren);
+        entries.stream()
+                .map(EntryName::name)
+                .filter(name -> !names.contains(name))
+                .forEach(children::add);
+        return of(children);
     }
 
     /** Returns the entries that hold the lock. */

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.recipe;
 
-import io.latchkey.protocol.ZPath;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.session.ZkSession;
+import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

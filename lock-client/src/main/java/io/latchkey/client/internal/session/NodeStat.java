@@ -10,6 +10,7 @@ import io.latchkey.protocol.FieldReader;
  * @param ctimeMillis the creation time, in epoch milliseconds on the leader's clock
  * @param mtimeMillis the time of the last data change
  * @param version the number of data changes
+ * @param childVersion the number of changes to the children
  * @param ephemeralOwner the owning session, or 0 for none
  * @param dataLength the length of the data in bytes, or 0 if there is none
  * @param children the number of children
@@ -20,6 +21,7 @@ public record NodeStat(
         long ctimeMillis,
         long mtimeMillis,
         int version,
+        int childVersion,
         long ephemeralOwner,
         int dataLength,
         int children) {
@@ -29,12 +31,13 @@ public record NodeStat(
         long ctimeMillis = in.readLong();
         long mtimeMillis = in.readLong();
         int version = in.readInt();
-        in.readInt(); // cversion
+        int childVersion = in.readInt();
         in.readInt(); // aversion
         long ephemeralOwner = in.readLong();
         int dataLength = in.readInt();
         int children = in.readInt();
         in.readLong(); // pzxid
-        return new NodeStat(czxid, mzxid, ctimeMillis, mtimeMillis, version, ephemeralOwner, dataLength, children);
+        return new NodeStat(
+                czxid, mzxid, ctimeMillis, mtimeMillis, version, childVersion, ephemeralOwner, dataLength, children);
     }
 }

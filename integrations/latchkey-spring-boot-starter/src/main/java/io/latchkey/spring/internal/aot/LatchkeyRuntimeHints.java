@@ -7,8 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
 import org.springframework.context.event.AbstractApplicationEventMulticaster;
+import org.springframework.util.ClassUtils;
 
 /** Registers the reflection that the starter needs in a native image, independently of the application's beans. */
 public final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
@@ -16,6 +18,11 @@ public final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
         BindableRuntimeHintsRegistrar.forTypes(LatchkeyProperties.class).registerHints(hints, loader);
         LiveRecordRegistrar.registerHints(hints.reflection());
+        String distributedLock = "org.springframework.integration.support.locks.DistributedLock";
+        if (ClassUtils.isPresent(distributedLock, loader)) {
+            hints.reflection().registerType(TypeReference.of(distributedLock), MemberCategory.INVOKE_PUBLIC_METHODS);
+            hints.proxies().registerJdkProxy(TypeReference.of(distributedLock));
+        }
         // Elections list the listeners of an event.
         MemberCategory methods = MemberCategory.INVOKE_DECLARED_METHODS;
         hints.reflection().registerType(AbstractApplicationEventMulticaster.class, methods);

@@ -2,8 +2,8 @@ package io.latchkey.spring.internal.connection;
 
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockUsage;
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
+import io.latchkey.spring.internal.names.KeyText;
+import io.latchkey.spring.internal.names.LockNames;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.springframework.beans.factory.ObjectProvider;
@@ -49,15 +49,12 @@ public record LockClients(ObjectProvider<LazyClient<LockClient>> ours, ObjectPro
     }
 
     /**
-     * Returns {@code prefix/name} if that is a valid lock name. Otherwise the name is replaced by a UUID derived from
+     * Returns {@code prefix/name} if every release accepts that lock name. Otherwise the name is replaced by a UUID derived from
      * it, which is the same in every instance.
      */
     public static String lockName(String prefix, String name, LockClient client) {
-        String plain = prefix + "/" + name;
-        try {
-            return client.lock(plain).name();
-        } catch (IllegalArgumentException e) {
-            return prefix + "/" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
-        }
+        LockNames names = LockNames.of(prefix, KeyText.of(name));
+        return client.lock(names.legacy() != null ? names.legacy() : names.name())
+                .name();
     }
 }

@@ -7,14 +7,59 @@ import io.latchkey.client.Registration;
 import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.spring.Locked;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One share of a lock, held for a call of a {@link Locked} method or for the transaction of that call. */
-record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
+/**
+ * One share of a lock, held for a call of a {@link Locked} method or for the transaction of that call.
+ *
+ * @param legacy a share of the lock that earlier releases use for the call, if that is another one
+ */
+record HeldLock(
+        DLock lock,
+        LockedMethod method,
+        LockLease lease,
+        @Nullable HeldLock legacy) {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
+
+    HeldLock(DLock lock, LockedMethod method, LockLease lease) {
+        this(lock, method, lease, null);
+    }
+
+    HeldLock withLegacy(HeldLock other) {
+        return new HeldLock(lock, method, lease, other);
+    }
+
+    /** Returns this share and any legacy one. */
+    List<HeldLock> parts() {
+        return legacy == null ? List.of(this) : List.of(this, legacy);
+    }
+
+    boolean isValid() {
+        return lease.isValid() && (legacy == null || legacy.isValid());
+    }
+
+    /** Runs the action for each part that is lost, on the thread that detects the loss. */
+    void onLost(Runnable action) {
+        parts().forEach(part -> part.lease.onLost(reason -> action.run(), Runnable::run));
+    }
+
+    /** Releases this share without waiting. */
+    void close() {
+        closeLegacy();
+        lease.close();
+    }
+
+    /** Requests of a session are ordered, so the confirmation of the next release covers this one. */
+    private void closeLegacy() {
+        if (legacy != null) {
+            legacy.close();
+        }
+    }
 
     String name() {
         return lock.name();
@@ -22,12 +67,21 @@ record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
 
     /** Makes the lock reentrant for the current thread until the result is closed. */
     Registration attachToThread() {
-        return lock.attachToCurrentThread(lease);
+        List<Registration> attachments = parts().stream()
+                .map(part -> part.lock.attachToCurrentThread(part.lease))
+                .toList();
+        return () -> attachments.forEach(Registration::close);
     }
 
     /** Returns another share, which keeps the lock held until it is released too. */
     HeldLock share() {
-        return new HeldLock(lock, method, lease.reenter());
+        LockLease share = lease.reenter();
+        try {
+            return new HeldLock(lock, method, share, legacy == null ? null : legacy.share());
+        } catch (RuntimeException e) {
+            share.close();
+            throw e;
+        }
     }
 
     /**
@@ -36,7 +90,7 @@ record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
      * @throws LeaseLostException unless the method only wants a warning
      */
     void checkNotLost() {
-        if (lease.isValid()) {
+        if (isValid()) {
             return;
         }
         if (method.failsIfLost()) {
@@ -55,6 +109,7 @@ record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
 
     /** Releases this share and waits for the confirmation. A failure is logged, because the work itself is complete. */
     void release() {
+        closeLegacy();
         if (!lease.isValid()) {
             lease.close();
             return;
@@ -68,6 +123,7 @@ record HeldLock(DLock lock, LockedMethod method, LockLease lease) {
 
     /** Non-blocking form of {@link #release}. The result never fails. */
     CompletableFuture<Boolean> releaseAsync(Duration timeout) {
+        closeLegacy();
         if (!lease.isValid()) {
             lease.close();
             return CompletableFuture.completedFuture(false);

@@ -33,6 +33,25 @@ final class LockAcquirer {
      * @throws LockHeldException if the wait elapses and the method must not be skipped
      */
     Optional<HeldLock> acquire(LockedMethod method, LockedMethod.Request request) throws InterruptedException {
+        long startNanos = MonotonicClock.system().nanos();
+        Optional<HeldLock> held = acquire(method, request, request.names().name(), startNanos);
+        String legacy = request.names().legacy();
+        if (held.isEmpty() || legacy == null) {
+            return held;
+        }
+        Optional<HeldLock> both = Optional.empty();
+        try {
+            both = acquire(method, request, legacy, startNanos).map(held.get()::withLegacy);
+            return both;
+        } finally {
+            if (both.isEmpty()) {
+                held.get().close();
+            }
+        }
+    }
+
+    private Optional<HeldLock> acquire(LockedMethod method, LockedMethod.Request request, String name, long startNanos)
+            throws InterruptedException {
         DLock lock = null;
         Optional<LockLease> lease = Optional.empty();
         boolean stopping;
@@ -40,10 +59,9 @@ final class LockAcquirer {
         try (LockWaits.Wait wait = waits.begin(waiting::interrupt)) {
             stopping = wait.isEnded();
             try {
-                long startNanos = MonotonicClock.system().nanos();
                 LockClient client = LockClientSource.await(clients.client(
                         stopping ? Duration.ZERO : request.options().waitAtMost(), method.skips()));
-                lock = client.lock(request.name().toName(client));
+                lock = client.lock(name);
                 lease = lock.reenterIfHeldByCurrentThread();
                 if (lease.isEmpty() && !stopping) {
                     lease = awaitGrant(client, lock.throughOutages(), request.remainingSince(startNanos));

@@ -164,11 +164,11 @@ public final class LockedInterceptor implements MethodInterceptor {
 
     private @Nullable Object callInterruptibly(HeldLock held, MethodInvocation call) throws Throwable {
         InterruptibleTask work = new InterruptibleTask();
-        held.lease().onLost(reason -> work.interrupt(), Runnable::run);
+        held.onLost(work::interrupt);
         try {
             return call(held, call);
         } catch (Exception e) {
-            if (held.lease().isValid()) {
+            if (held.isValid()) {
                 throw e;
             }
             RuntimeException loss = held.lossException();
@@ -205,7 +205,7 @@ public final class LockedInterceptor implements MethodInterceptor {
                 } catch (UnsupportedOperationException e) {
                     LOG.debug("The stage of {} cannot be cancelled", held.method(), e);
                 } finally {
-                    held.lease().close();
+                    held.close();
                 }
             }
         };
@@ -215,15 +215,12 @@ public final class LockedInterceptor implements MethodInterceptor {
             }
         });
         if (held.method().interruptsIfLost()) {
-            held.lease()
-                    .onLost(
-                            reason -> {
-                                if (!finished.get()) {
-                                    cancel.run();
-                                    result.completeExceptionally(held.lossException());
-                                }
-                            },
-                            Runnable::run);
+            held.onLost(() -> {
+                if (!finished.get()) {
+                    cancel.run();
+                    result.completeExceptionally(held.lossException());
+                }
+            });
         }
         return result;
     }

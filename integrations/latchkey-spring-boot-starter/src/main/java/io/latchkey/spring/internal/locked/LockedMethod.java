@@ -7,6 +7,8 @@ import io.latchkey.client.session.MonotonicClock;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.spring.LockHeldException;
 import io.latchkey.spring.Locked;
+import io.latchkey.spring.internal.names.ExpressionKeys;
+import io.latchkey.spring.internal.names.LockNames;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -221,7 +223,7 @@ final class LockedMethod {
     }
 
     /** The lock name and the options of one call. */
-    record Request(LockNameParts name, AcquireOptions options, Duration minHold) {
+    record Request(LockNames names, AcquireOptions options, Duration minHold) {
         /** Returns the options with the time that was spent connecting deducted from the wait. */
         LockOptions remainingSince(long startNanos) {
             Duration wait = options.waitAtMost();
@@ -246,21 +248,21 @@ final class LockedMethod {
         }
         var context = new MethodBasedEvaluationContext(call.getThis(), method, call.getArguments(), PARAMETER_NAMES);
         context.setBeanResolver(new BeanFactoryResolver(beans));
-        LockNameParts parts = new LockNameParts();
+        LockNames.Builder parts = new LockNames.Builder();
         for (Expression part : name) {
             if (part instanceof LiteralExpression) {
                 parts.addLiteral(part.getExpressionString());
                 continue;
             }
             Object value = valueOf(part, context);
-            LockNameParts.unstableType(value).ifPresent(type -> {
+            ExpressionKeys.unstableType(value).ifPresent(type -> {
                 throw new IllegalArgumentException(describe(part) + " must have a stable text form, but "
                         + type.getTypeName() + " does not override toString(); use an ID instead");
             });
-            parts.addValue(value);
+            parts.addKey(ExpressionKeys.of(value));
         }
         LockOptions options = withMinHold(waitOptions(textOf(wait, context)), textOf(minHold, context));
-        return new Request(parts, options.base(), options.minHold());
+        return new Request(parts.build(), options.base(), options.minHold());
     }
 
     private String textOf(List<Expression> template, EvaluationContext context) {

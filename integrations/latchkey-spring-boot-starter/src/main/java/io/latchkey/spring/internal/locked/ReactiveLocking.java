@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -59,7 +60,20 @@ final class ReactiveLocking {
                     clients.client(request.options().waitAtMost(), method.skips());
             endOnShutdown(connected, method::stoppingException);
             return observe(connected)
-                    .flatMapMany(client -> underLock(method, request, startNanos, call, client, context));
+                    .flatMapMany(client ->
+                            underLock(method, request, request.names().name(), startNanos, client, context, held -> {
+                                String legacy = request.names().legacy();
+                                return legacy == null
+                                        ? call(held, call)
+                                        : underLock(
+                                                method,
+                                                request,
+                                                legacy,
+                                                startNanos,
+                                                client,
+                                                context,
+                                                second -> call(held.withLegacy(second), call));
+                            }));
         }));
     }
 
@@ -88,11 +102,11 @@ final class ReactiveLocking {
     private Flux<Object> underLock(
             LockedMethod method,
             LockedMethod.Request request,
+            String name,
             long startNanos,
-            ProxyMethodInvocation call,
             LockClient client,
-            ContextView context) {
-        String name = request.name().toName(client);
+            ContextView context,
+            Function<HeldLock, Flux<Object>> body) {
         DLock lock = client.lock(name);
         Optional<HeldLock> outer = context.<HeldLock>getOrEmpty(new Key(name))
                 .or(() -> LockedInterceptor.TRANSACTIONS_PRESENT
@@ -111,7 +125,7 @@ final class ReactiveLocking {
                                         ? Mono.empty()
                                         : Mono.error(method.heldException(
                                                 name, request.options().waitAtMost())))
-                        .map(granted -> call(new HeldLock(lock, method, granted), call))
+                        .map(granted -> body.apply(new HeldLock(lock, method, granted)))
                         .defaultIfEmpty(Mono.justOrEmpty(method.skipValue()).flux())
                         .flatMapMany(work -> work),
                 lease -> lease.cancel(false) || lease.isCompletedExceptionally()
@@ -172,7 +186,7 @@ final class ReactiveLocking {
 
     private Flux<Object> proceed(HeldLock held, ProxyMethodInvocation call) {
         // The body has its own share, so that a concurrent cancellation cannot release the lock while it runs.
-        LockLease bodyShare = held.lease().reenter();
+        HeldLock bodyShare = held.share();
         current.enter(held);
         try {
             return proceed(held.method(), call);
@@ -193,13 +207,14 @@ final class ReactiveLocking {
 
     private Flux<Object> call(HeldLock held, ProxyMethodInvocation call) {
         Flux<Object> work = proceed(held, call);
-        if (held.method().interruptsIfLost()) {
-            work = work.takeUntilOther(observe(held.lease().lost().toCompletableFuture()));
+        for (HeldLock part : held.parts()) {
+            if (held.method().interruptsIfLost()) {
+                work = work.takeUntilOther(observe(part.lease().lost().toCompletableFuture()));
+            }
+            work = work.contextWrite(context -> context.put(new Key(part.name()), part));
         }
         return work.concatWith(Mono.fromRunnable(held::checkNotLost))
-                .contextWrite(context -> context.put(new Key(held.name()), held)
-                        .put(HeldLock.class, held)
-                        .put(LockLease.class, held.lease()));
+                .contextWrite(context -> context.put(HeldLock.class, held).put(LockLease.class, held.lease()));
     }
 
     /**

@@ -35,8 +35,7 @@ final class ReactiveTransactionLocks {
             return;
         }
         HeldLock share = lock.share();
-        Key key = new Key(lock.name());
-        transaction.getResources().putIfAbsent(key, share);
+        share.parts().forEach(part -> transaction.getResources().putIfAbsent(new Key(part.name()), part));
         new TransactionSynchronizationManager(transaction).registerSynchronization(new TransactionSynchronization() {
             @Override
             public Mono<Void> beforeCommit(boolean readOnly) {
@@ -46,7 +45,7 @@ final class ReactiveTransactionLocks {
             @Override
             public Mono<Void> afterCompletion(int status) {
                 return Mono.defer(() -> {
-                    transaction.getResources().remove(key, share);
+                    share.parts().forEach(part -> transaction.getResources().remove(new Key(part.name()), part));
                     return ReactiveLocking.observe(share.releaseAsync(releaseTimeout))
                             .then();
                 });

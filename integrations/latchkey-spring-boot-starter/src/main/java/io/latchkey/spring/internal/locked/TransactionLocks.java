@@ -59,7 +59,7 @@ final class TransactionLocks {
             held.put(key, share);
             TransactionSynchronizationManager.registerSynchronization(new Release(key, share, lock));
         }
-        rollBackIfLost(new HeldLock(share.lock(), lock.method(), share.lease()));
+        rollBackIfLost(new HeldLock(share.lock(), lock.method(), share.lease(), share.legacy()));
     }
 
     private static boolean isTransactionActive() {
