@@ -2168,8 +2168,8 @@ paths:
           schema: {type: string, pattern: "^[0-9]+$"}
         - name: order
           in: query
-          description: Sort by name, or by queue length in descending order
-          schema: {type: string, enum: [name, waiting], default: name}
+          description: Sort by name, or by queue length or hold time in descending order
+          schema: {type: string, enum: [name, waiting, held], default: name}
         - name: limit
           in: query
           description: Maximum number of locks. The product of limit and places must not exceed 100000
@@ -2184,6 +2184,48 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/Locks"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/locks/history:
+    get:
+      tags: [cluster]
+      operationId: listLockHistory
+      x-permission: "read lock:"
+      summary: List past and current lock holds and election terms
+      description: >-
+        Returns the holds that overlap the period, highest fencing token first. Each server records its own history.
+        If `gaps` is not empty, holds may be missing; send the same request to another server.
+      parameters:
+        - $ref: "#/components/parameters/Consistency"
+        - name: path
+          in: query
+          description: "Path of the lock or election, such as `/locks/orders/42` or `/elections/scheduler`. Default: all that the caller may read"
+          schema: {type: string}
+        - name: fromMs
+          in: query
+          description: Start of the period in Unix milliseconds, inclusive
+          schema: {type: integer, format: int64}
+        - name: toMs
+          in: query
+          description: End of the period in Unix milliseconds, inclusive
+          schema: {type: integer, format: int64}
+        - name: lost
+          in: query
+          description: Return only holds that were lost or whose outcome is unknown
+          schema: {type: boolean, default: false}
+        - name: before
+          in: query
+          description: The `next` value of the previous page, from any server
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: Maximum number of holds
+          schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+      responses:
+        "200":
+          description: The holds
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/LockHistory"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/locks/deadlocks:
     get:
@@ -4871,6 +4913,49 @@ components:
                 type: array
                 description: Waiters in queue order
                 items: {$ref: "#/components/schemas/LockPlace"}
+    LockHistory:
+      type: object
+      required: [servers, nowMs, holds, gaps]
+      properties:
+        servers:
+          type: array
+          description: ID of the responding server. The CLI lists every server whose history it merged
+          items: {type: integer}
+        nowMs: {$ref: "#/components/schemas/Moment", description: "This server's current time"}
+        next: {type: string, description: Present if there are older holds. Send it as `before`}
+        holds:
+          type: array
+          items: {$ref: "#/components/schemas/LockHold"}
+        gaps:
+          type: array
+          description: Periods that overlap the requested one and in which holds may be missing, oldest first
+          items: {$ref: "#/components/schemas/LockHistoryGap"}
+    LockHold:
+      type: object
+      required: [path, name, kind, mode, owner, session, token, requestedMs, startMs, waitMs, endMs, durationMs, outcome, lost]
+      properties:
+        path: {type: string}
+        name: {type: string}
+        kind: {type: string, enum: [LOCK, ELECTION, OTHER]}
+        mode: {type: string, enum: [MUTEX, READER, WRITER]}
+        owner: {type: string, description: "The client's self-description, which is not verified and may be empty"}
+        session: {$ref: "#/components/schemas/SessionId"}
+        token: {$ref: "#/components/schemas/Zxid", description: Fencing token}
+        requestedMs: {$ref: "#/components/schemas/Moment", description: Time at which the client joined the queue}
+        startMs: {type: [integer, "null"], format: int64, description: Time of the grant. Null if this server did not observe it}
+        waitMs: {type: [integer, "null"], format: int64, description: Time in the queue. Null if the start is unknown}
+        endMs: {type: [integer, "null"], format: int64, description: "Time at which the hold ended. Null for HELD, and an upper bound for UNKNOWN"}
+        durationMs: {type: [integer, "null"], format: int64, description: "Hold time, so far for HELD. Null if the start or the end is unknown"}
+        outcome: {type: string, enum: [HELD, RELEASED, SESSION_CLOSED, SESSION_EXPIRED, MAX_HOLD, FORCED, REMOVED, UNKNOWN], description: How the hold ended. UNKNOWN means during a gap}
+        lost: {type: boolean, description: "True for SESSION_EXPIRED, MAX_HOLD, FORCED and REMOVED"}
+    LockHistoryGap:
+      type: object
+      required: [fromMs, toMs, reason, text]
+      properties:
+        fromMs: {$ref: "#/components/schemas/Moment", description: "Start of the gap, or 0 if it covers all earlier time"}
+        toMs: {$ref: "#/components/schemas/Moment"}
+        reason: {type: string, enum: [NOT_OBSERVED, RESTORED, OVERLOADED, WRITE_FAILED, CORRUPT, THINNED, EVICTED, UNSUPPORTED_RECIPE]}
+        text: {type: string, description: The reason in words}
     DeadlockedLock:
       type: object
       required: [path, name, token]

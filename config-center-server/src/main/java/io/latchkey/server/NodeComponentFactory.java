@@ -19,6 +19,7 @@ import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.lock.LeaseService;
 import io.latchkey.server.lock.MinHoldRule;
+import io.latchkey.server.lock.history.HoldLog;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.membership.Feature;
@@ -52,6 +53,7 @@ import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineConfig.SnapshotRates;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.WriteRule;
@@ -62,6 +64,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -231,6 +234,11 @@ final class NodeComponentFactory {
      */
     private int electionGraceMs() {
         return Math.min(ELECTION_GRACE_MS_MAX, config.clients().minSessionTimeoutMs() / 3);
+    }
+
+    /** Opens the lock history in the already open data directory. Blocks. */
+    HoldLog lockHistory(ZabServer engine, Executor writer) {
+        return HoldLog.open(config.dataDir().resolve("lock-history"), Volume.bytes(config.dataDir()), () -> engine.status().disk().low(), writer);
     }
 
     /** Leases are sessions, so the same limits apply. */

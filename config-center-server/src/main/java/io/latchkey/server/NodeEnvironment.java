@@ -44,6 +44,11 @@ public interface NodeEnvironment {
         return false;
     }
 
+    /** Returns whether the storage is in the configured directories, so that other files belong there too. */
+    default boolean usesDataDir() {
+        return false;
+    }
+
     /** Returns the event loops that write to the journal, if the host supports this. The node closes them. */
     default Future<@Nullable IoUringDiskIo> diskLoops(Vertx vertx) {
         return Future.succeededFuture();
@@ -60,6 +65,11 @@ public interface NodeEnvironment {
             @Override
             public void warmUp() {
                 DiskStorage.warmUp();
+            }
+
+            @Override
+            public boolean usesDataDir() {
+                return true;
             }
 
             @Override

@@ -20,6 +20,7 @@ import io.latchkey.server.http.support.HttpDependencies;
 import io.latchkey.server.http.support.HttpUsage;
 import io.latchkey.server.http.support.PortUnavailableException;
 import io.latchkey.server.lock.LockMonitor;
+import io.latchkey.server.lock.history.HoldLog;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.membership.Feature;
@@ -76,7 +77,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A single node. Starts storage, peers, the engine, the client port, the lock monitor and HTTP in that order, and stops
+ * A single node. Starts storage, peers, the lock monitor, the engine, the client port and HTTP in that order, and stops
  * the started components if a later one fails.
  *
  * <p>The client port, the lock monitor and HTTP are child verticles, so Vert.x stops them before this verticle stops
@@ -152,7 +153,6 @@ public final class NodeVerticle extends VerticleBase {
                 .compose(this::startPeers)
                 .compose(this::bootstrapAdmin)
                 .compose(this::startClients)
-                .compose(this::startLockWatch)
                 .compose(serving -> startHttp(serving).onSuccess(ignored -> startBackgroundTasks(serving)))
                 .onSuccess(ignored -> portsOpen = true)
                 .onSuccess(ignored ->
@@ -270,10 +270,10 @@ public final class NodeVerticle extends VerticleBase {
                 this::onEngineFailure);
         close = created;
         engine = created;
-        return vertx.executeBlocking(() -> {
+        return startLockMonitor(created).compose(monitor -> vertx.executeBlocking(() -> {
             created.start();
             return created;
-        });
+        }));
     }
 
     private boolean peerHasDiskSpace(QuorumConfig members) {
@@ -370,11 +370,17 @@ public final class NodeVerticle extends VerticleBase {
                         problem);
     }
 
-    private Future<ZabServer> startLockWatch(ZabServer engine) {
-        return LockMonitor.start(vertx, engine).map(watch -> {
-            locks = watch;
-            return engine;
-        });
+    /** Runs before the engine starts, so that the lock history can resume within the replayed transactions. */
+    private Future<LockMonitor> startLockMonitor(ZabServer engine) {
+        Executor writer = task -> context.runOnContext(ignored -> WorkerPool.LOCK_HISTORY_WRITES
+                .run(vertx, () -> {
+                    task.run();
+                    return task;
+                })
+                .onFailure(e -> log.error("cannot write the lock history", e)));
+        return vertx.executeBlocking(() -> machine.usesDataDir() ? components.lockHistory(engine, writer) : HoldLog.inMemory())
+                .compose(history -> LockMonitor.start(vertx, engine, System::nanoTime, history))
+                .onSuccess(monitor -> locks = monitor);
     }
 
     private Future<Void> startHttp(ZabServer engine) {

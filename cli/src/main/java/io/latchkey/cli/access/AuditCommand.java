@@ -3,15 +3,10 @@ package io.latchkey.cli.access;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandResult;
-import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.PastTime;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.audit.AuditRecord;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -82,10 +77,9 @@ public final class AuditCommand extends AdminCommand {
         if (limit < 1 || limit > LIMIT_MAX) {
             throw usageError("--limit must be between 1 and " + LIMIT_MAX + ", but is " + limit);
         }
-        long now = System.currentTimeMillis();
         String query = "?limit=" + limit
-                + (since == null ? "" : "&since=" + parseTimeMs(since, now, false))
-                + (until == null ? "" : "&until=" + parseTimeMs(until, now, true))
+                + (since == null ? "" : "&since=" + parseTimeMs(since, false))
+                + (until == null ? "" : "&until=" + parseTimeMs(until, true))
                 + with("who", principal)
                 + with("action", action)
                 + with("key", key == null ? null : KeyName.parsePrefix(key).toString());
@@ -122,27 +116,12 @@ public final class AuditCommand extends AdminCommand {
     }
 
     /** @param end whether a date without a time means the end of that day */
-    private long parseTimeMs(String text, long now, boolean end) {
+    private long parseTimeMs(String text, boolean end) {
         try {
-            return Math.max(0, now - new DurationConverter().convert(text).toMillis());
+            PastTime time = new PastTime.Converter().convert(text);
+            return end && !text.contains(":") ? time.lastMs() : time.firstMs();
         } catch (TypeConversionException e) {
-            // Not a duration, so parse it as a time.
-        }
-        String time = text.strip().replace(' ', 'T');
-        ZoneId here = ZoneId.systemDefault();
-        try {
-            if (time.contains("T")) {
-                return DateTimeFormatter.ISO_DATE_TIME
-                        .withZone(here) // Applies if the text has no zone.
-                        .parse(time, Instant::from)
-                        .toEpochMilli();
-            }
-            LocalDate day = LocalDate.parse(time);
-            Instant begin = (end ? day.plusDays(1) : day).atStartOfDay(here).toInstant();
-            return begin.toEpochMilli() - (end ? 1 : 0);
-        } catch (DateTimeParseException e) {
-            throw usageError("invalid time '" + text
-                    + "'; use an age such as 2d or 30m, a date such as 2026-11-27, or '2026-11-27 18:30'");
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "locks",
-        description = "List locks with their holders and waiters, or show the queue of one lock.",
+        description = "List locks with their holders and waiters, or show the queue or history of one lock.",
         footer = {
             "  latchkey locks                       list locks, most contended first",
             "  latchkey locks orders/42             show the holder and waiters in queue order",
@@ -35,6 +35,11 @@ import picocli.CommandLine.Parameters;
             "  latchkey locks /app/leader           show the candidates of a Curator LeaderLatch",
             "  latchkey locks --watch               print the list after every change",
             "  latchkey locks --deadlocks           list certain and possible deadlocks",
+            "  latchkey locks --order held          list locks, longest hold first",
+            "  latchkey locks history nightly       list the recent holds and how they ended",
+            "  latchkey locks history nightly --at 03:12",
+            "  latchkey locks history --election scheduler --since 2d",
+            "  latchkey locks history --lost --since 12h",
             "  latchkey locks deploy --force-release --reason 'host lost its power'",
             "  latchkey locks -o json | jq -r '.locks[] | select(.waiting > 10) | .name'"
         })
@@ -43,8 +48,19 @@ public final class LocksCommand extends ApiCommand {
     /** Requests a linearizable read, because the responding server may lag behind the one that reported the change. */
     private static final String LINEARIZABLE = "&consistency=linearizable";
 
-    @Parameters(arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
+    private static final String HISTORY = "history";
+
+    /** Not a subcommand, because on its own the word is the name of a lock. */
+    @Parameters(index = "0", arity = "0..1", paramLabel = HISTORY,
+            description = "List past holds or election terms, newest first. Requires NAME, or a time filter or --lost to"
+                    + " search all locks.")
+    private @Nullable String firstWord;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
     private @Nullable String name;
+
+    @Mixin
+    private final LockHistoryOptions historyFilters = new LockHistoryOptions();
 
     @Option(names = "--election", description = "Treat NAME as the name of an election.")
     private boolean election;
@@ -61,7 +77,8 @@ public final class LocksCommand extends ApiCommand {
             paramLabel = "N",
             defaultValue = "100",
             description =
-                    "Maximum number of locks or queue entries to show, from 1 to 1000. Default: ${DEFAULT-VALUE}.")
+                    "Maximum number of locks or queue entries to show, from 1 to 1000, or of past holds, up to"
+ + " 100000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
     @Option(names = "--deadlocks", description = "List certain and possible deadlocks.")
@@ -87,17 +104,26 @@ public final class LocksCommand extends ApiCommand {
         /** Longest queue first. */
         waiting,
         /** Sorted by name. */
-        name
+        name,
+        /** Longest current hold first. */
+        held
     }
 
     @Override
     protected CommandResult execute() throws InterruptedException {
+        boolean history = name != null || historyFilters.isPresent();
+        if (name != null && !HISTORY.equals(firstWord)) {
+            throw usageError("unexpected argument '" + name + "'");
+        } else if (!history || !HISTORY.equals(firstWord)) {
+            name = firstWord;
+        }
         name = name == null ? null : scope.fullName(name);
         if (election && name == null) {
             throw usageError("--election requires NAME");
         }
-        if (limit < 1 || limit > 1_000) {
-            throw usageError("--limit must be between 1 and 1000, but is " + limit);
+        int limitMax = history ? 100_000 : 1_000;
+        if (limit < 1 || limit > limitMax) {
+            throw usageError("--limit must be between 1 and " + limitMax + ", but is " + limit);
         }
         if (deadlocks && (name != null || watch || forcing.wanted)) {
             throw usageError("--deadlocks cannot be combined with NAME, --watch or --force-release");
@@ -106,7 +132,9 @@ public final class LocksCommand extends ApiCommand {
         if (problem != null) {
             throw usageError(problem);
         }
-        if (deadlocks) {
+        if (history) {
+            return history();
+        } else if (deadlocks) {
             return deadlocks(client().get("/locks/deadlocks"));
         }
         String address = address();
@@ -115,9 +143,26 @@ public final class LocksCommand extends ApiCommand {
         }
         if (!watch) {
             print(client().get(address));
-            return CommandResult.NONE;
+            return HISTORY.equals(name) && !asJson()
+                    ? CommandResult.NONE.withNote("this is the lock named 'history'; to list past holds, add a lock NAME, --since 1h or --lost")
+                    : CommandResult.NONE;
         }
         return watchLocks(address);
+    }
+
+    private CommandResult history() throws InterruptedException {
+        String problem = deadlocks || watch || forcing.wanted
+                ? "history cannot be combined with --deadlocks, --watch or --force-release"
+                : historyFilters.validationError();
+        if (problem != null) {
+            throw usageError(problem);
+        }
+        String address = historyFilters.address(name == null ? null : path(name));
+        return LockHistoryTable.of(MergedLockHistory.fetch(client().perServer(), address, limit, this::printNote), name == null);
+    }
+
+    private String path(String wanted) {
+        return wanted.startsWith("/") ? wanted : (election ? "/elections/" : "/locks/") + wanted;
     }
 
     private CommandResult forceRelease(String address) throws InterruptedException {
@@ -158,8 +203,7 @@ public final class LocksCommand extends ApiCommand {
         if (wanted == null) {
             return "/locks?places=1&order=" + order + "&limit=" + limit;
         }
-        String root = election ? "/elections/" : "/locks/";
-        return "/locks?path=" + KeyName.encode(wanted.startsWith("/") ? wanted : root + wanted) + "&places=" + limit;
+        return "/locks?path=" + KeyName.encode(path(wanted)) + "&places=" + limit;
     }
 
     private void again(JsonNode answer) {
@@ -278,7 +322,7 @@ public final class LocksCommand extends ApiCommand {
                 Table.time(entry.path("heldSinceMs")));
     }
 
-    private static String holder(JsonNode entry) {
+    static String holder(JsonNode entry) {
         String owner = entry.path("owner").asText();
         return owner.isEmpty() ? "session " + entry.path("session").asText() : owner;
     }

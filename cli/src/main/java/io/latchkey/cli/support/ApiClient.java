@@ -125,6 +125,19 @@ public final class ApiClient {
         this.exchange = exchange;
     }
 
+    private ApiClient(ApiClient other, URI node) {
+        this.http = other.http;
+        this.nodes = List.of(node);
+        this.credentials = other.credentials;
+        this.onResponse = other.onResponse;
+        this.exchange = other.exchange;
+    }
+
+    /** Returns a copy for each server, which does not fail over. */
+    public List<ApiClient> perServer() {
+        return nodes.stream().map(node -> new ApiClient(this, node)).toList();
+    }
+
     /** Returns a new, empty JSON object. */
     public static ObjectNode object() {
         return JsonNodeFactory.instance.objectNode();

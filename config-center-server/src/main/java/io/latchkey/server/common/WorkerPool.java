@@ -18,6 +18,10 @@ public enum WorkerPool {
     AUDIT("latchkey-audit", 2),
     /** Evaluating rollouts, so that load on the server cannot delay a rollback. */
     ROLLOUTS("latchkey-rollouts", 1),
+    /** Writing the lock history, in the order of submission. */
+    LOCK_HISTORY_WRITES("latchkey-lock-history-writer", 1),
+    /** Querying the lock history. */
+    LOCK_HISTORY_READS("latchkey-lock-history-reader", 1),
     /** Resolving the host names of webhook receivers. */
     WEBHOOKS("latchkey-webhooks", 4),
 

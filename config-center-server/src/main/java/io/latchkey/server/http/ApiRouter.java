@@ -37,6 +37,7 @@ import io.latchkey.server.http.config.SubscriptionRoutes;
 import io.latchkey.server.http.locks.ForcedReleaseRoutes;
 import io.latchkey.server.http.locks.LeaseRoutes;
 import io.latchkey.server.http.locks.LockEventRoutes;
+import io.latchkey.server.http.locks.LockHistoryRoutes;
 import io.latchkey.server.http.locks.LockRoutes;
 import io.latchkey.server.http.locks.LockViewRoutes;
 import io.latchkey.server.http.locks.QueueKind;
@@ -133,6 +134,7 @@ final class ApiRouter {
         endpoints.addAll(new TimelineRoutes(loop).endpoints());
         endpoints.addAll(new BackupRoutes(loop).endpoints());
         endpoints.addAll(new LockViewRoutes(loop).endpoints());
+        endpoints.addAll(new LockHistoryRoutes(loop).endpoints());
         endpoints.addAll(new ForcedReleaseRoutes(loop).endpoints());
         endpoints.addAll(new LeaseRoutes(loop).endpoints());
         endpoints.addAll(new LockRoutes(loop, QueueKind.LOCK).endpoints());

@@ -46,6 +46,11 @@ final class DurationHistogram {
         sumMs += counted;
     }
 
+    void clear() {
+        Arrays.fill(counts, 0);
+        sumMs = 0;
+    }
+
     Snapshot snapshot() {
         return new Snapshot(Arrays.stream(counts).boxed().toList(), sumMs / 1_000.0);
     }

@@ -2,6 +2,7 @@ package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.MinHold;
@@ -11,8 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +44,7 @@ public final class LockInspector {
      */
     public record QueueListing(List<LockQueue> queues, int total, boolean complete) {}
 
-    private record Candidate(String path, QueueType kind, int size) {}
+    private record Candidate(String path, QueueType kind, long rank) {}
 
     /**
      * Lists the locks in use.
@@ -49,13 +52,11 @@ public final class LockInspector {
      * @param queuesMax the maximum number of queues, at least 1
      * @param entriesMax the maximum number of holders, and of waiters, per queue
      * @param seen tests whether the caller may see a queue; hidden queues are not counted
+     * @param heldSinceMs returns when the holder with the given entry path was granted its lock
      */
     public static QueueListing list(
-            DataTree tree, SortOrder order, int queuesMax, int entriesMax, Predicate<String> seen) {
-        Comparator<Candidate> byName = Comparator.comparing(Candidate::kind).thenComparing(Candidate::path);
-        Comparator<Candidate> comparator = order == SortOrder.NAME
-                ? byName
-                : Comparator.comparingInt(Candidate::size).reversed().thenComparing(byName);
+            DataTree tree, SortOrder order, int queuesMax, int entriesMax, Predicate<String> seen, ToLongBiFunction<String, ZNode> heldSinceMs) {
+        Comparator<Candidate> comparator = Comparator.comparingLong(Candidate::rank).thenComparing(Candidate::kind).thenComparing(Candidate::path);
         PriorityQueue<Candidate> first = new PriorityQueue<>(comparator.reversed());
         int looked = 0;
         int unseen = 0;
@@ -67,7 +68,15 @@ public final class LockInspector {
                 unseen++;
                 continue;
             }
-            first.add(new Candidate(path, kind(path), tree.queue(path).size()));
+            long rank = switch (order) {
+                case NAME -> 0;
+                case WAITING -> -tree.queue(path).size();
+                case HELD -> {
+                    String holder = ZPath.child(path, tree.queue(path).first(1).get(0));
+                    yield heldSinceMs.applyAsLong(holder, Objects.requireNonNull(tree.node(holder)));
+                }
+            };
+            first.add(new Candidate(path, kind(path), rank));
             if (first.size() > queuesMax) {
                 first.poll();
             }
@@ -155,7 +164,7 @@ public final class LockInspector {
         return data == null || data.length > OWNER_BYTES_MAX ? "" : new String(data, StandardCharsets.UTF_8);
     }
 
-    static QueueType kind(String path) {
+    public static QueueType kind(String path) {
         if (path.startsWith(LOCKS)) {
             return QueueType.LOCK;
         }

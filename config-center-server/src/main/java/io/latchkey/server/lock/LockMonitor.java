@@ -1,8 +1,14 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.server.common.Timeouts;
 import io.latchkey.server.common.WallClock;
+import io.latchkey.server.lock.history.HoldLog;
+import io.latchkey.server.lock.history.HoldQuery;
+import io.latchkey.server.lock.history.HoldSearch;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.LoopObserver;
+import io.latchkey.server.replica.NotServingException;
+import io.latchkey.server.replica.OverloadedException;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Batch;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -14,6 +20,12 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,9 +48,15 @@ public final class LockMonitor extends VerticleBase {
     /** The maximum pause after a search, which may have been slow only because the host was busy. */
     private static final long PAUSE_NANOS_MAX = 2_000_000_000;
 
+    /** How long a stalled disk may delay shutdown. */
+    private static final long SAVE_TIMEOUT_MS = 3_000;
+
+    private static final long QUERY_TIMEOUT_SECONDS = 10;
+
     private final ZabServer engine;
     private final LongSupplier nanoClock;
-    private final LockTracker tracker = new LockTracker();
+    private final HoldRecorder recorder;
+    private final LockTracker tracker;
     private final DeadlockRegistry deadlocks = new DeadlockRegistry();
     private final KazooConflictDetector mixed = new KazooConflictDetector();
     private volatile LockStats stats = LockStats.NONE;
@@ -54,23 +72,31 @@ public final class LockMonitor extends VerticleBase {
     private long nextSearchNanos;
     private @Nullable LocalTreeView view;
     private long timer;
-    /** Set if transactions may have been missed, so that the tracker must be reset. */
+    /** Set if transactions may have been missed, until the server serves again. */
     private boolean needsReset = true;
 
-    private LockMonitor(ZabServer engine, LongSupplier nanoClock) {
+    private LockMonitor(ZabServer engine, LongSupplier nanoClock, HoldLog history) {
+        recorder = new HoldRecorder(history, nanoClock);
+        tracker = recorder.tracker;
         this.nanoClock = nanoClock;
         nextSearchNanos = nanoClock.getAsLong();
         this.engine = engine;
     }
 
-    /** Monitors locks until {@code vertx} closes. */
+    /** Monitors locks until {@code vertx} closes, with a history in memory. */
     public static Future<LockMonitor> start(Vertx vertx, ZabServer engine) {
         return start(vertx, engine, System::nanoTime);
     }
 
     /** @param nanoClock a monotonic clock that paces the deadlock searches */
     public static Future<LockMonitor> start(Vertx vertx, ZabServer engine, LongSupplier nanoClock) {
-        LockMonitor created = new LockMonitor(engine, nanoClock);
+        return start(vertx, engine, nanoClock, HoldLog.inMemory())
+                .compose(monitor -> Objects.requireNonNull(monitor.view).started().map(monitor));
+    }
+
+    /** Starts without waiting for the engine. If the engine starts later, the history includes what it replays. */
+    public static Future<LockMonitor> start(Vertx vertx, ZabServer engine, LongSupplier nanoClock, HoldLog history) {
+        LockMonitor created = new LockMonitor(engine, nanoClock, history);
         DeploymentOptions ownThread = new DeploymentOptions()
                 .setThreadingModel(ThreadingModel.WORKER)
                 .setWorkerPoolName("latchkey-locks")
@@ -87,7 +113,7 @@ public final class LockMonitor extends VerticleBase {
         attached.addObserver(new Observer(attached));
         DeadlockBreaker breaker = new DeadlockBreaker(attached);
         timer = vertx.setPeriodic(CHECK_INTERVAL_MS, ignored -> check(attached, breaker));
-        return attached.started();
+        return Future.succeededFuture();
     }
 
     @Override
@@ -95,20 +121,54 @@ public final class LockMonitor extends VerticleBase {
         vertx.cancelTimer(timer);
         if (view != null) {
             view.detach();
+            view.catchUp();
         }
         // The thread ends with this verticle and must have no work left.
         Promise<Void> idle = Promise.promise();
-        context.runOnContext(ignored -> idle.complete());
+        Timeouts.within(vertx, SAVE_TIMEOUT_MS, Future.fromCompletionStage(recorder.save(), context))
+                .onFailure(e -> LOG.warn("cannot save the lock history before stopping", e))
+                .onComplete(saved -> context.runOnContext(ignored -> idle.complete()));
         return idle.future();
     }
 
     private void onBatch(Batch batch) {
         needsReset |= !batch.state().serving();
+        if (batch.state().serving()) {
+            recorder.onServing(batch.tree(), WallClock::nowMs);
+        } else {
+            recorder.onTree(batch.tree());
+        }
+    }
+
+    /**
+     * Queries the history, which includes all transactions that this server has applied. Thread-safe; blocks.
+     *
+     * @throws NotServingException if the server is catching up or stopping
+     */
+    public HoldSearch.Page history(HoldQuery query) {
+        FutureTask<Optional<HoldSearch>> prepared = new FutureTask<>(() -> {
+            Objects.requireNonNull(view).catchUp();
+            return recorder.search(query);
+        });
+        context.runOnContext(ignored -> prepared.run());
+        try {
+            return prepared.get(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS).orElseThrow(() -> new NotServingException(false)).run();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NotServingException(false);
+        } catch (TimeoutException e) {
+            throw new OverloadedException("the lock monitor is busy");
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("cannot query the lock history", e);
+        }
     }
 
     private void check(LocalTreeView attached, DeadlockBreaker breaker) {
         attached.catchUp();
-        stats = tracker.stats();
+        recorder.tick();
+        if (knownSinceMs != 0) {
+            stats = tracker.stats();
+        }
         changes = tracker.changes();
         if (!needsReset) {
             search(attached);
@@ -190,9 +250,7 @@ public final class LockMonitor extends VerticleBase {
 
         @Override
         public void beforeReply(Committed committed) {
-            if (!needsReset) {
-                tracker.apply(attached.tree(), committed);
-            }
+            recorder.apply(attached.tree(), committed);
         }
 
         @Override
@@ -203,7 +261,6 @@ public final class LockMonitor extends VerticleBase {
         @Override
         public void onCaughtUp(ServerState state) {
             if (needsReset && state.serving()) {
-                tracker.reset(attached.tree());
                 knownSinceMs = WallClock.nowMs();
                 needsReset = false;
             }

@@ -102,5 +102,5 @@ public record LockStats(
     }
 
     /** The metrics before any transaction has been seen. */
-    static final LockStats NONE = new LockTracker().stats();
+    static final LockStats NONE = new LockTracker(hold -> {}).stats();
 }

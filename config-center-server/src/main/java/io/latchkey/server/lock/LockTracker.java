@@ -1,7 +1,9 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.lock.history.Hold;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
@@ -18,12 +20,14 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks all locks incrementally and maintains their metrics. A transaction that changes no entry costs only a check of
+ * Tracks all locks incrementally, maintains their metrics and reports each hold that ends. A transaction that changes no entry costs only a check of
  * the changed znode names, and each changed entry costs a few lookups. Confined to one thread, except for {@link
  * #grantedMs} and {@link #ownerOf}.
  */
@@ -46,6 +50,10 @@ final class LockTracker {
     /** The owner of each session's first observed entry, retained until the session ends. */
     private final Map<Long, String> owners = new ConcurrentHashMap<>();
 
+    /** The original owners of entries whose data a marker or a release request has replaced, by entry path. */
+    private final Map<String, String> replacedOwners = new HashMap<>();
+
+    private final Consumer<Hold> onEnded;
     private final Map<ReleaseCause, Long> ended = new EnumMap<>(ReleaseCause.class);
     private final DurationHistogram waitTimes = new DurationHistogram();
     private final DurationHistogram holdTimes = new DurationHistogram();
@@ -60,7 +68,17 @@ final class LockTracker {
     private long grantsAfterWait;
     private long withdrawn;
 
-    LockTracker() {
+    LockTracker(Consumer<Hold> onEnded) {
+        this.onEnded = onEnded;
+        clearCounters();
+    }
+
+    void clearCounters() {
+        immediateGrants = 0;
+        grantsAfterWait = 0;
+        withdrawn = 0;
+        waitTimes.clear();
+        holdTimes.clear();
         for (ReleaseCause end : ReleaseCause.values()) {
             ended.put(end, 0L);
         }
@@ -71,6 +89,7 @@ final class LockTracker {
         waitingByQueue.clear();
         waits.clear();
         granted.clear();
+        replacedOwners.clear();
         owners.keySet().removeIf(session -> tree.session(session) == null);
         seenFromZxid = tree.zxid();
         changes++;
@@ -92,6 +111,56 @@ final class LockTracker {
                 }
             }
         }
+    }
+
+    /** Restores what was known about holds before a {@link #reset}, and returns those that have ended since. */
+    List<Hold> restore(DataTree tree, List<Hold> known) {
+        Map<String, Map<Long, Hold>> byPath = new LinkedHashMap<>();
+        known.forEach(hold -> byPath.computeIfAbsent(hold.path(), path -> new HashMap<>()).put(hold.token(), hold));
+        List<Hold> gone = new ArrayList<>();
+        byPath.forEach((path, byToken) -> {
+            holds(tree, path).forEach((entry, now) -> {
+                Hold was = byToken.remove(now.token());
+                if (was != null && was.startMs() != Hold.UNOBSERVED) {
+                    granted.put(entry, was.startMs());
+                }
+                if (was != null && !was.owner().equals(now.owner())) {
+                    replacedOwners.put(entry, was.owner());
+                }
+            });
+            gone.addAll(byToken.values());
+        });
+        return gone;
+    }
+
+    /** Returns the open holds of a lock in the tracked tree, by entry path. */
+    Map<String, Hold> holds(DataTree tree, String path) {
+        Map<String, Hold> holds = new LinkedHashMap<>();
+        EntryQueue queue = tree.queue(path);
+        for (String name : queue.first(queue.grantedCount())) {
+            String entry = ZPath.child(path, name);
+            ZNode node = tree.node(entry);
+            if (node != null && node.kind() != NodeKind.TOMBSTONE) {
+                holds.put(entry, hold(path, entry, node, Long.MAX_VALUE, Hold.Outcome.HELD));
+            }
+        }
+        return holds;
+    }
+
+    private Hold hold(String path, String entry, ZNode node, long endMs, Hold.Outcome outcome) {
+        EntryKind kind = Objects.requireNonNull(EntryName.parse(entry)).kind();
+        String owner = node.version() == 0 ? null : replacedOwners.get(entry);
+        Long startMs = grantedMs(entry, node.czxid(), node.ctime());
+        return new Hold(
+                path,
+                node.czxid(),
+                node.owner(),
+                owner != null ? owner : LockInspector.owner(node),
+                kind.shared() ? Hold.Mode.READER : kind == EntryKind.WRITER ? Hold.Mode.WRITER : Hold.Mode.MUTEX,
+                node.ctime(),
+                startMs == null ? Hold.UNOBSERVED : startMs,
+                endMs,
+                outcome);
     }
 
     /** One transaction's effect on one queue. */
@@ -120,6 +189,12 @@ final class LockTracker {
                     && EntryQueue.isEntry(deleted.path(), deleted.was().kind())) {
                 queues = queues == null ? new LinkedHashMap<>() : queues;
                 touched(queues, deleted.path()).deleted.add(deleted);
+            } else if (change instanceof Change.DataChanged changed
+                    && EntryQueue.isEntry(changed.path(), changed.node().kind())) {
+                ZNode was = before.node(changed.path());
+                if (was != null && replacedOwners.size() < OWNERS_MAX) {
+                    replacedOwners.putIfAbsent(changed.path(), LockInspector.owner(was));
+                }
             }
         }
         if (queues == null) {
@@ -161,11 +236,12 @@ final class LockTracker {
             exclusiveGone |= isExclusive(name);
             if (was.isGranted(name)) {
                 holderGone = true;
-                ended(deleted, committed, end);
+                ended(path, deleted, committed, end);
             } else {
                 withdrawn++;
                 stopWaiting(path, deleted.path(), deleted.was().owner());
             }
+            replacedOwners.remove(deleted.path());
         }
         boolean jumped = false;
         Set<String> fresh = new LinkedHashSet<>();
@@ -186,7 +262,7 @@ final class LockTracker {
             }
         }
         if (jumped) {
-            displace(path, was, now, committed.tree());
+            displace(path, was, now, committed);
         }
         // If one of several readers leaves, the others already hold the lock and the waiters keep waiting.
         if (exclusiveGone || (holderGone && !now.first(1).stream().allMatch(was::isGranted))) {
@@ -198,11 +274,14 @@ final class LockTracker {
      * Handles a manually created entry with the lowest sequence number, which displaces the holders and makes them wait
      * again.
      */
-    private void displace(String path, EntryQueue was, EntryQueue now, DataTree tree) {
+    private void displace(String path, EntryQueue was, EntryQueue now, Committed committed) {
         for (String name : was.first(was.grantedCount())) {
             String entry = ZPath.child(path, name);
-            ZNode node = tree.node(entry);
+            ZNode node = committed.tree().node(entry);
             if (node != null && !now.isGranted(name)) {
+                if (node.kind() != NodeKind.TOMBSTONE) {
+                    onEnded.accept(hold(path, entry, node, committed.txn().timeMs(), Hold.Outcome.REMOVED));
+                }
                 held--;
                 granted.remove(entry);
                 addWaiting(path, 1);
@@ -216,7 +295,7 @@ final class LockTracker {
         return entry != null && !entry.shared();
     }
 
-    private void ended(Change.Deleted deleted, Committed committed, @Nullable ReleaseCause end) {
+    private void ended(String path, Change.Deleted deleted, Committed committed, @Nullable ReleaseCause end) {
         held--;
         if (deleted.was().kind() == NodeKind.TOMBSTONE) {
             return;
@@ -226,12 +305,12 @@ final class LockTracker {
                 Arrays.equals(MAX_HOLD, deleted.was().data()) ? ReleaseCause.MAX_HOLD : ReleaseCause.RELEASED;
         ReleaseCause how = end != null ? end : committed.txn().sessionId() == owner ? byOwner : ReleaseCause.REMOVED;
         ended.merge(how, 1L, Long::sum);
-        Long since = grantedMs(
-                deleted.path(), deleted.was().czxid(), deleted.was().stat().ctime());
+        Hold hold = hold(path, deleted.path(), deleted.was(), committed.txn().timeMs(), how.outcome);
         granted.remove(deleted.path());
-        if (since != null) {
-            holdTimes.record(committed.txn().timeMs() - since);
+        if (hold.startMs() != Hold.UNOBSERVED) {
+            holdTimes.record(hold.endMs() - hold.startMs());
         }
+        onEnded.accept(hold);
     }
 
     /** Counts the entries that are granted because others have left. */
@@ -252,6 +331,8 @@ final class LockTracker {
             // Must precede stopWaiting(), or grantedMs() could mistake this for an immediate grant.
             if (granted.size() < GRANTS_MAX) {
                 granted.put(entry, committed.txn().timeMs());
+            } else {
+                seenFromZxid = committed.zxid();
             }
             stopWaiting(path, entry, node.owner());
         }
@@ -281,7 +362,7 @@ final class LockTracker {
         if (after != null) {
             return after;
         }
-        return czxid > seenFromZxid && granted.size() < GRANTS_MAX ? ctimeMs : null;
+        return czxid > seenFromZxid ? ctimeMs : null;
     }
 
     /** Returns a counter that increases with each transaction that touches a lock, and on reset. */

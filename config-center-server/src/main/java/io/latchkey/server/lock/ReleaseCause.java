@@ -1,17 +1,25 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.server.lock.history.Hold;
+
 /** How a hold ended. */
 public enum ReleaseCause {
     /** The owning session deleted the entry. */
-    RELEASED,
+    RELEASED(Hold.Outcome.RELEASED),
     /** The owning session deleted the entry after marking it as having reached its maximum hold time. */
-    MAX_HOLD,
+    MAX_HOLD(Hold.Outcome.MAX_HOLD),
     /** The session was closed. */
-    SESSION_CLOSED,
+    SESSION_CLOSED(Hold.Outcome.SESSION_CLOSED),
     /** The session expired. */
-    SESSION_EXPIRED,
+    SESSION_EXPIRED(Hold.Outcome.SESSION_EXPIRED),
     /** An administrator force-released the entry with Latchkey's own command. */
-    FORCED,
+    FORCED(Hold.Outcome.FORCED),
     /** Another session deleted the entry. */
-    REMOVED
+    REMOVED(Hold.Outcome.REMOVED);
+
+    final Hold.Outcome outcome;
+
+    ReleaseCause(Hold.Outcome outcome) {
+        this.outcome = outcome;
+    }
 }

@@ -5,5 +5,7 @@ public enum SortOrder {
     /** Locks, then elections, then other queues, each by path. */
     NAME,
     /** Longest queue first. */
-    WAITING
+    WAITING,
+    /** Longest current hold first. */
+    HELD
 }

@@ -9,7 +9,7 @@ public final class NotServingException extends RuntimeException {
 
     private final boolean outcomeUnknown;
 
-    NotServingException(boolean outcomeUnknown) {
+    public NotServingException(boolean outcomeUnknown) {
         super(
                 outcomeUnknown
                         ? "the server stopped serving before the outcome was known"

@@ -162,7 +162,7 @@ class LockTrackerTest {
             assertThat(incremental.waiting()).isEqualTo(recomputedStats.waiting());
             assertThat(incremental.inUse()).isEqualTo(recomputedStats.inUse());
             assertThat(incremental.top()).isEqualTo(recomputedStats.top());
-            LockTracker fresh = new LockTracker();
+            LockTracker fresh = new LockTracker(hold -> {});
             fresh.reset(locks.tree());
             for (long each : new long[] {ANN, BOB, CAT}) {
                 assertThat(locks.tracker().waits.of(each)).isEqualTo(fresh.waits.of(each));

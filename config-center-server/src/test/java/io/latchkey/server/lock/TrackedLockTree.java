@@ -15,7 +15,7 @@ import io.latchkey.zab.tree.Txn.TxnRecord;
 /** A tree with locks and a tracker that receives each transaction. Every transaction takes one millisecond. */
 final class TrackedLockTree {
     private final Leader leader = new Leader();
-    private final LockTracker tracker = new LockTracker();
+    private final LockTracker tracker = new LockTracker(hold -> {});
 
     TrackedLockTree(long... sessions) {
         for (long session : sessions) {
@@ -42,7 +42,7 @@ final class TrackedLockTree {
 
     /** Returns the statistics of a new tracker that scans the current tree. */
     LockStats recomputedStats() {
-        LockTracker fresh = new LockTracker();
+        LockTracker fresh = new LockTracker(hold -> {});
         fresh.reset(leader.tree());
         return fresh.stats();
     }

@@ -26,6 +26,7 @@ import io.latchkey.zab.tree.MinHold;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Endpoints that show the holders and waiters of locks. */
@@ -94,8 +95,10 @@ public record LockViewRoutes(HttpLoopContext loop) {
             return SortOrder.NAME;
         } else if (order.equals("waiting")) {
             return SortOrder.WAITING;
+        } else if (order.equals("held")) {
+            return SortOrder.HELD;
         }
-        throw ProblemException.badRequest("order must be name or waiting, but is '" + order + "'");
+        throw ProblemException.badRequest("order must be name, waiting or held, but is '" + order + "'");
     }
 
     private JsonObject all(
@@ -106,7 +109,8 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 limit,
                 entriesMax,
                 path -> (token == ANY_TOKEN || LockInspector.hasToken(tree, path, token))
-                        && caller.isAllowed(Action.READ, Resource.path(path)));
+                        && caller.isAllowed(Action.READ, Resource.path(path)),
+                (entry, node) -> Objects.requireNonNullElse(loop.locks().grantedMs(entry, node.czxid(), node.ctime()), node.ctime()));
         return respond(found.queues(), found.total(), found.complete());
     }
 

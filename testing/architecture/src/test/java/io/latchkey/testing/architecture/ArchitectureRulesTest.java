@@ -453,11 +453,11 @@ class ArchitectureRulesTest {
      * relative times.
      */
     @ArchTest
-    static final ArchRule ONLY_ELECT_AUDIT_AND_BACKUP_READ_THE_CLOCK = noClasses()
+    static final ArchRule ONLY_ELECT_BACKUP_AND_TIME_OPTIONS_READ_THE_CLOCK = noClasses()
             .that()
             .resideInAPackage(COMMANDS)
             .and()
-            .haveNameNotMatching(".*\\.((Elect|Audit|Backup)Command|RolloutPlanOptions.TimeConverter)")
+            .haveNameNotMatching(".*\\.((Elect|Backup)Command|PastTime.Converter|RolloutPlanOptions.TimeConverter)")
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()
