@@ -649,6 +649,8 @@ class Cluster {
   }
 }
 
+const LOSS_LINES_MAX = 20;
+
 /** What the locks, elections and views of one client share. */
 class Context {
   closed = false;
@@ -656,6 +658,7 @@ class Context {
   resources = new Set();
   #cipher;
   #cipherError;
+  #losses = { until: 0, lines: 0 };
 
   /** @param {import("./latchkey.d.mts").ClientOptions} options */
   constructor(servers, options) {
@@ -697,6 +700,14 @@ class Context {
   cipher() {
     if (this.#cipherError) throw this.#cipherError;
     return this.#cipher;
+  }
+
+  /** Logs a lost lock by name, up to a limit per minute. */
+  logLoss({ name, token }, reason) {
+    if (performance.now() >= this.#losses.until) this.#losses = { until: performance.now() + 60_000, lines: 0 };
+    if (++this.#losses.lines > LOSS_LINES_MAX) return;
+    const last = this.#losses.lines === LOSS_LINES_MAX ? "; further losses in this minute are not logged" : "";
+    this.log("warn", `${name} was lost (${reason}), fencing token ${token}${last}`);
   }
 
   /** Logs a single string, because loggers disagree on the meaning of further arguments. */
@@ -869,7 +880,7 @@ export class Lease {
 
   remaining() {
     const left = this.#expiry - now();
-    if (left <= 0) this.#end(this.#expiryReason());
+    if (left <= 0) this.#lose(this.#expiryReason());
     return this.#outcome === undefined ? left : 0;
   }
 
@@ -907,6 +918,10 @@ export class Lease {
     return error instanceof UnavailableError
       ? "no server responded in time; last error: " + error.message
       : "the heartbeat was rejected: " + error.message;
+  }
+
+  #lose(reason) {
+    if (this.#end(reason) && this.token) this.#context.logLoss(this, reason);
   }
 
   /** Returns false if the lease had already ended. */
@@ -949,7 +964,7 @@ export class Lease {
       try {
         const { response, sent } = await cluster.call(request, this.#expiry, signal, failed);
         if (token && !response.locks.some((lock) => BigInt(lock.token) === token)) {
-          this.#end("it was force-released");
+          this.#lose("it was force-released");
         } else if (this.valid()) {
           this.#expiry = sent + sessionTimeout;
           this.#renewalError = undefined;
@@ -958,7 +973,7 @@ export class Lease {
       } catch (e) {
         due = now() + sessionTimeout / 10;
         if (signal.aborted || e instanceof UnavailableError) continue; // the lease has ended or is about to expire
-        if (e.status === 410) this.#end(e.message);
+        if (e.status === 410) this.#lose(e.message);
         else if (e.message !== this.#renewalError?.message) {
           this.#context.log("error", `cannot renew the lease of ${this.name}: ${e.message}`);
         }
@@ -1007,7 +1022,7 @@ export class Lease {
             const pause = rounds < QUIET_ROUNDS ? random(50, 200) : RETRY_PAUSE_MAX;
             await sleep(Math.min(sent + pause, lastAttempt) - now(), stop.signal);
           } else if (e.status === 410) {
-            this.#end(e.message);
+            this.#lose(e.message);
           } else if (e.kind === "held") {
             if (now() >= end) return false;
           } else if (!(e instanceof LeaseLostError)) {

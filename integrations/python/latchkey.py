@@ -669,6 +669,24 @@ _parent_process = 0  # the ID of this process if it has forked
 _exit_call: Tuple[Optional[FrameType], str] = (None, "")  # the outermost frame and the failure of the last sys.exit()
 
 
+class _LossLog:
+    """Logs lost locks by name, up to a limit per minute. Concurrent losses can exceed the limit slightly."""
+
+    _LINES_MAX = 20
+
+    def __init__(self) -> None:
+        self._until = -math.inf
+        self._lines = 0
+
+    def add(self, lease: Lease, reason: str) -> None:
+        if time.monotonic() >= self._until:
+            self._until, self._lines = time.monotonic() + 60, 0
+        self._lines += 1
+        if self._lines <= self._LINES_MAX:
+            last = "; further losses in this minute are not logged" if self._lines == self._LINES_MAX else ""
+            _log.warning("%s was lost (%s), fencing token %d%s", lease.name, reason, lease.token, last)
+
+
 def _close_all(resources: List[Union[Lease, _ViewBase]], reason: str, failure: Optional[str]) -> None:
     views = [each for each in resources if isinstance(each, _ViewBase)]
     for view in views:
@@ -869,6 +887,7 @@ class Client:
             raise ValueError(f"session_timeout must be positive and finite, but is {session_timeout}")
         self._scope_prefix = _scope_prefix(os.environ.get("LATCHKEY_SCOPE", "") if scope is None else scope)
         self.session_timeout = session_timeout
+        self._loss_log = _LossLog()
         self.retry_timeout = _seconds("retry_timeout", retry_timeout if patience is None else patience)
         self._owner = owner
         self._application = application
@@ -1104,12 +1123,16 @@ class Lease:
         if self._outcome is None and time.monotonic() >= self._expiry:
             error = self._renewal_error
             if error is None:
-                self._end(f"the process was paused or blocked for most of the session timeout of {self._ttl} s")
+                self._lose(f"the process was paused or blocked for most of the session timeout of {self._ttl} s")
             elif isinstance(error, UnavailableError):
-                self._end(f"no server responded in time; last error: {error}")
+                self._lose(f"no server responded in time; last error: {error}")
             else:
-                self._end(f"the heartbeat was rejected: {error}")
+                self._lose(f"the heartbeat was rejected: {error}")
         return self._outcome
+
+    def _lose(self, reason: str) -> None:
+        if self._end(reason) and self.token:
+            self._client._loss_log.add(self, reason)
 
     def _end(self, reason: str) -> bool:
         """Returns False if the lease had already ended."""
@@ -1162,7 +1185,7 @@ class Lease:
             try:
                 response, sent = self._client._cluster.call(request, self._expiry, self._ended.is_set, self._failed)
                 if token and not any(int(lock["token"]) == token for lock in response["locks"]):
-                    self._end("it was force-released")
+                    self._lose("it was force-released")
                 elif self.valid():
                     self._expiry, self._renewal_error = sent + self._ttl, None
                     pause = sent + self._ttl / 3 - time.monotonic()
@@ -1171,7 +1194,7 @@ class Lease:
             except Exception as e:
                 error = e if isinstance(e, LatchkeyError) else LatchkeyError(f"malformed response: {e!r}")
                 if error.status == 410:
-                    self._end(str(error))
+                    self._lose(str(error))
                 elif str(error) != str(self._renewal_error):
                     _log.error("cannot renew the lease of %s: %s", self.name, error)
                 self._failed(error)
@@ -1220,7 +1243,7 @@ class Lease:
                 continue
             except LatchkeyError as e:
                 if e.status == 410:
-                    self._end(str(e))
+                    self._lose(str(e))
                 elif e.kind == "held":
                     if time.monotonic() >= end:
                         return False

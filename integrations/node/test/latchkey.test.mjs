@@ -177,6 +177,7 @@ scenario("a lost lock reports its reason, aborts the signal and fails withLock",
   const lost = { name: "LeaseLostError", message: /heartbeat was rejected.*401/ };
   await assert.rejects(connect(url, { sessionTimeout: 4000 }).withLock(name, work), lost);
   await until(() => logged.some((line) => line.includes("broken callback")));
+  assert.ok(logged.some((line) => line.includes(`${name} was lost (the heartbeat was rejected`)));
 });
 
 scenario("a grant after a failed request is confirmed", async ({ name, connect, proxy }) => {

@@ -105,6 +105,14 @@ public interface DLock {
     LockInfo inspect() throws InterruptedException;
 
     /**
+     * Returns the first holder, or empty if the lock is free. Like {@link #inspectAsync}, but does not read the entries
+     * of the waiters.
+     */
+    default CompletionStage<Optional<LockInfo.Entry>> holderAsync() {
+        return inspectAsync().thenApply(LockInfo::holder);
+    }
+
+    /**
      * Requests that the holder release the lock; see {@link AcquireOptions#withRevocable}. The holder decides whether
      * to comply. A Curator holder notices the request only if it called {@code makeRevocable}.
      *

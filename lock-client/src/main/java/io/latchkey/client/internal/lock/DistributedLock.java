@@ -132,6 +132,11 @@ public final class DistributedLock implements DLock {
         return queues.core.await(inspection(Inspection.ENTRIES_MAX));
     }
 
+    @Override
+    public CompletionStage<Optional<LockInfo.Entry>> holderAsync() {
+        return queues.core.callbacks().publish(head()).thenApply(LockInfo::holder);
+    }
+
     /** Describes only the head of the queue. Completes on the event loop. */
     public CompletableFuture<LockInfo> head() {
         return inspection(1);

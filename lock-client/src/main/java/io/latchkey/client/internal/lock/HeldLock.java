@@ -266,6 +266,7 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
             if (counted) {
                 queues.counts.lost(reason);
             }
+            queues.losses.log(token, reason, nanos());
             ended.complete(Optional.of(reason));
             lost.complete(reason);
         }

@@ -64,6 +64,7 @@ final class LockQueues {
 
     final ThreadHoldCounts threadHolds = new ThreadHoldCounts();
     final RecentHolds recentHolds = new RecentHolds();
+    final LossLogger losses = new LossLogger();
     final KazooWarnings kazooWarnings = new KazooWarnings();
     private final Set<SessionMember> waiting = new LinkedHashSet<>();
     private final Set<SessionMember> held = new LinkedHashSet<>();

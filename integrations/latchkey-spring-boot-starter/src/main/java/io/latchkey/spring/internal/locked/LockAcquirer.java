@@ -90,7 +90,7 @@ final class LockAcquirer {
         }
         throw stopping
                 ? method.stoppingException()
-                : method.heldException(lock.name(), request.options().waitAtMost());
+                : method.heldException(lock.name(), request.options().waitAtMost(), HolderLookup.describe(lock).join());
     }
 
     private Optional<LockLease> awaitGrant(LockClient client, DLock lock, LockOptions options)

@@ -283,9 +283,9 @@ final class LockedMethod {
         return "#{" + part.getExpressionString() + "} in @Locked on " + this;
     }
 
-    LockHeldException heldException(String lock, @Nullable Duration waited) {
+    LockHeldException heldException(String lock, @Nullable Duration waited, String holder) {
         return new LockHeldException("lock " + lock + " was still held after "
-                + (waited == null ? 0 : waited.toMillis()) + " ms, so " + this + " was not called");
+                + (waited == null ? 0 : waited.toMillis()) + " ms, so " + this + " was not called; " + holder);
     }
 
     LockUnavailableException stoppingException() {

@@ -87,7 +87,7 @@ class LockedTest {
             lease.ensureValid();
             assertThatThrownBy(() -> shipping.shipNow(1))
                     .isInstanceOf(LockHeldException.class)
-                    .hasMessageContainingAll("orders/1", "Shipping.shipNow");
+                    .hasMessageContainingAll("orders/1", "Shipping.shipNow", "the holder is '", "fencing token");
             assertThat(shipping.shipIfFree(1)).isNull();
             assertThat(shipping.shipIfFree(2)).isEqualTo("shipped 2");
         }
