@@ -81,4 +81,10 @@ export function formatDuration(ms) {
   return format(Intl.NumberFormat, { style: 'unit', unit, unitDisplay: 'long' }).format(Math.floor(seconds / Number(size)));
 }
 
+/** Formats a measured duration, such as "12 ms" or "4.2 min". */
+export function formatElapsed(ms) {
+  const [unit, size] = [['day', DAY_MS], ['hour', 3_600_000], ['minute', 60_000], ['second', 1000]].find(([, fits]) => ms >= Number(fits)) ?? ['millisecond', 1];
+  return format(Intl.NumberFormat, { style: 'unit', unit, maximumFractionDigits: 1 }).format(ms / Number(size));
+}
+
 export const formatNumber = n => format(Intl.NumberFormat, {}).format(n);

@@ -14,5 +14,7 @@ export const forceRelease = (request, author) => {
   const { headers, body } = json(request);
   return callAsAdmin('POST', '/locks/forced-releases', { headers: { ...headers, ...authorHeaders(author, '') }, body });
 };
+/** @param filters the query parameters; empty ones are omitted */
+export const lockHistory = filters => call('GET', `/locks/history?${new URLSearchParams(Object.entries(filters).filter(([, value]) => value))}`);
 export const deadlocks = () => call('GET', '/locks/deadlocks');
 export const forcedReleases = () => call('GET', '/locks/forced-releases?limit=20');

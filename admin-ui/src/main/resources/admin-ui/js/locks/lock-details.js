@@ -9,6 +9,7 @@ import { useSessions } from '../hooks/sessions.js';
 import { formatNumber, t } from '../i18n.js';
 import { withOwnerLabels } from '../logic/instance-names.js';
 import { route, setQuery, useTitle } from '../state.js';
+import { LockHistory } from './lock-history.js';
 import { RemoveEntryDialog } from './remove-entry-dialog.js';
 import { HeldSince, LockKind, TableHead, TokenCell } from './shared.js';
 import { LockSummary } from './summaries.js';
@@ -59,6 +60,7 @@ export function LockDetails({ path }) {
       </table>`}
       ${lock && lock.waiting > lock.queue.length && html`<p class="quiet">${t('locks.more', { n: formatNumber(lock.waiting) })}</p>`}
     </section>
+    <${LockHistory} path=${path} />
     ${taking && html`<${RemoveEntryDialog} ...${taking} onClose=${() => setTaking(null)}
       onDone=${() => { setTaking(null); refresh(); }} />`}
   </div>`;

@@ -202,6 +202,12 @@ class AdminUiIT extends BrowserTestBase {
             assertThat(Waiting.get(lease.lost())).isEqualTo(LossReason.ENTRY_REMOVED);
             Waiting.get(waiting).close();
             browser.see("main", "has no holder and no waiters");
+            browser.see("#lock-history td .badge", "lost: force-released");
+            browser.see("#lock-history th", "the one who waits");
+            browser.screenshot("lock-history");
+            browser.click("#lock-history input[name=lost]");
+            browser.awaitAbsent("#lock-history th", "the one who waits");
+            browser.see(".hold-legend", "Lost");
             go("locks");
             browser.see("td", "its host is being repaired");
             browser.screenshot("locks-taken");

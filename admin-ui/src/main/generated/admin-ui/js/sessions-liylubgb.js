@@ -1,4 +1,4 @@
-import{html as e,useState as y}from"../vendor/ui.js";import{c as k,bs as C,bp as L,t as n,f as d,I as P,e as S,bt as O,l as f,ap as _,V as j,bu as z,H,X as Q,as as W,j as X,n as G,K,bv as V,bw as M,bx as Y,Q as J,by as Z,bz as ss}from"./app.js";const R=5,ts=1e3,es={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},T=({shown:s,total:t})=>s<t&&e`<p class="quiet">${n("locks.cut",{shown:d(s),total:d(t)})}</p>`;function ns({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${n("services.entries",{n:d(t.length)})}</summary>
+import{html as e,useState as y}from"../vendor/ui.js";import{c as k,bu as C,bs as L,t as n,f as d,I as P,e as S,bv as O,l as f,ap as _,V as j,bw as z,H,X as Q,as as W,j as X,n as G,K,bx as V,by as M,bz as Y,Q as J,bA as Z,bB as ss}from"./app.js";const R=5,ts=1e3,es={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${n("locks.cut",{shown:d(s),total:d(t)})}</p>`;function ns({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${n("services.entries",{n:d(t.length)})}</summary>
     <ul class="rules mono">${t.map(([l,o])=>e`<li title=${o}>${S(O(`${l}=${o}`))}</li>`)}</ul></details>`}function as({name:s,path:t}){const{answer:l,error:o,at:$}=k(()=>C({name:s,instances:ts}),R,[s]),i=l?.services.find(c=>c.path===t);return i?e`<table class="registrations">
     <thead><tr><th scope="col">${n("services.address")}</th><th scope="col">${n("sessions.id")}</th><th scope="col">${n("services.registered")}</th>
       <th scope="col">${n("services.metadata")}</th></tr></thead>
@@ -7,7 +7,7 @@ import{html as e,useState as y}from"../vendor/ui.js";import{c as k,bs as C,bp as
       <td class="mono">${c.session?e`<a href=${`${f("sessions")}?filter=${c.session}`}>${c.session}</a>`:n("services.persistent")}</td>
       <td class="whole"><${_} ms=${c.sinceMs} now=${l.nowMs} at=${$} /></td>
       <td><${ns} entries=${c.metadata} /></td></tr>`)}</tbody>
-  </table><${T} shown=${i.instances.length} total=${i.count} />`:e`<p class="quiet">${o?.message??n("loading")}</p>`}function os({service:s}){const[t,l]=y(!1);return e`<tr>
+  </table><${A} shown=${i.instances.length} total=${i.count} />`:e`<p class="quiet">${o?.message??n("loading")}</p>`}function os({service:s}){const[t,l]=y(!1);return e`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(t)} onClick=${()=>l(!t)}>
       <${P} name=${t?"down":"right"} />${S(O(s.name))}</button></th>
     <td>${d(s.count)}</td>
@@ -20,9 +20,9 @@ import{html as e,useState as y}from"../vendor/ui.js";import{c as k,bs as C,bp as
         <th scope="col">${n("tree.path")}</th></tr></thead>
       <tbody>${l.map(o=>e`<${os} key=${`${o.layout} ${o.path}`} service=${o} />`)}</tbody>
     </table>
-    <${T} shown=${t.services.length} total=${t.total} />
+    <${A} shown=${t.services.length} total=${t.total} />
     ${!t.complete&&e`<p class="quiet">${n("services.incomplete")}</p>`}
-  </section>`}const is=3,q=3,I=(s,t,l)=>[...new Map(s.flatMap(o=>o[t]??[]).map(o=>[l(o),o])).values()],A=s=>s.ephemerals.filter(t=>![...s.holds??[],...s.waits??[]].some(l=>t.startsWith(`${l.path}/`))),b=({all:s,of:t})=>e`${s.slice(0,q).map(t)}${s.length>q&&e` <span class="quiet">+${d(s.length-q)}</span>`}`,g=({locks:s})=>e`<${b} all=${s??[]} of=${t=>e`<a class="mono" href=${f("locks",t.path)}>${t.name}</a> `} />`,U=({prefixes:s})=>e`<td class="mono"><${b} all=${s??[]} of=${t=>e`${t} `} /></td>`;function cs({name:s,sessions:t,signIn:l,nodes:o,open:$,onFlip:i}){const c=new Set(t.map(r=>Z(r.address)).filter(Boolean));return e`<tr>
+  </section>`}const is=3,q=3,I=(s,t,l)=>[...new Map(s.flatMap(o=>o[t]??[]).map(o=>[l(o),o])).values()],T=s=>s.ephemerals.filter(t=>![...s.holds??[],...s.waits??[]].some(l=>t.startsWith(`${l.path}/`))),b=({all:s,of:t})=>e`${s.slice(0,q).map(t)}${s.length>q&&e` <span class="quiet">+${d(s.length-q)}</span>`}`,g=({locks:s})=>e`<${b} all=${s??[]} of=${t=>e`<a class="mono" href=${f("locks",t.path)}>${t.name}</a> `} />`,U=({prefixes:s})=>e`<td class="mono"><${b} all=${s??[]} of=${t=>e`${t} `} /></td>`;function cs({name:s,sessions:t,signIn:l,nodes:o,open:$,onFlip:i}){const c=new Set(t.map(r=>Z(r.address)).filter(Boolean));return e`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String($)} onClick=${i}><${P} name=${$?"down":"right"} />${s}
       <span class="quiet">${n("sessions.instances",{n:d(t.length)})}</span></button></th>
     <td class="mono"><${b} all=${[...c]} of=${r=>e`${r} `} /></td>${l&&e`<td></td>`}
@@ -33,11 +33,11 @@ import{html as e,useState as y}from"../vendor/ui.js";import{c as k,bs as C,bp as
     ${t&&e`<td>${s.user??(s.address?n("sessions.nobody"):"–")}</td>`}
     <td><${g} locks=${s.holds} /></td><td><${g} locks=${s.waits} /></td>
     <${U} prefixes=${s.reads} />
-    ${l&&e`<td class="mono"><${b} all=${A(s)} of=${i=>e`<a href=${`${f("tree")}?path=${encodeURIComponent(i)}`}>${ss(i)}</a> `} /></td>`}
+    ${l&&e`<td class="mono"><${b} all=${T(s)} of=${i=>e`<a href=${`${f("tree")}?path=${encodeURIComponent(i)}`}>${ss(i)}</a> `} /></td>`}
     <td class="whole">${s.instance?"HTTP":n("seconds",{n:d(s.timeoutMs/1e3)})}</td>
     <td class="row-actions">${$&&!s.instance&&e`<button type="button" class="plain danger" aria-label=${`${n("sessions.end")} ${s.application||s.id}`}
       onClick=${()=>$(s)}>${n("sessions.end")}</button>`}</td>
-  </tr>`}function rs(){j(n("nav.sessions"));const{answer:s,error:t,refresh:l}=k(z,is),[o,$]=y(null),[i,c]=y([]),r=H("administer","server").allowed;if(!s)return e`<${Q} title=${n("nav.sessions")} error=${t} />`;const w=W.value?.signInRequired,m=X.value.query.get("filter")??"",D=a=>[...a.holds??[],...a.waits??[]].map(p=>p.name),h=s.sessions.filter(a=>L(m,a.id,a.application,a.address??"",a.user??"",...D(a),...a.reads??[],...a.ephemerals)),v=h.some(a=>A(a).length>0),E=["application","connected",...w?["user"]:[],"holds","waits","reads",...v?["ephemerals"]:[],"timeout"],B=a=>c(i.includes(a)?i.filter(p=>p!==a):[...i,a]),x=(a,p=!1)=>e`<${$s} key=${a.id} session=${a} signIn=${w} nodes=${v} part=${p} onEnd=${r&&$} />`,F=()=>[...new Set(h.map(a=>M(a.application)))].sort().map(a=>{const p=h.filter(u=>M(u.application)===a);return m||!a||p.length===1?p.map(u=>x(u)):e`<${cs} key=${a} name=${a} sessions=${p} signIn=${w} nodes=${v} open=${i.includes(a)} onFlip=${()=>B(a)} />
+  </tr>`}function rs(){j(n("nav.sessions"));const{answer:s,error:t,refresh:l}=k(z,is),[o,$]=y(null),[i,c]=y([]),r=H("administer","server").allowed;if(!s)return e`<${Q} title=${n("nav.sessions")} error=${t} />`;const w=W.value?.signInRequired,m=X.value.query.get("filter")??"",B=a=>[...a.holds??[],...a.waits??[]].map(p=>p.name),h=s.sessions.filter(a=>L(m,a.id,a.application,a.address??"",a.user??"",...B(a),...a.reads??[],...a.ephemerals)),v=h.some(a=>T(a).length>0),D=["application","connected",...w?["user"]:[],"holds","waits","reads",...v?["ephemerals"]:[],"timeout"],E=a=>c(i.includes(a)?i.filter(p=>p!==a):[...i,a]),x=(a,p=!1)=>e`<${$s} key=${a.id} session=${a} signIn=${w} nodes=${v} part=${p} onEnd=${r&&$} />`,F=()=>[...new Set(h.map(a=>M(a.application)))].sort().map(a=>{const p=h.filter(u=>M(u.application)===a);return m||!a||p.length===1?p.map(u=>x(u)):e`<${cs} key=${a} name=${a} sessions=${p} signIn=${w} nodes=${v} open=${i.includes(a)} onFlip=${()=>E(a)} />
       ${i.includes(a)&&p.map(u=>x(u,!0))}`}),N=async()=>{await Y(o.id),J(n("sessions.ended"))};return e`<div class="page">
     <div class="heading"><h1>${n("nav.sessions")} <span class="quiet">${d(s.total)}</span></h1>
       <input type="search" size="32" placeholder=${n("sessions.filter")} aria-label=${n("sessions.filter")} value=${m}
@@ -48,7 +48,7 @@ import{html as e,useState as y}from"../vendor/ui.js";import{c as k,bs as C,bp as
       ${s.sessions.length===0&&e`<p class="empty">${n("sessions.none")}</p>`}
       ${s.sessions.length>0&&!h.length&&e`<p class="empty">${n("sessions.filter.none")}</p>`}
       ${h.length>0&&e`<table id="sessions">
-        <thead><tr>${E.map(a=>e`<th scope="col">${n(`sessions.${a}`)}</th>`)}<th scope="col"><span class="unseen">${n("locks.actions")}</span></th></tr></thead>
+        <thead><tr>${D.map(a=>e`<th scope="col">${n(`sessions.${a}`)}</th>`)}<th scope="col"><span class="unseen">${n("locks.actions")}</span></th></tr></thead>
         <tbody>${F()}</tbody>
       </table>`}
       ${s.sessions.length<s.total&&e`<p class="quiet">${n("locks.cut",{shown:d(s.sessions.length),total:d(s.total)})}</p>`}

@@ -1,0 +1,28 @@
+import{useState as y,html as s,useEffect as S}from"../vendor/ui.js";import{c as C,j as h,g as v,cR as E,ao as M,t as r,ap as d,n as g,cF as B,cS as q,G as D,e as u,l as f,f as N,r as P,av as G,aw as k,ak as I}from"./app.js";import{c as L,f as O,u as j,D as z,I as A}from"./config-jk5t5738.js";import{r as T,R as H}from"./home-774rbvn2.js";import{RolloutEvent as W,RolloutPanel as F}from"./rollout-ft5y0osa.js";import"./gray-release-kvmib2sp.js";import"./recipients-dbe0y2qa.js";import"./rollout-plan-ekk20l3k.js";import"./plan-table-nzgeecbd.js";const K=50,Q=5,w=e=>e.value===null?{...I,version:e.version}:e;function V(e,t){const[n,$]=y({});return S(()=>{let o=!1;return P(e,t).then(l=>o||$({answer:l}),l=>o||$({error:l})),()=>{o=!0}},[t]),n}const _=({changes:e})=>e.map(({key:t,kind:n,before:$,after:o})=>s`<section key=${t} class="part" aria-label=${t}><h2 class="mono">${u(t)}</h2>
+  ${$.kept&&o.kept?s`<${G} name=${t} before=${w($)} after=${w(o)} labels=${[k($),n==="DELETE"?r("publish.deleted"):k(o)]} />`:s`<p class="quiet">${r("releases.gone")}</p>`}</section>`);function J({ns:e,zxid:t}){const n=j(e,t);return n&&s`<${z} counts=${n} latency=${n.latencyMicros} /><${A} clients=${n.clients} />`}function U({ns:e,n:t,newest:n}){const{answer:$,error:o}=V(e,t);return o?s`<div class="banner bad" role="alert">${o.message}</div>`:$?s`<div class="part release">
+    ${n&&s`<${J} ns=${e} zxid=${$.zxid} />`}
+    ${t>1&&s`<p><a href=${`${f("config",e)}?at=${t-1}`}>${r("releases.before")}</a></p>`}
+    <${_} changes=${$.changes} />
+  </div>`:s`<${v} rows=${3} />`}const R=({release:e})=>s`${e.approvedBy&&s`<div class="quiet">${r("releases.reviewed",{authors:(e.draftedBy??[]).join(", "),approvers:e.approvedBy.join(", ")})}</div>`}${e.overriddenBy&&s`<div class="quiet">${r(e.reviewBypassed===!1?"releases.overridden.rollout":"releases.overridden",{by:u(e.overriddenBy)})}</div>`}`,m=({ns:e,keys:t,total:n})=>s`${t.slice(0,3).map($=>s`<a class="mono" href=${f("config",e,$)}>${u($)}</a> `)}
+  ${n>3&&s`<span class="quiet">+${N(n-3)}</span>`}`,X=({ns:e,event:t})=>s`<tr><td></td><td><${d} ms=${t.timeMs} /></td><td>${t.author}</td>
+  <td class="long"><${m} ns=${e} keys=${t.keys} total=${t.changed} /></td><td><${D} event=${t} />${t.comment&&` · ${t.comment}`}</td><td></td></tr>`;function Y({ns:e,rollout:t,timeMs:n,mayWrite:$,onChanged:o}){const l=!t.active&&h.value.query.get("rollout")===String(t.number),i=T(t);return s`<tr class="rollout-row"><td></td><td><${d} ms=${n} /></td><td>${t.author}<${R} release=${t} /></td>
+      <td class="long"><${m} ns=${e} keys=${t.keys.map(c=>c.key)} total=${t.keys.length} /></td>
+      <td>${i} <${H} state=${t.state} />${t.comment&&` · ${t.comment}`}
+        ${t.outcome&&t.state!=="completed"&&s`<div class="quiet"><${W} event=${t.outcome} unstarted=${!t.gray} /></div>`}</td>
+      <td class="row-actions">${!t.active&&s`<button type="button" class="plain" aria-expanded=${String(l)} aria-label=${`${r("rollout.details")} ${i}`}
+        onClick=${()=>g({rollout:l?"":t.number},!0)}>${r("rollout.details")}</button>`}</td></tr>
+    ${l&&s`<tr><td colspan="6"><${F} expanded ns=${e} summary=${t} mayWrite=${$} onChanged=${o} /></td></tr>`}`}async function Z(e,t){const[n,$]=await Promise.all([B(e,K,t),q(e)]);return{...n,rollouts:$}}function tt({ns:e,mayWrite:t}){const[n,$]=y([]),{answer:o,error:l,refresh:i}=C(()=>Z(e,n.at(-1)?.number),Q,[e,n.at(-1)]),c=Number(h.value.query.get("release"));if(l&&!o)return s`<div class="banner bad" role="alert">${l.message}</div>`;if(!o)return s`<${v} />`;const p=o.next?o.releases.at(-1)?.timeMs??0:0,b=E(M(o.releases,o.grayEvents??[]),o.rollouts,{fromMs:p,toMs:n.at(-1)?.timeMs??1/0});return b.length?s`<div class="scroll" tabindex="0" role="group" aria-label=${r("tab.releases")}><table id="releases">
+    <thead><tr><th scope="col" class="num">${r("releases.number")}</th><th scope="col">${r("releases.when")}</th><th scope="col">${r("releases.who")}</th>
+      <th scope="col">${r("releases.keys")}</th><th scope="col">${r("releases.why")}</th><th scope="col"><span class="unseen">${r("releases.see")}</span></th></tr></thead>
+    <tbody>${b.map(a=>a.summary?s`<${Y} key=${`rollout ${a.summary.number}`} ns=${e} rollout=${a.summary} timeMs=${a.timeMs} mayWrite=${t} onChanged=${i} />`:a.action?s`<${X} key=${`gray ${a.number} ${a.zxid}`} ns=${e} event=${a} />`:s`<tr key=${a.number}>
+        <th scope="row" class="num">${a.number}</th><td><${d} ms=${a.timeMs} /></td><td>${a.author}<${R} release=${a} /></td>
+        <td class="long"><${m} ns=${e} keys=${a.changes.map(x=>x.key)} total=${a.changed} /></td>
+        <td>${a.kind!=="CHANGE"&&s`<span class="badge flat">${r(`release.${a.kind}`)}</span> `}${a.comment}</td>
+        <td class="row-actions">${t&&s`<button type="button" class="plain undo" aria-label=${`${r("releases.undo")} ${a.number}`} onClick=${()=>L(O(e,a.number,i))}>${r("releases.undo")}</button>`}
+          <button type="button" class="plain" aria-expanded=${String(c===a.number)} aria-label=${`${r("releases.see")} ${a.number}`}
+          onClick=${()=>g({release:c===a.number?"":a.number},!0)}>${r("releases.see")}</button></td></tr>
+      ${c===a.number&&s`<tr key="open"><td colspan="6"><${U} ns=${e} n=${a.number} newest=${a===o.releases[0]&&!n.length} /></td></tr>`}`)}</tbody>
+  </table></div>
+  ${(n.length>0||o.next)&&s`<div class="row">
+    <button type="button" disabled=${!n.length} onClick=${()=>$(n.slice(0,-1))}>${r("page.previous")}</button>
+    <button type="button" disabled=${!o.next} onClick=${()=>$([...n,{number:o.next,timeMs:p}])}>${r("page.next")}</button></div>`}`:s`<p class="empty">${r("releases.none")}</p>`}export{tt as Releases};
