@@ -215,6 +215,12 @@ class LockTest(Base):
         until(lambda: len(heartbeats) > 1 or not lease.valid())
         self.assertGreater(len(heartbeats), 1)
 
+    def test_a_lost_lock_is_logged_by_name(self):
+        proxy = self.proxy(lambda request: UNAUTHORIZED if b"/keep-alive" in request else None)
+        with self.assertLogs("latchkey") as logs:
+            self.connect(proxy.url, session_timeout=4).lock(self.name).acquire()
+            until(lambda: any(f"{self.name} was lost" in line for line in logs.output))
+
     def test_a_lost_lock_reports_its_reason_and_fails_the_with_block(self):
         proxy = self.proxy(lambda request: UNAUTHORIZED if b"/keep-alive" in request else None)
         reasons = queue.Queue()
