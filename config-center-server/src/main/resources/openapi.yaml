@@ -4925,12 +4925,12 @@ components:
         next: {type: string, description: Present if there are older holds. Send it as `before`}
         holds:
           type: array
-          items: {$ref: "#/components/schemas/LockHold"}
+          items: {$ref: "#/components/schemas/RecordedHold"}
         gaps:
           type: array
           description: Periods that overlap the requested one and in which holds may be missing, oldest first
           items: {$ref: "#/components/schemas/LockHistoryGap"}
-    LockHold:
+    RecordedHold:
       type: object
       required: [path, name, kind, mode, owner, session, token, requestedMs, startMs, waitMs, endMs, durationMs, outcome, lost]
       properties:

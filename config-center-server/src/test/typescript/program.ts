@@ -217,6 +217,7 @@ async function locks() {
   );
   const forced = await done(client.GET("/api/v1/locks/forced-releases"));
   expect(forced.forcedReleases[0]?.reason === "to see", "it is on record");
+  expect((await done(client.GET("/api/v1/locks/history"))).servers.length === 1, "the history of one server");
   expect((await done(client.GET("/api/v1/locks/deadlocks"))).deadlocks.length === 0, "no deadlock");
   expect((await done(client.GET("/api/v1/services"))).services.length === 0, "no service is registered");
   const stream = await done(client.GET("/api/v1/locks/events", { parseAs: "stream" }));

@@ -63,7 +63,7 @@ export function LockHistory({ path }) {
   const selected = atMs ? { from: atMs, to: atMs + MINUTE_MS - 1 } : null;
   const filters = { path, lost: query.has('lost'), before: query.get('before'),
     fromMs: selected && selected.from - MARGINS_MS[around], toMs: selected && selected.to + MARGINS_MS[around] };
-  const { answer, error } = usePolled(() => api.lockHistory(filters), 5, [filters]);
+  const { answer, error } = usePolled(() => api.lockHistory(filters), path && !selected ? 5 : 30, [filters]);
   return html`<section class="panel" id="lock-history">
     <div class="heading"><h2>${t(path ? 'holds.title' : 'holds.all')}</h2><${Filters} atMs=${atMs} around=${around} lost=${filters.lost} /></div>
     ${error && html`<div class="banner bad" role="alert">${error.status === 404 ? t('holds.unsupported') : error.message}</div>`}

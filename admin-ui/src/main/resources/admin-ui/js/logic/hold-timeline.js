@@ -15,7 +15,7 @@ const WIDTH_MIN = 0.4;
  * @return {Span}
  */
 export function spanOf(holds, now, selected) {
-  const times = holds.flatMap(hold => [hold.startMs ?? hold.requestedMs, hold.endMs ?? now]).concat(selected ? [selected.from, selected.to] : []);
+  const times = holds.flatMap(hold => [hold.startMs ?? hold.requestedMs, hold.endMs ?? now]).concat(selected ? [selected.from, Math.min(now, selected.to)] : []);
   const to = Math.max(...times);
   return { from: Math.min(...times, to - SHORTEST_MS), to };
 }

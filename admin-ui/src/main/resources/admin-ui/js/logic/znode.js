@@ -4,7 +4,7 @@ const CONFIG = '/config/';
 const LOCKS = '/locks/';
 const ELECTIONS = '/elections/';
 /** Queue entries are children of the lock's znode. */
-const ENTRY = /\/[^/]*(?:lock|read|write|READ|WRIT|__)[^/]*-\d{10}$/;
+const ENTRY = /\/(?:_[cd]_|[0-9a-f]{32}__)[^/]*\d{9}$/;
 
 /** @param {string} path @return {{kind: 'key'|'lock', name: string, place: [string, ...string[]]}|null} */
 export function ownerOf(path) {

@@ -3,8 +3,9 @@ package io.latchkey.server.lock.history;
 import java.util.Arrays;
 
 /**
- * Selects the holds that are retained for long, within a fixed budget per hour. A hold belongs to three groups: its
- * lock, the locks whose names differ only in IDs, and its session's locks in the same directory. A group may use only a
+ * Selects the holds that are retained for long, within a fixed budget per hour. A hold belongs to four groups: its
+ * lock, the locks whose names differ only in IDs, and its session's locks in the same directory and at the same
+ * depth. A group may use only a
  * fraction of the budget that is <em>still free</em>, like a port of a switch with dynamic buffer thresholds. Busy
  * groups therefore leave space for a quiet one. Not thread-safe.
  */
@@ -13,6 +14,7 @@ final class FairSampler {
     private static final int LOCK_DIVISOR = 32;
     private static final int PATTERN_DIVISOR = 8;
     private static final int SESSION_DIVISOR = 2;
+    private static final int DEPTH_DIVISOR = 1;
     private static final int SLOT_BITS = 15;
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
@@ -47,8 +49,12 @@ final class FairSampler {
         if (used(session) > free / SESSION_DIVISOR) {
             return false;
         }
+        long depth = key(DEPTH_DIVISOR, category, hold.session() * MIX + path.chars().filter(c -> c == '/').count());
+        if (used(depth) > free / DEPTH_DIVISOR) {
+            return false;
+        }
         free -= bytes;
-        for (long key : new long[] {lock, pattern, session}) {
+        for (long key : new long[] {lock, pattern, session, depth}) {
             used[slot(key, 1)] += bytes;
             used[slot(key, 2)] += bytes;
         }

@@ -7,6 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -96,14 +97,16 @@ final class HistoryFormat {
     /**
      * Reads the holds of a segment, and skips corrupt blocks.
      *
+     * @param path the only lock whose holds are decoded, or null for all
      * @return the total size of the intact blocks
      */
-    static int readHolds(byte[] file, Consumer<Hold> sink) {
+    static int readHolds(byte[] file, @Nullable String path, Consumer<Hold> sink) {
+        byte[] wanted = path == null ? null : path.getBytes(StandardCharsets.UTF_8);
         int intact = 0;
         int offset = 0;
         while (offset < file.length) {
             ByteBuffer payload = payload(file, offset);
-            List<Hold> holds = payload == null ? null : parse(payload, HistoryFormat::remainingHolds);
+            List<Hold> holds = payload == null ? null : parse(payload, in -> remainingHolds(in, wanted));
             if (payload == null || holds == null) {
                 offset++;
             } else {
@@ -115,10 +118,18 @@ final class HistoryFormat {
         return intact;
     }
 
-    private static List<Hold> remainingHolds(ByteBuffer in) {
+    private static List<Hold> remainingHolds(ByteBuffer in, byte @Nullable [] path) {
         List<Hold> holds = new ArrayList<>();
         while (in.hasRemaining()) {
-            holds.add(readHold(in));
+            int start = in.position();
+            int pathBytes = Short.toUnsignedInt(in.getShort(start));
+            int pathOffset = in.arrayOffset() + start + Short.BYTES;
+            if (path == null || Arrays.equals(path, 0, path.length, in.array(), pathOffset, pathOffset + pathBytes)) {
+                holds.add(readHold(in));
+            } else {
+                int ownerBytes = Short.toUnsignedInt(in.getShort(start + Short.BYTES + pathBytes + 2 * Long.BYTES));
+                in.position(start + HOLD_FIXED_BYTES + pathBytes + ownerBytes);
+            }
         }
         return holds;
     }
@@ -182,6 +193,6 @@ final class HistoryFormat {
         for (int n = in.getInt(); n > 0; n--) {
             gaps.add(new HistoryGap(in.getLong(), in.getLong(), HistoryGap.Reason.valueOf(readText(in))));
         }
-        return new Saved(new Manifest(segments, evictedMs, gaps), new Checkpoint(in.getLong(), in.getLong(), in.getLong(), remainingHolds(in)));
+        return new Saved(new Manifest(segments, evictedMs, gaps), new Checkpoint(in.getLong(), in.getLong(), in.getLong(), remainingHolds(in, null)));
     }
 }

@@ -57,12 +57,12 @@ public final class HoldSearch {
 
     /** Reads the segments. Blocks, and must be called only once. */
     public Page run() {
-        unwritten.forEach(block -> HistoryFormat.readHolds(block, this::offer));
+        unwritten.forEach(block -> HistoryFormat.readHolds(block, query.path(), this::offer));
         List<Segment> segments = store.manifest().segments();
         List<Segment> unreadable = new ArrayList<>();
         for (int i = segments.size() - 1; i >= 0; i--) {
             Segment segment = segments.get(i);
-            if (query.overlaps(segment.fromMs(), segment.toMs()) && !store.read(segment, this::offer)) {
+            if (query.overlaps(segment.fromMs(), segment.toMs()) && !store.read(segment, query.path(), this::offer)) {
                 unreadable.add(segment);
             }
         }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends to segments and evicts the oldest ones. An I/O error becomes a gap and never reaches the caller. Confined to
@@ -71,7 +72,7 @@ final class SegmentStore {
         Segment known = Objects.requireNonNullElse(manifest().find(named), named);
         if (size > known.bytes() || known.bytes() == 0) {
             LongSummaryStatistics times = new LongSummaryStatistics();
-            int intact = HistoryFormat.readHolds(readOrEmpty(name), hold -> {
+            int intact = HistoryFormat.readHolds(readOrEmpty(name), null, hold -> {
                 times.accept(hold.fromMs());
                 times.accept(hold.endMs());
             });
@@ -148,10 +149,10 @@ final class SegmentStore {
         warnings.warn("write", "cannot write the lock history; locks are not affected: " + e);
     }
 
-    /** Reads a segment's holds, and returns false if some are unreadable. Thread-safe. */
-    boolean read(Segment segment, Consumer<Hold> sink) {
+    /** Reads the holds of one lock, or of all, and returns false if some are unreadable. Thread-safe. */
+    boolean read(Segment segment, @Nullable String path, Consumer<Hold> sink) {
         try {
-            return HistoryFormat.readHolds(files.read(segment.fileName(), segment.bytes()), sink) == segment.bytes();
+            return HistoryFormat.readHolds(files.read(segment.fileName(), segment.bytes()), path, sink) == segment.bytes();
         } catch (IOException e) {
             return false;
         }

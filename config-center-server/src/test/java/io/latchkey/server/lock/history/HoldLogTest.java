@@ -58,13 +58,14 @@ class HoldLogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one name", "numbers", "UUIDs", "words"})
+    @ValueSource(strings = {"one name", "numbers", "UUIDs", "words", "directories"})
     void million_short_holds_evict_neither_a_short_job_nor_a_lost_lock(String names) throws IOException {
         Random random = new Random(1);
         Supplier<String> busy = () -> switch (names) {
             case "one name" -> "counter";
             case "numbers" -> "order-" + token;
             case "UUIDs" -> new UUID(random.nextLong(), random.nextLong()).toString();
+            case "directories" -> new String(random.ints(8, 'g', 'z').toArray(), 0, 8) + "/cart";
             default -> "users/" + new String(random.ints(8, 'g', 'z').toArray(), 0, 8);
         };
         HoldLog log = open();
