@@ -238,7 +238,11 @@ final class NodeComponentFactory {
 
     /** Opens the lock history in the already open data directory. Blocks. */
     HoldLog lockHistory(ZabServer engine, Executor writer) {
-        return HoldLog.open(config.dataDir().resolve("lock-history"), Volume.bytes(config.dataDir()), () -> engine.status().disk().low(), writer);
+        return HoldLog.open(
+                config.dataDir().resolve("lock-history"),
+                Volume.bytes(config.dataDir()),
+                () -> engine.status().disk().low(),
+                writer);
     }
 
     /** Leases are sessions, so the same limits apply. */

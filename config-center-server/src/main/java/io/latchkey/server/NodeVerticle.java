@@ -270,10 +270,11 @@ public final class NodeVerticle extends VerticleBase {
                 this::onEngineFailure);
         close = created;
         engine = created;
-        return startLockMonitor(created).compose(monitor -> vertx.executeBlocking(() -> {
-            created.start();
-            return created;
-        }));
+        return startLockMonitor(created)
+                .compose(monitor -> vertx.executeBlocking(() -> {
+                    created.start();
+                    return created;
+                }));
     }
 
     private boolean peerHasDiskSpace(QuorumConfig members) {
@@ -378,7 +379,8 @@ public final class NodeVerticle extends VerticleBase {
                     return task;
                 })
                 .onFailure(e -> log.error("cannot write the lock history", e)));
-        return vertx.executeBlocking(() -> machine.usesDataDir() ? components.lockHistory(engine, writer) : HoldLog.inMemory())
+        return vertx.executeBlocking(
+                        () -> machine.usesDataDir() ? components.lockHistory(engine, writer) : HoldLog.inMemory())
                 .compose(history -> LockMonitor.start(vertx, engine, System::nanoTime, history))
                 .onSuccess(monitor -> locks = monitor);
     }

@@ -26,11 +26,17 @@ class LockHistoryTest {
     Path dir;
 
     private static LockClient connect(EmbeddedNodes nodes, int id) {
-        return LockClient.connect(ClientOptions.builder("127.0.0.1:" + nodes.clientPort(id)).owner("pod-3").sessionTimeout(Duration.ofSeconds(40)).connectTimeout(Waiting.BOUND).build());
+        return LockClient.connect(ClientOptions.builder("127.0.0.1:" + nodes.clientPort(id))
+                .owner("pod-3")
+                .sessionTimeout(Duration.ofSeconds(40))
+                .connectTimeout(Waiting.BOUND)
+                .build());
     }
 
     private static List<Object> column(JsonObject history, String field) {
-        return history.getJsonArray("holds").stream().map(hold -> ((JsonObject) hold).getValue(field)).toList();
+        return history.getJsonArray("holds").stream()
+                .map(hold -> ((JsonObject) hold).getValue(field))
+                .toList();
     }
 
     @Test
@@ -83,12 +89,15 @@ class LockHistoryTest {
             JsonObject second = ann.get(HISTORY + "&limit=1&before=" + first.getString("next"));
             assertThat(column(second, "name")).containsExactly("shop/a");
             assertThat(second.containsKey("next")).isFalse();
-            assertThat(ann.send("GET", HISTORY + "&path=/locks/payroll/b", "").statusCode()).isEqualTo(403);
+            assertThat(ann.send("GET", HISTORY + "&path=/locks/payroll/b", "").statusCode())
+                    .isEqualTo(403);
 
             long endMs = (Long) column(first, "endMs").get(0);
             String lock = HISTORY + "&path=/locks/shop/c";
-            assertThat(column(ann.get(lock + "&fromMs=" + endMs + "&toMs=" + endMs), "owner")).containsExactly("pod-3");
-            assertThat(column(ann.get(lock + "&fromMs=" + (endMs + 1)), "owner")).isEmpty();
+            assertThat(column(ann.get(lock + "&fromMs=" + endMs + "&toMs=" + endMs), "owner"))
+                    .containsExactly("pod-3");
+            assertThat(column(ann.get(lock + "&fromMs=" + (endMs + 1)), "owner"))
+                    .isEmpty();
             for (String invalid : List.of("&path=shop", "&before=x", "&fromMs=2&toMs=1")) {
                 assertThat(ann.send("GET", HISTORY + invalid, "").statusCode()).isEqualTo(400);
             }

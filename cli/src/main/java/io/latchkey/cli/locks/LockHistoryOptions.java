@@ -8,15 +8,26 @@ import picocli.CommandLine.Option;
 
 /** The filters of {@code latchkey locks history}. */
 final class LockHistoryOptions {
-    @Option(names = "--at", paramLabel = "TIME", converter = PastTime.Converter.class,
+    @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            converter = PastTime.Converter.class,
             description = "Show the history at this time: a local time (03:12, '2026-11-27 03:12:45'), a date or an age"
                     + " (2h). 03:12 covers the whole minute.")
     private @Nullable PastTime at;
 
-    @Option(names = "--since", paramLabel = "TIME", converter = PastTime.Converter.class, description = "Show the history from this time.")
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = PastTime.Converter.class,
+            description = "Show the history from this time.")
     private @Nullable PastTime since;
 
-    @Option(names = "--until", paramLabel = "TIME", converter = PastTime.Converter.class, description = "Show the history up to this time.")
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            converter = PastTime.Converter.class,
+            description = "Show the history up to this time.")
     private @Nullable PastTime until;
 
     @Option(names = "--lost", description = "Show only the holds that were lost or whose outcome is unknown.")
@@ -33,7 +44,8 @@ final class LockHistoryOptions {
             return "--at cannot be combined with --since or --until";
         }
         return since != null && until != null && since.firstMs() > until.lastMs()
-                ? "--since (" + Table.time(since.firstMs()) + ") must not be after --until (" + Table.time(until.lastMs()) + ")"
+                ? "--since (" + Table.time(since.firstMs()) + ") must not be after --until ("
+                        + Table.time(until.lastMs()) + ")"
                 : null;
     }
 

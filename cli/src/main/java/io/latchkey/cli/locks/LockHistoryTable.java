@@ -16,30 +16,45 @@ final class LockHistoryTable {
     /** @param allLocks whether the rows belong to different locks */
     static CommandResult of(JsonNode history, boolean allLocks) {
         Table table = Table.of((allLocks ? "LOCK, " : "") + "START, DURATION, WAIT, HOLDER, TOKEN, OUTCOME")
-                .with("START", hold -> hold.hasNonNull("startMs") ? time(hold.path("startMs")) : "after " + Table.time(hold.path("requestedMs")))
+                .with(
+                        "START",
+                        hold -> hold.hasNonNull("startMs")
+                                ? time(hold.path("startMs"))
+                                : "after " + Table.time(hold.path("requestedMs")))
                 .with("DURATION", hold -> duration(hold.path("durationMs")))
                 .with("WAIT", hold -> duration(hold.path("waitMs")))
-                .with("HOLDER", hold -> LocksCommand.holder(hold) + (hold.path("mode").asText().equals("READER") ? " (reader)" : ""))
+                .with(
+                        "HOLDER",
+                        hold -> LocksCommand.holder(hold)
+                                + (hold.path("mode").asText().equals("READER") ? " (reader)" : ""))
                 .with("OUTCOME", LockHistoryTable::outcome);
         if (allLocks) {
-            table.with("LOCK", hold -> hold.path(hold.path("kind").asText().equals("LOCK") ? "name" : "path").asText());
+            table.with(
+                    "LOCK",
+                    hold -> hold.path(hold.path("kind").asText().equals("LOCK") ? "name" : "path")
+                            .asText());
         }
         JsonNode holds = history.path("holds");
-        List<String> lines = holds.isEmpty() ? List.of("no matching holds are recorded") : table.rows(holds).lines();
+        List<String> lines = holds.isEmpty()
+                ? List.of("no matching holds are recorded")
+                : table.rows(holds).lines();
         return new CommandResult(history, lines, notes(history), ExitCode.OK);
     }
 
     private static List<String> notes(JsonNode history) {
         List<String> notes = new ArrayList<>();
         if (history.path("more").asBoolean()) {
-            notes.add("showing the newest " + history.path("holds").size() + " holds; use --limit or --until to show older ones");
+            notes.add("showing the newest " + history.path("holds").size()
+                    + " holds; use --limit or --until to show older ones");
         }
         for (JsonNode gap : history.path("gaps")) {
             String from = Table.time(gap.path("fromMs"));
-            notes.add("holds may be missing " + (from.isEmpty() ? "before " : "from " + from + " to ") + Table.time(gap.path("toMs")) + ": " + gap.path("text").asText());
+            notes.add("holds may be missing " + (from.isEmpty() ? "before " : "from " + from + " to ")
+                    + Table.time(gap.path("toMs")) + ": " + gap.path("text").asText());
         }
         if (!history.path("gaps").isEmpty() && history.path("servers").size() == 1) {
-            notes.add("this is the history of server " + Table.joined(history.path("servers")) + "; to fill its gaps from other servers, list them all in --api");
+            notes.add("this is the history of server " + Table.joined(history.path("servers"))
+                    + "; to fill its gaps from other servers, list them all in --api");
         }
         return notes;
     }
@@ -66,6 +81,8 @@ final class LockHistoryTable {
         if (!value.isNumber()) {
             return "";
         }
-        return ms < 1_000 ? ms + "ms" : ms < 60_000 ? ms / 1_000 + "." + ms % 1_000 / 100 + "s" : DurationConverter.format(ms);
+        return ms < 1_000
+                ? ms + "ms"
+                : ms < 60_000 ? ms / 1_000 + "." + ms % 1_000 / 100 + "s" : DurationConverter.format(ms);
     }
 }

@@ -51,12 +51,20 @@ public final class LocksCommand extends ApiCommand {
     private static final String HISTORY = "history";
 
     /** Not a subcommand, because on its own the word is the name of a lock. */
-    @Parameters(index = "0", arity = "0..1", paramLabel = HISTORY,
-            description = "List past holds or election terms, newest first. Requires NAME, or a time filter or --lost to"
-                    + " search all locks.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = HISTORY,
+            description =
+                    "List past holds or election terms, newest first. Requires NAME, or a time filter or --lost to"
+                            + " search all locks.")
     private @Nullable String firstWord;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "Lock name, or a znode path starting with /.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "Lock name, or a znode path starting with /.")
     private @Nullable String name;
 
     @Mixin
@@ -76,9 +84,8 @@ public final class LocksCommand extends ApiCommand {
             names = "--limit",
             paramLabel = "N",
             defaultValue = "100",
-            description =
-                    "Maximum number of locks or queue entries to show, from 1 to 1000, or of past holds, up to"
- + " 100000. Default: ${DEFAULT-VALUE}.")
+            description = "Maximum number of locks or queue entries to show, from 1 to 1000, or of past holds, up to"
+                    + " 100000. Default: ${DEFAULT-VALUE}.")
     private int limit = 100;
 
     @Option(names = "--deadlocks", description = "List certain and possible deadlocks.")
@@ -144,7 +151,8 @@ public final class LocksCommand extends ApiCommand {
         if (!watch) {
             print(client().get(address));
             return HISTORY.equals(name) && !asJson()
-                    ? CommandResult.NONE.withNote("this is the lock named 'history'; to list past holds, add a lock NAME, --since 1h or --lost")
+                    ? CommandResult.NONE.withNote(
+                            "this is the lock named 'history'; to list past holds, add a lock NAME, --since 1h or --lost")
                     : CommandResult.NONE;
         }
         return watchLocks(address);
@@ -158,7 +166,8 @@ public final class LocksCommand extends ApiCommand {
             throw usageError(problem);
         }
         String address = historyFilters.address(name == null ? null : path(name));
-        return LockHistoryTable.of(MergedLockHistory.fetch(client().perServer(), address, limit, this::printNote), name == null);
+        return LockHistoryTable.of(
+                MergedLockHistory.fetch(client().perServer(), address, limit, this::printNote), name == null);
     }
 
     private String path(String wanted) {

@@ -23,7 +23,9 @@ final class MergedLockHistory {
 
     private final int limit;
     private final NavigableMap<JsonNode, ObjectNode> holds = new TreeMap<>(
-            Comparator.<JsonNode>comparingLong(hold -> hold.path("token").asLong()).thenComparing(hold -> hold.path("path").asText()).reversed());
+            Comparator.<JsonNode>comparingLong(hold -> hold.path("token").asLong())
+                    .thenComparing(hold -> hold.path("path").asText())
+                    .reversed());
     private final Set<Integer> servers = new TreeSet<>();
     private List<JsonNode> gaps = List.of();
     private long nowMs;
@@ -34,7 +36,8 @@ final class MergedLockHistory {
     }
 
     /** Queries one server after another until the history is complete. Fails only if none responds with a history. */
-    static JsonNode fetch(List<ApiClient> clients, String address, int limit, Consumer<String> notes) throws InterruptedException {
+    static JsonNode fetch(List<ApiClient> clients, String address, int limit, Consumer<String> notes)
+            throws InterruptedException {
         MergedLockHistory merged = new MergedLockHistory(limit);
         List<CliException> failures = new ArrayList<>();
         for (ApiClient client : clients) {
@@ -47,9 +50,12 @@ final class MergedLockHistory {
                 if (e instanceof AccessDeniedException && merged.servers.isEmpty()) {
                     throw e;
                 }
-                failures.add(e.exitCode() == ExitCode.NOT_FOUND
-                        ? new CliException(ExitCode.NOT_FOUND, "the server's release has no lock history; upgrade it, or specify another server with --api")
-                        : e);
+                failures.add(
+                        e.exitCode() == ExitCode.NOT_FOUND
+                                ? new CliException(
+                                        ExitCode.NOT_FOUND,
+                                        "the server's release has no lock history; upgrade it, or specify another server with --api")
+                                : e);
             }
         }
         if (merged.servers.isEmpty()) {
@@ -75,7 +81,10 @@ final class MergedLockHistory {
 
     /** Adds the pages of one server. */
     void add(List<JsonNode> pages) {
-        List<JsonNode> own = pages.stream().flatMap(page -> page.path("gaps").valueStream()).distinct().toList();
+        List<JsonNode> own = pages.stream()
+                .flatMap(page -> page.path("gaps").valueStream())
+                .distinct()
+                .toList();
         gaps = servers.isEmpty() ? own : intersection(gaps, own);
         for (JsonNode page : pages) {
             page.path("servers").forEach(id -> servers.add(id.asInt()));
@@ -93,7 +102,8 @@ final class MergedLockHistory {
         Set<JsonNode> common = new LinkedHashSet<>();
         for (JsonNode a : first) {
             for (JsonNode b : second) {
-                long fromMs = Math.max(a.path("fromMs").asLong(), b.path("fromMs").asLong());
+                long fromMs =
+                        Math.max(a.path("fromMs").asLong(), b.path("fromMs").asLong());
                 long toMs = Math.min(a.path("toMs").asLong(), b.path("toMs").asLong());
                 if (fromMs <= toMs) {
                     common.add(((ObjectNode) a).deepCopy().put("fromMs", fromMs).put("toMs", toMs));
@@ -113,7 +123,12 @@ final class MergedLockHistory {
                 result.set(field, other.get(field));
             }
             if (result.hasNonNull("endMs") && !result.path("outcome").asText().equals("UNKNOWN")) {
-                result.put("durationMs", Math.max(0, result.path("endMs").asLong() - result.path("startMs").asLong()));
+                result.put(
+                        "durationMs",
+                        Math.max(
+                                0,
+                                result.path("endMs").asLong()
+                                        - result.path("startMs").asLong()));
             }
         }
         return result;

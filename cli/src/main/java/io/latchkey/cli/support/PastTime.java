@@ -34,12 +34,18 @@ public record PastTime(long firstMs, long lastMs) {
             Matcher clock = CLOCK.matcher(time);
             if (clock.find()) {
                 long firstMs = moment(time, now).toInstant().toEpochMilli();
-                return new PastTime(firstMs, firstMs + (clock.group(1) == null ? 59_999 : clock.group(2) == null ? 999 : 0));
+                return new PastTime(
+                        firstMs, firstMs + (clock.group(1) == null ? 59_999 : clock.group(2) == null ? 999 : 0));
             } else if (time.matches("\\d+-.*")) {
                 ZonedDateTime day = LocalDate.parse(time).atStartOfDay(now.getZone());
-                return new PastTime(day.toInstant().toEpochMilli(), day.plusDays(1).toInstant().toEpochMilli() - 1);
+                return new PastTime(
+                        day.toInstant().toEpochMilli(),
+                        day.plusDays(1).toInstant().toEpochMilli() - 1);
             }
-            long ms = Math.max(0, now.toInstant().toEpochMilli() - new DurationConverter().convert(text).toMillis());
+            long ms = Math.max(
+                    0,
+                    now.toInstant().toEpochMilli()
+                            - new DurationConverter().convert(text).toMillis());
             return new PastTime(ms, ms);
         } catch (DateTimeParseException | TypeConversionException e) {
             throw new TypeConversionException("invalid time '" + text
@@ -49,7 +55,10 @@ public record PastTime(long firstMs, long lastMs) {
 
     private static ZonedDateTime moment(String time, ZonedDateTime now) {
         if (time.contains("T")) { // The local zone applies if the text has none.
-            return DateTimeFormatter.ISO_DATE_TIME.withZone(now.getZone()).parse(time, Instant::from).atZone(now.getZone());
+            return DateTimeFormatter.ISO_DATE_TIME
+                    .withZone(now.getZone())
+                    .parse(time, Instant::from)
+                    .atZone(now.getZone());
         }
         LocalTime clock = LocalTime.parse(time.charAt(1) == ':' ? "0" + time : time);
         return (now.with(clock).isAfter(now) ? now.minusDays(1) : now).with(clock);

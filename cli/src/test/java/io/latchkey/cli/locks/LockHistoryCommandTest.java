@@ -21,8 +21,11 @@ class LockHistoryCommandTest {
     @Test
     void history_lists_holds_and_terms_and_a_lock_may_still_be_named_history(@TempDir Path dir) throws Exception {
         try (EmbeddedServer server = new EmbeddedServer(dir);
-                LockClient client = LockClient.connect(ClientOptions.builder(server.clientAddress()).owner("pod\u001b[2J3")
-                        .sessionTimeout(Duration.ofSeconds(40)).connectTimeout(Waiting.BOUND).build())) {
+                LockClient client = LockClient.connect(ClientOptions.builder(server.clientAddress())
+                        .owner("pod\u001b[2J3")
+                        .sessionTimeout(Duration.ofSeconds(40))
+                        .connectTimeout(Waiting.BOUND)
+                        .build())) {
             client.lock("nightly").acquire().release();
             Waiting.get(client.election("scheduler").campaign());
             server.runOk("locks");
@@ -31,10 +34,17 @@ class LockHistoryCommandTest {
             assertThat(server.runOk("locks", "history")).contains("PLACE");
             server.runOk("locks", "history", "--force-release", "--reason", "stuck", "--author", "ann", "--yes");
 
-            assertThat(server.runOk("locks", "history", "nightly")).contains("pod", "released").doesNotContain("\u001b").hasLineCount(2);
-            assertThat(server.runOk("locks", "history", "--election", "scheduler")).contains("still held");
-            assertThat(server.runOk("locks", "history", "--lost", "--since", "1h")).contains("history", "lost: force-released").hasLineCount(2);
-            assertThat(server.runOk("locks", "nightly", "--at", "2020-01-01 03:12")).contains("no matching holds");
+            assertThat(server.runOk("locks", "history", "nightly"))
+                    .contains("pod", "released")
+                    .doesNotContain("\u001b")
+                    .hasLineCount(2);
+            assertThat(server.runOk("locks", "history", "--election", "scheduler"))
+                    .contains("still held");
+            assertThat(server.runOk("locks", "history", "--lost", "--since", "1h"))
+                    .contains("history", "lost: force-released")
+                    .hasLineCount(2);
+            assertThat(server.runOk("locks", "nightly", "--at", "2020-01-01 03:12"))
+                    .contains("no matching holds");
             CliRun.assertFails(server.run("locks", "history", "nightly", "--at", "25:00"), ExitCode.USAGE, "25:00");
             CliRun.assertFails(server.run("locks", "nightly", "extra"), ExitCode.USAGE, "extra");
         }

@@ -21,6 +21,7 @@ class PastTimeTest {
         "2h, 2026-11-26T23:00:00Z, 1"
     })
     void time_covers_the_period_of_its_precision(String text, Instant first, long lengthMs) {
-        assertThat(PastTime.parse(text, NOW)).isEqualTo(new PastTime(first.toEpochMilli(), first.toEpochMilli() + lengthMs - 1));
+        assertThat(PastTime.parse(text, NOW))
+                .isEqualTo(new PastTime(first.toEpochMilli(), first.toEpochMilli() + lengthMs - 1));
     }
 }

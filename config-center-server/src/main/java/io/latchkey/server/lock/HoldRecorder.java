@@ -101,7 +101,8 @@ final class HoldRecorder {
         if (current.zxid() != last.zxid() || current.digest() != last.digest()) {
             boolean restored = last.timeMs() > 0 && RestoreMarker.isRestored(current, last.zxid());
             timeMs = Math.max(timeMs, nowMs);
-            log.addGap(new HistoryGap(last.timeMs(), timeMs, restored ? HistoryGap.Reason.RESTORED : HistoryGap.Reason.NOT_OBSERVED));
+            log.addGap(new HistoryGap(
+                    last.timeMs(), timeMs, restored ? HistoryGap.Reason.RESTORED : HistoryGap.Reason.NOT_OBSERVED));
             ended.forEach(hold -> log.add(hold.ended(timeMs, Hold.Outcome.UNKNOWN)));
         }
     }
@@ -116,7 +117,10 @@ final class HoldRecorder {
     /** Saves a checkpoint if one is due. */
     void tick() {
         losses.tick();
-        if (suspended == null && tree.zxid() != savedZxid && saving.isDone() && nanoClock.getAsLong() - savedNanos >= CHECKPOINT_NANOS) {
+        if (suspended == null
+                && tree.zxid() != savedZxid
+                && saving.isDone()
+                && nanoClock.getAsLong() - savedNanos >= CHECKPOINT_NANOS) {
             savedZxid = tree.zxid();
             savedNanos = nanoClock.getAsLong();
             saving = save();
@@ -145,7 +149,9 @@ final class HoldRecorder {
             return Optional.empty();
         }
         String path = query.path();
-        return Optional.of(log.search(query, query.lostOnly() ? Stream.empty() : openHolds(path == null ? tree.queuePaths() : List.of(path))));
+        return Optional.of(log.search(
+                query,
+                query.lostOnly() ? Stream.empty() : openHolds(path == null ? tree.queuePaths() : List.of(path))));
     }
 
     private Stream<Hold> openHolds(Collection<String> paths) {

@@ -55,8 +55,15 @@ public final class LockInspector {
      * @param heldSinceMs returns when the holder with the given entry path was granted its lock
      */
     public static QueueListing list(
-            DataTree tree, SortOrder order, int queuesMax, int entriesMax, Predicate<String> seen, ToLongBiFunction<String, ZNode> heldSinceMs) {
-        Comparator<Candidate> comparator = Comparator.comparingLong(Candidate::rank).thenComparing(Candidate::kind).thenComparing(Candidate::path);
+            DataTree tree,
+            SortOrder order,
+            int queuesMax,
+            int entriesMax,
+            Predicate<String> seen,
+            ToLongBiFunction<String, ZNode> heldSinceMs) {
+        Comparator<Candidate> comparator = Comparator.comparingLong(Candidate::rank)
+                .thenComparing(Candidate::kind)
+                .thenComparing(Candidate::path);
         PriorityQueue<Candidate> first = new PriorityQueue<>(comparator.reversed());
         int looked = 0;
         int unseen = 0;

@@ -91,7 +91,8 @@ public final class LockMonitor extends VerticleBase {
     /** @param nanoClock a monotonic clock that paces the deadlock searches */
     public static Future<LockMonitor> start(Vertx vertx, ZabServer engine, LongSupplier nanoClock) {
         return start(vertx, engine, nanoClock, HoldLog.inMemory())
-                .compose(monitor -> Objects.requireNonNull(monitor.view).started().map(monitor));
+                .compose(monitor ->
+                        Objects.requireNonNull(monitor.view).started().map(monitor));
     }
 
     /** Starts without waiting for the engine. If the engine starts later, the history includes what it replays. */
@@ -152,7 +153,9 @@ public final class LockMonitor extends VerticleBase {
         });
         context.runOnContext(ignored -> prepared.run());
         try {
-            return prepared.get(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS).orElseThrow(() -> new NotServingException(false)).run();
+            return prepared.get(QUERY_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .orElseThrow(() -> new NotServingException(false))
+                    .run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NotServingException(false);

@@ -116,7 +116,8 @@ final class LockTracker {
     /** Restores what was known about holds before a {@link #reset}, and returns those that have ended since. */
     List<Hold> restore(DataTree tree, List<Hold> known) {
         Map<String, Map<Long, Hold>> byPath = new LinkedHashMap<>();
-        known.forEach(hold -> byPath.computeIfAbsent(hold.path(), path -> new HashMap<>()).put(hold.token(), hold));
+        known.forEach(hold ->
+                byPath.computeIfAbsent(hold.path(), path -> new HashMap<>()).put(hold.token(), hold));
         List<Hold> gone = new ArrayList<>();
         byPath.forEach((path, byToken) -> {
             holds(tree, path).forEach((entry, now) -> {

@@ -30,7 +30,9 @@ final class LostLockLogger {
                     "{} '{}' was lost{} ({}): owner '{}', session 0x{}, fencing token {}",
                     LockInspector.kind(hold.path()) == QueueType.ELECTION ? "leadership of" : "lock",
                     ForcedReleases.printable(LockInspector.name(hold.path())),
-                    hold.startMs() == Hold.UNOBSERVED ? "" : " after " + Math.max(0, hold.endMs() - hold.startMs()) + " ms",
+                    hold.startMs() == Hold.UNOBSERVED
+                            ? ""
+                            : " after " + Math.max(0, hold.endMs() - hold.startMs()) + " ms",
                     hold.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                     ForcedReleases.printable(hold.owner()),
                     Long.toHexString(hold.session()),
@@ -42,7 +44,9 @@ final class LostLockLogger {
     void tick() {
         if (losses > 0 && nanoClock.getAsLong() - windowStartNanos >= WINDOW_NANOS) {
             if (losses > LINES_PER_WINDOW) {
-                LOG.warn("{} more locks were lost in the last minute; list them with: latchkey locks history --lost", losses - LINES_PER_WINDOW);
+                LOG.warn(
+                        "{} more locks were lost in the last minute; list them with: latchkey locks history --lost",
+                        losses - LINES_PER_WINDOW);
             }
             losses = 0;
         }

@@ -72,8 +72,11 @@ class HoldRecorderTest {
 
     private void submit(long session, Request request) {
         DataTree before = leader.tree();
-        Result result = session == 0 ? leader.submit(Submission.ofServer(request)) : leader.in(session).submit(request);
-        TxnRecord txn = new TxnRecord(1, 0, session, leader.timeMs(), leader.tree().digest(), leader.txn());
+        Result result = session == 0
+                ? leader.submit(Submission.ofServer(request))
+                : leader.in(session).submit(request);
+        TxnRecord txn =
+                new TxnRecord(1, 0, session, leader.timeMs(), leader.tree().digest(), leader.txn());
         Committed committed = new Committed(leader.tree().zxid(), txn, leader.tree(), result, leader.changes(), null);
         journal.add(target -> target.apply(before, committed));
         if (running) {
@@ -82,7 +85,10 @@ class HoldRecorderTest {
     }
 
     private String create(long session, String prefix, String owner) {
-        submit(session, new Request.Create(prefix, owner.getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL));
+        submit(
+                session,
+                new Request.Create(
+                        prefix, owner.getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.EPHEMERAL_SEQUENTIAL));
         return ((Change.Created) leader.changes().get(0)).path();
     }
 
@@ -96,7 +102,9 @@ class HoldRecorderTest {
     }
 
     private HoldSearch.Page history() {
-        return recorder.search(new HoldQuery(null, sinceMs, Long.MAX_VALUE, false, null, 1_000, path -> true)).orElseThrow().run();
+        return recorder.search(new HoldQuery(null, sinceMs, Long.MAX_VALUE, false, null, 1_000, path -> true))
+                .orElseThrow()
+                .run();
     }
 
     @Test
@@ -113,8 +121,12 @@ class HoldRecorderTest {
             start(leader.tree());
             assertThat(log.messages()).isEmpty();
         }
-        assertThat(history().holds()).extracting(Hold::owner, Hold::outcome).containsExactly(
-                tuple("during the downtime", Outcome.RELEASED), tuple("bob", Outcome.SESSION_EXPIRED), tuple("ann", Outcome.RELEASED));
+        assertThat(history().holds())
+                .extracting(Hold::owner, Hold::outcome)
+                .containsExactly(
+                        tuple("during the downtime", Outcome.RELEASED),
+                        tuple("bob", Outcome.SESSION_EXPIRED),
+                        tuple("ann", Outcome.RELEASED));
         assertThat(history().holds().get(1).startMs()).isEqualTo(handoffMs);
         assertThat(history().gaps()).isEmpty();
         assertThat(recorder.tracker.stats().ended().values()).containsOnly(0L);
@@ -131,7 +143,9 @@ class HoldRecorderTest {
         journal.clear();
         start(leader.tree());
         long endMs = delete(BOB, bob);
-        assertThat(history().holds()).extracting(Hold::owner, Hold::startMs, Hold::endMs, Hold::outcome).startsWith(tuple("bob", startMs, endMs, Outcome.MAX_HOLD));
+        assertThat(history().holds())
+                .extracting(Hold::owner, Hold::startMs, Hold::endMs, Hold::outcome)
+                .startsWith(tuple("bob", startMs, endMs, Outcome.MAX_HOLD));
         assertThat(history().gaps()).isEmpty();
     }
 
@@ -143,8 +157,10 @@ class HoldRecorderTest {
         join(BOB, "bob");
         long nowMs = delete(ANN, ann);
         recorder.onServing(leader.tree(), leader::timeMs);
-        assertThat(history().holds()).extracting(Hold::owner, Hold::startMs, Hold::outcome)
-                .containsExactly(tuple("bob", Hold.UNOBSERVED, Outcome.HELD), tuple("ann", lastSeenMs, Outcome.UNKNOWN));
+        assertThat(history().holds())
+                .extracting(Hold::owner, Hold::startMs, Hold::outcome)
+                .containsExactly(
+                        tuple("bob", Hold.UNOBSERVED, Outcome.HELD), tuple("ann", lastSeenMs, Outcome.UNKNOWN));
         assertThat(history().gaps()).containsExactly(new HistoryGap(lastSeenMs, nowMs, HistoryGap.Reason.NOT_OBSERVED));
     }
 
@@ -167,7 +183,9 @@ class HoldRecorderTest {
             for (int i = 0; i < LostLockLogger.LINES_PER_WINDOW + 7; i++) {
                 delete(BOB, join(ANN, "pod\n3"));
             }
-            assertThat(log.messages()).hasSize(LostLockLogger.LINES_PER_WINDOW).allMatch(line -> line.startsWith("lock 'a' was lost after 1 ms (removed): owner 'pod 3'"));
+            assertThat(log.messages())
+                    .hasSize(LostLockLogger.LINES_PER_WINDOW)
+                    .allMatch(line -> line.startsWith("lock 'a' was lost after 1 ms (removed): owner 'pod 3'"));
             log.clear();
             nanos += TimeUnit.MINUTES.toNanos(1);
             recorder.tick();

@@ -37,7 +37,16 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
     private static final Pattern CURSOR = Pattern.compile("([0-7]?[0-9a-f]{1,15})(/.*)", Pattern.DOTALL);
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.read("/api/v1/locks/history", RequiredPermission.someLocks(Action.READ), this::history, PATH, FROM, TO, LOST, BEFORE, LIMIT));
+        return List.of(Endpoint.read(
+                "/api/v1/locks/history",
+                RequiredPermission.someLocks(Action.READ),
+                this::history,
+                PATH,
+                FROM,
+                TO,
+                LOST,
+                BEFORE,
+                LIMIT));
     }
 
     private void history(ApiRequest request) {
@@ -64,7 +73,8 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
         String path = request.query(PATH);
         if (path != null) {
             if (!path.startsWith("/") || (path.endsWith("/") && path.length() > 1)) {
-                throw ProblemException.badRequest(PATH + " must be a znode path such as /locks/orders/42, but is '" + path + "'");
+                throw ProblemException.badRequest(
+                        PATH + " must be a znode path such as /locks/orders/42, but is '" + path + "'");
             }
             request.require(Action.READ, Resource.path(path));
         }
@@ -74,8 +84,14 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest(FROM + " (" + fromMs + ") must not be after " + TO + " (" + toMs + ")");
         }
         AuthenticatedCaller caller = request.caller();
-        return new HoldQuery(path, fromMs, toMs, request.isTrue(LOST), cursor(request.query(BEFORE)),
-                request.query(LIMIT, LIMIT_DEFAULT, 1, LIMIT_MAX), lock -> path != null || caller.canRead(lock));
+        return new HoldQuery(
+                path,
+                fromMs,
+                toMs,
+                request.isTrue(LOST),
+                cursor(request.query(BEFORE)),
+                request.query(LIMIT, LIMIT_DEFAULT, 1, LIMIT_MAX),
+                lock -> path != null || caller.canRead(lock));
     }
 
     private static HoldQuery.@Nullable Cursor cursor(@Nullable String text) {
@@ -84,14 +100,16 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
         }
         Matcher parts = CURSOR.matcher(text);
         if (!parts.matches()) {
-            throw ProblemException.badRequest(BEFORE + " must be the \"next\" value of a previous response, but is '" + text + "'");
+            throw ProblemException.badRequest(
+                    BEFORE + " must be the \"next\" value of a previous response, but is '" + text + "'");
         }
         return new HoldQuery.Cursor(Long.parseLong(parts.group(1), 16), parts.group(2));
     }
 
     private static boolean isUnsupported(DataTree tree, @Nullable String path) {
         return path != null
-                && (path.length() > Hold.PATH_LENGTH_MAX || (tree.queue(path).size() == 0 && LockInspector.hasUnknownLayout(tree, path)));
+                && (path.length() > Hold.PATH_LENGTH_MAX
+                        || (tree.queue(path).size() == 0 && LockInspector.hasUnknownLayout(tree, path)));
     }
 
     private static JsonObject hold(Hold hold, long nowMs) {
@@ -116,6 +134,10 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
     }
 
     private static JsonObject gap(HistoryGap gap) {
-        return new JsonObject().put("fromMs", gap.fromMs()).put("toMs", gap.toMs()).put("reason", gap.reason().name()).put("text", gap.reason().text());
+        return new JsonObject()
+                .put("fromMs", gap.fromMs())
+                .put("toMs", gap.toMs())
+                .put("reason", gap.reason().name())
+                .put("text", gap.reason().text());
     }
 }

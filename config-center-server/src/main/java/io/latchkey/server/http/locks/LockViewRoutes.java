@@ -110,7 +110,8 @@ public record LockViewRoutes(HttpLoopContext loop) {
                 entriesMax,
                 path -> (token == ANY_TOKEN || LockInspector.hasToken(tree, path, token))
                         && caller.isAllowed(Action.READ, Resource.path(path)),
-                (entry, node) -> Objects.requireNonNullElse(loop.locks().grantedMs(entry, node.czxid(), node.ctime()), node.ctime()));
+                (entry, node) -> Objects.requireNonNullElse(
+                        loop.locks().grantedMs(entry, node.czxid(), node.ctime()), node.ctime()));
         return respond(found.queues(), found.total(), found.complete());
     }
 

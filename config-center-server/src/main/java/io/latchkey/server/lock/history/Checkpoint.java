@@ -12,5 +12,6 @@ import java.util.List;
  */
 public record Checkpoint(long zxid, long digest, long timeMs, List<Hold> open) {
     /** The start of a new cluster. */
-    static final Checkpoint INITIAL = new Checkpoint(DataTree.empty().zxid(), DataTree.empty().digest(), 0, List.of());
+    static final Checkpoint INITIAL =
+            new Checkpoint(DataTree.empty().zxid(), DataTree.empty().digest(), 0, List.of());
 }

@@ -45,7 +45,8 @@ record DiskHistoryFiles(Path directory, BooleanSupplier diskLow) implements Hist
     @Override
     public void append(String name, byte[] bytes) throws IOException {
         prepareWrite();
-        try (OutputStream out = Files.newOutputStream(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (OutputStream out =
+                Files.newOutputStream(directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             out.write(bytes);
         }
     }

@@ -45,11 +45,17 @@ final class FairSampler {
         if (used(pattern) > free / PATTERN_DIVISOR) {
             return false;
         }
-        long session = key(SESSION_DIVISOR, category, hold.session() * MIX + path.substring(0, path.lastIndexOf('/')).hashCode());
+        long session = key(
+                SESSION_DIVISOR,
+                category,
+                hold.session() * MIX + path.substring(0, path.lastIndexOf('/')).hashCode());
         if (used(session) > free / SESSION_DIVISOR) {
             return false;
         }
-        long depth = key(DEPTH_DIVISOR, category, hold.session() * MIX + path.chars().filter(c -> c == '/').count());
+        long depth = key(
+                DEPTH_DIVISOR,
+                category,
+                hold.session() * MIX + path.chars().filter(c -> c == '/').count());
         if (used(depth) > free / DEPTH_DIVISOR) {
             return false;
         }

@@ -28,8 +28,14 @@ final class HistoryFormat {
     // A constant is stored as its index in these lists, so only append to them.
     private static final List<Hold.Mode> MODES = List.of(Hold.Mode.MUTEX, Hold.Mode.READER, Hold.Mode.WRITER);
     private static final List<Hold.Outcome> OUTCOMES = List.of(
-            Hold.Outcome.HELD, Hold.Outcome.RELEASED, Hold.Outcome.SESSION_CLOSED, Hold.Outcome.SESSION_EXPIRED,
-            Hold.Outcome.MAX_HOLD, Hold.Outcome.FORCED, Hold.Outcome.REMOVED, Hold.Outcome.UNKNOWN);
+            Hold.Outcome.HELD,
+            Hold.Outcome.RELEASED,
+            Hold.Outcome.SESSION_CLOSED,
+            Hold.Outcome.SESSION_EXPIRED,
+            Hold.Outcome.MAX_HOLD,
+            Hold.Outcome.FORCED,
+            Hold.Outcome.REMOVED,
+            Hold.Outcome.UNKNOWN);
 
     private HistoryFormat() {}
 
@@ -40,10 +46,12 @@ final class HistoryFormat {
         byte[] path = hold.path().getBytes(StandardCharsets.UTF_8);
         byte[] owner = hold.owner().getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(HOLD_FIXED_BYTES + path.length + owner.length)
-                .putShort((short) path.length).put(path)
+                .putShort((short) path.length)
+                .put(path)
                 .putLong(hold.token())
                 .putLong(hold.session())
-                .putShort((short) owner.length).put(owner)
+                .putShort((short) owner.length)
+                .put(owner)
                 .put((byte) MODES.indexOf(hold.mode()))
                 .putLong(hold.requestedMs())
                 .putLong(hold.startMs())
@@ -53,7 +61,16 @@ final class HistoryFormat {
     }
 
     private static Hold readHold(ByteBuffer in) {
-        return new Hold(readText(in), in.getLong(), in.getLong(), readText(in), MODES.get(in.get()), in.getLong(), in.getLong(), in.getLong(), OUTCOMES.get(in.get()));
+        return new Hold(
+                readText(in),
+                in.getLong(),
+                in.getLong(),
+                readText(in),
+                MODES.get(in.get()),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                OUTCOMES.get(in.get()));
     }
 
     private static String readText(ByteBuffer in) {
@@ -183,7 +200,8 @@ final class HistoryFormat {
     private static Saved readSaved(ByteBuffer in) {
         List<Segment> segments = new ArrayList<>();
         for (int n = in.getInt(); n > 0; n--) {
-            segments.add(new Segment(Tier.valueOf(readText(in)), in.getLong(), in.getInt(), in.getLong(), in.getLong()));
+            segments.add(
+                    new Segment(Tier.valueOf(readText(in)), in.getLong(), in.getInt(), in.getLong(), in.getLong()));
         }
         Map<Tier, Long> evictedMs = new EnumMap<>(Tier.class);
         for (int n = in.getInt(); n > 0; n--) {
@@ -193,6 +211,8 @@ final class HistoryFormat {
         for (int n = in.getInt(); n > 0; n--) {
             gaps.add(new HistoryGap(in.getLong(), in.getLong(), HistoryGap.Reason.valueOf(readText(in))));
         }
-        return new Saved(new Manifest(segments, evictedMs, gaps), new Checkpoint(in.getLong(), in.getLong(), in.getLong(), remainingHolds(in, null)));
+        return new Saved(
+                new Manifest(segments, evictedMs, gaps),
+                new Checkpoint(in.getLong(), in.getLong(), in.getLong(), remainingHolds(in, null)));
     }
 }

@@ -10,7 +10,15 @@ package io.latchkey.server.lock.history;
  * @param endMs {@link Long#MAX_VALUE} while the lock is held, and an upper bound if the outcome is unknown
  */
 public record Hold(
-        String path, long token, long session, String owner, Mode mode, long requestedMs, long startMs, long endMs, Outcome outcome) {
+        String path,
+        long token,
+        long session,
+        String owner,
+        Mode mode,
+        long requestedMs,
+        long startMs,
+        long endMs,
+        Outcome outcome) {
     /** The start of a hold whose grant this server did not observe. */
     public static final long UNOBSERVED = -1;
     /** Holds of longer paths are not recorded, which bounds the size of records and responses. */

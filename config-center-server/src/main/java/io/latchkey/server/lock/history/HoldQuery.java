@@ -11,7 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param before the last hold of the previous page, or null
  * @param visible tests whether the caller may read a lock; must be thread-safe
  */
-public record HoldQuery(@Nullable String path, long fromMs, long toMs, boolean lostOnly, @Nullable Cursor before, int limit, Predicate<String> visible) {
+public record HoldQuery(
+        @Nullable String path,
+        long fromMs,
+        long toMs,
+        boolean lostOnly,
+        @Nullable Cursor before,
+        int limit,
+        Predicate<String> visible) {
     /** The position of a hold, which is the same on all servers. */
     public record Cursor(long token, String path) implements Comparable<Cursor> {
         @Override

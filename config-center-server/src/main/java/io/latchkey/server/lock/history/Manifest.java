@@ -51,7 +51,8 @@ record Manifest(List<Segment> segments, Map<Tier, Long> evictedMs, List<HistoryG
         List<HistoryGap> all = new ArrayList<>(gaps);
         long recentMs = evictedMs.getOrDefault(Tier.RECENT, 0L);
         long lostMs = evictedMs.getOrDefault(Tier.LOST, 0L);
-        long goneMs = Math.min(recentMs, lostOnly ? lostMs : Math.max(lostMs, evictedMs.getOrDefault(Tier.SAMPLED, 0L)));
+        long goneMs =
+                Math.min(recentMs, lostOnly ? lostMs : Math.max(lostMs, evictedMs.getOrDefault(Tier.SAMPLED, 0L)));
         if (goneMs > 0) {
             all.add(new HistoryGap(0, goneMs, HistoryGap.Reason.EVICTED));
         }

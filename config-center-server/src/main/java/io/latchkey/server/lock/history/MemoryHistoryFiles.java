@@ -30,7 +30,13 @@ final class MemoryHistoryFiles implements HistoryFiles {
 
     @Override
     public void append(String name, byte[] bytes) {
-        files.merge(name, bytes, (old, more) -> ByteBuffer.allocate(old.length + more.length).put(old).put(more).array());
+        files.merge(
+                name,
+                bytes,
+                (old, more) -> ByteBuffer.allocate(old.length + more.length)
+                        .put(old)
+                        .put(more)
+                        .array());
     }
 
     @Override

@@ -45,14 +45,17 @@ final class SegmentStore {
             warnings.warn("list", "cannot list the lock history, so it starts empty: " + e);
             return Checkpoint.INITIAL;
         }
-        HistoryFormat.Saved saved = sizes.containsKey(CHECKPOINT) ? HistoryFormat.decodeCheckpoint(readOrEmpty(CHECKPOINT)) : null;
+        HistoryFormat.Saved saved =
+                sizes.containsKey(CHECKPOINT) ? HistoryFormat.decodeCheckpoint(readOrEmpty(CHECKPOINT)) : null;
         if (saved != null) {
             manifest.set(saved.manifest());
         } else if (sizes.containsKey(CHECKPOINT)) {
-            warnings.warn("checkpoint", "the checkpoint of the lock history is corrupt; rebuilding it from the segments");
+            warnings.warn(
+                    "checkpoint", "the checkpoint of the lock history is corrupt; rebuilding it from the segments");
         }
         sizes.forEach(this::recoverSegment);
-        lastNumber = manifest().segments().stream().mapToLong(Segment::number).max().orElse(0);
+        lastNumber =
+                manifest().segments().stream().mapToLong(Segment::number).max().orElse(0);
         try {
             for (Tier tier : Tier.values()) {
                 evict(tier, 0); // Repeats the evictions since the checkpoint.
@@ -104,7 +107,8 @@ final class SegmentStore {
     void append(Tier tier, byte[] block, long fromMs, long toMs) {
         Segment current = active.remove(tier); // After a failure, the file may end with a partial block.
         boolean fresh = current == null || current.bytes() + block.length > segmentBytes;
-        Segment grown = (current == null || fresh ? Segment.empty(tier, lastNumber + 1) : current).plus(block.length, fromMs, toMs);
+        Segment grown = (current == null || fresh ? Segment.empty(tier, lastNumber + 1) : current)
+                .plus(block.length, fromMs, toMs);
         try {
             if (fresh) {
                 evict(tier, segmentBytes);
@@ -123,7 +127,9 @@ final class SegmentStore {
     }
 
     private void evict(Tier tier, long neededBytes) throws IOException {
-        List<Segment> segments = manifest().segments().stream().filter(each -> each.tier() == tier).toList();
+        List<Segment> segments = manifest().segments().stream()
+                .filter(each -> each.tier() == tier)
+                .toList();
         long excess = segments.stream().mapToLong(this::charge).sum() + neededBytes - tier.shares * segmentBytes;
         for (int i = 0; excess > 0; i++) {
             Segment oldest = segments.get(i);
@@ -152,7 +158,8 @@ final class SegmentStore {
     /** Reads the holds of one lock, or of all, and returns false if some are unreadable. Thread-safe. */
     boolean read(Segment segment, @Nullable String path, Consumer<Hold> sink) {
         try {
-            return HistoryFormat.readHolds(files.read(segment.fileName(), segment.bytes()), path, sink) == segment.bytes();
+            return HistoryFormat.readHolds(files.read(segment.fileName(), segment.bytes()), path, sink)
+                    == segment.bytes();
         } catch (IOException e) {
             return false;
         }

@@ -48,7 +48,8 @@ class HoldLogTest {
     }
 
     private static HoldSearch.Page find(HoldLog log, String path, boolean lostOnly) {
-        return log.search(new HoldQuery(path, 0, Long.MAX_VALUE, lostOnly, null, 100, lock -> true), Stream.empty()).run();
+        return log.search(new HoldQuery(path, 0, Long.MAX_VALUE, lostOnly, null, 100, lock -> true), Stream.empty())
+                .run();
     }
 
     private List<Path> files() throws IOException {
@@ -83,7 +84,8 @@ class HoldLogTest {
         assertThat(job.gaps()).extracting(HistoryGap::reason).containsExactly(Reason.THINNED);
         assertThat(find(restarted, null, true)).isEqualTo(new HoldSearch.Page(List.of(lost), null, List.of()));
         assertThat(find(restarted, last.path(), false).holds()).startsWith(last);
-        assertThat(files().stream().mapToLong(file -> file.toFile().length()).sum()).isLessThan(VOLUME_BYTES / 32);
+        assertThat(files().stream().mapToLong(file -> file.toFile().length()).sum())
+                .isLessThan(VOLUME_BYTES / 32);
     }
 
     @Test
@@ -103,7 +105,8 @@ class HoldLogTest {
         log.save(CHECKPOINT).join();
         Hold second = add(log, "b", Outcome.RELEASED);
         log.save(CHECKPOINT).join();
-        List<Path> segments = files().stream().filter(file -> !file.endsWith("checkpoint")).toList();
+        List<Path> segments =
+                files().stream().filter(file -> !file.endsWith("checkpoint")).toList();
         byte[] intact = Files.readAllBytes(segments.get(0));
         for (int i = 0; i < intact.length; i++) {
             byte[] flipped = intact.clone();
@@ -149,7 +152,8 @@ class HoldLogTest {
         log.save(CHECKPOINT).join();
         HoldSearch.Page page = find(open(), null, false);
         assertThat(page.holds()).containsExactly(later);
-        assertThat(page.gaps()).containsExactly(new HistoryGap(dropped.startMs(), dropped.endMs(), Reason.WRITE_FAILED));
+        assertThat(page.gaps())
+                .containsExactly(new HistoryGap(dropped.startMs(), dropped.endMs(), Reason.WRITE_FAILED));
     }
 
     @Test

@@ -90,7 +90,10 @@ final class LockAcquirer {
         }
         throw stopping
                 ? method.stoppingException()
-                : method.heldException(lock.name(), request.options().waitAtMost(), HolderLookup.describe(lock).join());
+                : method.heldException(
+                        lock.name(),
+                        request.options().waitAtMost(),
+                        HolderLookup.describe(lock).join());
     }
 
     private Optional<LockLease> awaitGrant(LockClient client, DLock lock, LockOptions options)

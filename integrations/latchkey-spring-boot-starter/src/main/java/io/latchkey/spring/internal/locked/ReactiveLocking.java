@@ -123,8 +123,9 @@ final class ReactiveLocking {
                                 TimeoutException.class,
                                 e -> method.skips()
                                         ? Mono.empty()
-                                        : observe(HolderLookup.describe(lock)).flatMap(holder -> Mono.error(method.heldException(
-                                                name, request.options().waitAtMost(), holder))))
+                                        : observe(HolderLookup.describe(lock))
+                                                .flatMap(holder -> Mono.error(method.heldException(
+                                                        name, request.options().waitAtMost(), holder))))
                         .map(granted -> body.apply(new HeldLock(lock, method, granted)))
                         .defaultIfEmpty(Mono.justOrEmpty(method.skipValue()).flux())
                         .flatMapMany(work -> work),
