@@ -3906,6 +3906,17 @@ components:
           maxItems: 50
           description: Applications that ignore the keys. No step selects their instances or waits for them. Requires `steps` and feature level 5
           items: {type: string, maxLength: 200}
+        allowUnverified: {type: boolean, description: "If no application can give evidence at the start, run the holds and complete as unverified instead of waiting. Requires feature level 6"}
+    RolloutCoverage:
+      type: array
+      description: Which applications must give evidence. It is decided before the first step
+      items:
+        type: object
+        required: [application, role, blocking]
+        properties:
+          application: {type: string, description: Empty for the instances that name no application}
+          role: {type: string, enum: [required, undecided, unsteady, crashing, unobservable, excluded, excused, still-crashing]}
+          blocking: {type: boolean, description: True if resuming the paused rollout excuses this application}
     RolloutReach:
       type: object
       description: How many of the connected instances each step reaches, including those of earlier steps
@@ -3939,6 +3950,7 @@ components:
           properties:
             namespace: {type: string}
             reach: {$ref: "#/components/schemas/RolloutReach"}
+            coverage: {$ref: "#/components/schemas/RolloutCoverage"}
             reviewNeeded: {type: boolean, description: The rollout would be rejected because the namespace requires review}
             rolloutNeeded: {type: boolean, description: The plan would be rejected because it has no steps and the namespace requires rollouts}
             warnings: {$ref: "#/components/schemas/Findings"}
@@ -3997,6 +4009,7 @@ components:
             holdRemainingMs: {type: integer, description: Present while the hold of the current step runs}
             gray: {type: integer, description: The gray release that delivers its values}
             release: {type: integer, description: The release that completed it}
+            unverified: {type: boolean, description: "True if it has continued without evidence, because its plan allows that or a user has resumed it"}
             retryable: {type: boolean, description: True if it has failed and its values are retained}
             outcome: {$ref: "#/components/schemas/RolloutEvent", description: The event that paused or ended it}
     RolloutStatus:
@@ -4053,6 +4066,17 @@ components:
                   applied: {type: integer}
                   excluded: {type: boolean}
                   observable: {type: boolean, description: False if none of its clients can reject a value or report a crash}
+            coverage: {$ref: "#/components/schemas/RolloutCoverage"}
+            unread:
+              type: array
+              description: The values that selected instances have not read. They do not block the rollout
+              items:
+                type: object
+                required: [key, reason, instances]
+                properties:
+                  key: {type: string}
+                  reason: {type: string}
+                  instances: {type: integer}
             unobservable: {type: array, items: {type: string}, description: Instances whose clients can neither reject a value nor report a crash}
             anonymous: {type: integer, description: "Number of unnamed subscribers, which receive the values only on completion"}
             mayStillHaveValue: {type: array, items: {type: string}, description: Instances that have not confirmed the published values after the rollout ended without completing}

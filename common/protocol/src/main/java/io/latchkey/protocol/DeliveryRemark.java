@@ -13,7 +13,9 @@ public enum DeliveryRemark {
     /** The value is bound, but the application may still use something built from the previous value. */
     UNCONFIRMED("unconfirmed: "),
     /** Nothing in the application has read the value. */
-    UNREAD("unread: ");
+    UNREAD("unread: "),
+    /** The process is about to exit because its pool replaces it on schedule. The key and version are arbitrary. */
+    RECYCLED("recycled: ");
 
     private static final int MASK = 1 << 30;
 

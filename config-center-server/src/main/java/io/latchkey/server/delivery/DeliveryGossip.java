@@ -256,7 +256,9 @@ public final class DeliveryGossip implements PeerGossip {
 
         private static int rank(RejectedValue entry) {
             DeliveryRemark remark = DeliveryRemark.of(entry.version(), entry.reason());
-            if (entry.version() >= 0 || remark == DeliveryRemark.UNREAD) {
+            if (remark == DeliveryRemark.RECYCLED) {
+                return 1;
+            } else if (entry.version() >= 0 || remark == DeliveryRemark.UNREAD) {
                 return 2;
             }
             return remark == null && entry.state() == DeliveryState.REFUSED ? 0 : 1;

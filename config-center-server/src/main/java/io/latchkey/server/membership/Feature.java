@@ -39,6 +39,8 @@ public enum Feature {
     SESSION_BINDING(5, "binding sessions to credentials"),
     /** Older servers grant nothing for these roles. */
     SCOPE_ROLES(6, "assigning a scope: or reader: role"),
+    /** Older servers would show such a rollout as healthy, and an older leader would wait for evidence again. */
+    UNVERIFIED_ROLLOUTS(6, "allowing unverified rollouts"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
     TOKEN_ROTATION(6, "rotating an access token"),
     /** An older leader grants the lock again before the minimum hold has elapsed. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.rollout.Coverage.Role;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -8,18 +9,17 @@ import java.util.function.Predicate;
  *
  * @param name empty for the instances that name no application
  * @param processes sorted by name; includes those that have ended recently
- * @param excluded whether the plan excludes it
  * @param generations how many times in succession its canaries were interrupted. A deployment replaces each process once,
  *     whereas a harmful value also stops the successors
  * @param exited the names of the canaries that have exited, the latest first, once for each generation
  * @param othersExited whether a process that was not exposed has exited
- * @param quietMs the time since a canary last exited, or since the leader first saw the application
+ * @param quietMs the time since a canary or the last process exited, or since the leader first saw the application
  * @param holdKept whether a canary has used the values since the hold started
  */
 record ApplicationEvidence(
         String name,
         List<ProcessEvidence> processes,
-        boolean excluded,
+        Role role,
         Roster roster,
         int generations,
         List<String> exited,
@@ -59,7 +59,12 @@ record ApplicationEvidence(
 
     /** Returns whether a step needs evidence from this application. */
     boolean isJudged() {
-        return !excluded && (roster.hasCanary() || roster.vacancies(0) > 0 || size() > 0);
+        return role == Role.REQUIRED
+                || (role == Role.UNDECIDED && (roster.hasCanary() || roster.vacancies(0) > 0 || size() > 0));
+    }
+
+    boolean excluded() {
+        return role == Role.EXCLUDED;
     }
 
     int vacancies() {

@@ -1,8 +1,10 @@
 package io.latchkey.server.rollout;
 
 import io.latchkey.server.delivery.SubscriberPresence;
+import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.ProcessEvidence.State;
 import io.latchkey.server.rollout.ProcessReport.Status;
+import io.latchkey.server.rollout.Roster.Loss;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** Follows the processes of one application for an {@link EvidenceCollector}. Not thread-safe. */
 final class ApplicationTracker {
@@ -20,8 +23,33 @@ final class ApplicationTracker {
     private static final Comparator<Track> ORDER =
             Comparator.comparing((Track track) -> track.report.name()).thenComparingLong(track -> track.report.id());
 
+    /** What one observation shows about a process. */
+    private enum Signal {
+        CONNECTION,
+        DISCONNECTION,
+        CLEAN_EXIT,
+        /** It has been disconnected for the grace period. */
+        TIMEOUT,
+        /** Like {@link #TIMEOUT}, but a cluster fault may have hidden a clean exit. */
+        TIMEOUT_AFTER_FAULT
+    }
+
+    private record Transition(State from, Signal on, State to, BiConsumer<Track, Moment> effect) {}
+
+    /** Any other signal leaves the state unchanged. */
+    private static final List<Transition> TRANSITIONS = List.of(
+            new Transition(State.CONNECTED, Signal.CONNECTION, State.CONNECTED, Track::onConnection),
+            new Transition(State.CONNECTED, Signal.DISCONNECTION, State.LOST, Track::onDisconnection),
+            new Transition(State.CONNECTED, Signal.CLEAN_EXIT, State.EXITED, Track::onExit),
+            new Transition(State.LOST, Signal.CONNECTION, State.CONNECTED, Track::onReconnection),
+            new Transition(State.LOST, Signal.CLEAN_EXIT, State.EXITED, Track::onEnd),
+            new Transition(State.LOST, Signal.TIMEOUT, State.CRASHED, Track::onEnd),
+            new Transition(State.LOST, Signal.TIMEOUT_AFTER_FAULT, State.MISSING, Track::vacate),
+            new Transition(State.CRASHED, Signal.CONNECTION, State.CONNECTED, Track::onConnection),
+            new Transition(State.EXITED, Signal.CONNECTION, State.CONNECTED, Track::onConnection),
+            new Transition(State.MISSING, Signal.CONNECTION, State.CONNECTED, Track::onConnection));
+
     private final String name;
-    private final boolean excluded;
     private final RolloutTimeouts timeouts;
     private final Map<Long, Track> byId = new HashMap<>();
     private final List<Track> tracks = new ArrayList<>();
@@ -46,7 +74,7 @@ final class ApplicationTracker {
     private boolean othersExited;
     private boolean interrupted;
     private long canaryExitMs;
-    private long populatedMs;
+    private Loss loss = Loss.NONE;
 
     /** The processes of an instance that stop together are one exit. */
     private record Exit(String name, int generation) {}
@@ -57,22 +85,25 @@ final class ApplicationTracker {
      * @param reliable whether the leader has seen every recent arrival, and no cluster fault explains a disconnection
      * @param transitionMs when the rollout's latest transition was first observed
      */
-    record Moment(Rollout rollout, long nowMs, boolean reliable, long transitionMs) {}
+    record Moment(Rollout rollout, Coverage coverage, long nowMs, boolean reliable, long transitionMs) {
+        Role roleOf(String application) {
+            return rollout.spec().plan().exclude().contains(application) ? Role.EXCLUDED : coverage.roleOf(application);
+        }
+    }
 
     ApplicationTracker(String name, Rollout rollout, RolloutTimeouts timeouts, long nowMs) {
         this.name = name;
-        this.excluded = rollout.spec().plan().exclude().contains(name);
         this.timeouts = timeouts;
         Roster stored = rollout.canaries().rosters().get(name);
         expected = stored == null ? -1 : stored.expected();
         processes.putAll(stored == null ? Map.of() : stored.processes());
         canaryExitMs = nowMs;
-        populatedMs = nowMs;
     }
 
     void startStep() {
         generations = 0;
         hasCanary = false;
+        loss = Loss.NONE;
         othersExited = false;
         exited.clear();
         for (Track track : tracks) {
@@ -88,7 +119,9 @@ final class ApplicationTracker {
 
     private Roster roster(Moment moment) {
         Roster stored = moment.rollout().canaries().rosters().getOrDefault(name, Roster.EMPTY);
-        return (hasCanary ? stored.withCanary() : stored).withCounts(expected, processes);
+        return (hasCanary ? stored.withCanary() : stored)
+                .withCounts(expected, processes)
+                .withLoss(loss);
     }
 
     /** Returns whether a canary has exited or disconnected since the last call. */
@@ -119,10 +152,14 @@ final class ApplicationTracker {
         countProcesses(moment);
 
         Roster roster = roster(moment);
-        if (size > 0) {
-            populatedMs = moment.nowMs();
-        } else if (!roster.hasCanary() && moment.nowMs() - populatedMs >= timeouts.timeoutMs()) {
-            expected = roster.writtenOff(); // It has stopped without ever receiving the values.
+        boolean scaledIn = moment.rollout().step() > 1
+                && size > 0
+                && roster.loss() != Loss.ON_RECEIPT
+                && moment.nowMs() - canaryExitMs >= timeouts.timeoutMs();
+        if (moment.rollout().step() == 0) {
+            expected = size;
+        } else if (scaledIn) {
+            expected -= Math.max(0, roster.vacancies(size)); // The remaining canaries must still pass a whole hold.
         }
         return interrupted;
     }
@@ -144,7 +181,8 @@ final class ApplicationTracker {
         }
     }
 
-    /** * A process may start and end between two observations. One that ended before this leader could see it has received
+    /**
+     * A process may start and end between two observations. One that ended before this leader could see it has received
      * the values only if the record says so; otherwise its report could be about anything.
      */
     private Track arrival(ProcessReport report, Moment moment) {
@@ -157,10 +195,17 @@ final class ApplicationTracker {
             track.exposed =
                     report.selected() && contains(moment.rollout().canaries().exposed(), report.name());
             track.state = report.presence() == SubscriberPresence.LEFT ? State.EXITED : State.MISSING;
+            if (track.isCanary(moment)) {
+                recordLoss(Loss.AFTER_APPLYING);
+            }
             track.endedUnseen = report.selected() && report.observable() && !track.exposed;
         }
         tracks.add(track);
         return track;
+    }
+
+    private void recordLoss(Loss other) {
+        loss = other.compareTo(loss) > 0 ? other : loss;
     }
 
     private static boolean contains(List<String> sorted, String name) {
@@ -172,6 +217,7 @@ final class ApplicationTracker {
         boolean holdKept = false;
         boolean hasWorkers = tracks.stream()
                 .anyMatch(track -> track.state.isRunning() && track.report.observable() && !track.report.parent());
+        boolean allOverride = hasOnlyOverridingWitnesses(hasWorkers, moment);
         for (Track track : tracks) {
             long sinceMs = track.report.status() == Status.PENDING ? track.pendingSinceMs : track.appliedSinceMs;
             boolean canary = track.isCanary(moment);
@@ -180,7 +226,9 @@ final class ApplicationTracker {
                     && track.state.isRunning()
                     && ((hasWorkers && track.report.parent())
                             || running.getOrDefault(instance, 0) < processes.getOrDefault(instance, 0));
-            holdKept |= canary && !supervisor && track.appliedSinceMs <= moment.transitionMs();
+            boolean representative =
+                    canary && !supervisor && track.response == (allOverride ? Status.OVERRIDDEN : Status.APPLIED);
+            holdKept |= representative && track.appliedSinceMs <= moment.transitionMs();
             all.add(new ProcessEvidence(
                     track.report,
                     track.state,
@@ -189,12 +237,13 @@ final class ApplicationTracker {
                     track.original,
                     track.startedMs != BEFORE,
                     supervisor,
+                    representative,
                     sinceMs == NEVER ? 0 : moment.nowMs() - sinceMs));
         }
         return new ApplicationEvidence(
                 name,
                 all,
-                excluded,
+                moment.roleOf(name),
                 roster(moment),
                 generations,
                 exited.stream().map(Exit::name).toList(),
@@ -203,9 +252,23 @@ final class ApplicationTracker {
                 holdKept);
     }
 
+    /** Returns whether no canary of this step uses the values, has used them, or can be expected to. */
+    private boolean hasOnlyOverridingWitnesses(boolean hasWorkers, Moment moment) {
+        boolean restartIsFutile =
+                tracks.stream().anyMatch(track -> track.startedWithValues && track.response == Status.OVERRIDDEN);
+        return roster(moment).loss() == Loss.NONE
+                && tracks.stream()
+                        .filter(track -> track.state.isRunning() && track.isCanary(moment))
+                        .filter(track -> !(hasWorkers && track.report.parent()))
+                        .allMatch(track -> track.response == Status.OVERRIDDEN
+                                || track.response == Status.PENDING
+                                || (track.response == Status.RESTART && restartIsFutile));
+    }
+
     /** The history of one process. */
     private final class Track {
         private final long startedMs;
+        private final boolean startedWithValues;
         private ProcessReport report;
         private boolean listed;
         private State state = State.EXITED;
@@ -220,17 +283,25 @@ final class ApplicationTracker {
         /** Whether its instance is new, and it had ended when first seen. It may be a worker that the values have stopped. */
         private boolean endedUnseen;
 
+        /** Its latest response to the values, or pending before the first. */
+        private Status response = Status.PENDING;
+
         private long pendingSinceMs = NEVER;
         private long appliedSinceMs = NEVER;
 
         Track(ProcessReport report, long startedMs) {
             this.report = report;
             this.startedMs = startedMs;
+            this.startedWithValues = startedMs != BEFORE && report.selected();
         }
 
         boolean isCanary(Moment moment) {
             return exposed
-                    && !excluded
+                    && switch (moment.roleOf(name)) {
+                        case EXCLUDED, STILL_CRASHING -> false;
+                        case CRASHING -> startedWithValues;
+                        default -> true;
+                    }
                     && report.observable()
                     && !contains(moment.rollout().canaries().waived(), report.name());
         }
@@ -252,43 +323,69 @@ final class ApplicationTracker {
         }
 
         void follow(Moment moment) {
-            if (report.isConnected()) {
-                if (state == State.LOST && !excused && isCanary(moment)) {
-                    generations = Math.max(generations, generation + 1);
-                    generation = generations;
-                }
-                enter(State.CONNECTED, moment);
-                expose(report.selected());
-            } else if (state.isRunning()) {
-                followDisconnection(moment);
-            }
-            hasCanary |= state.isRunning() && isCanary(moment);
-
-            Status status = report.status();
-            pendingSinceMs = status == Status.PENDING ? Math.min(pendingSinceMs, moment.nowMs()) : NEVER;
-            if (status != Status.PENDING) {
-                appliedSinceMs = status == Status.APPLIED ? Math.min(appliedSinceMs, moment.nowMs()) : NEVER;
-            }
-        }
-
-        private void followDisconnection(Moment moment) {
-            if (state == State.CONNECTED) {
-                // It may have been selected and have failed between two observations.
-                expose(exposed || report.selected());
-                interrupted |= isCanary(moment);
-                hasCanary |= isCanary(moment);
-                excused = false;
-                enter(State.LOST, moment);
-            }
-            if (!moment.reliable()) {
+            if (state == State.LOST && !report.isConnected() && !moment.reliable()) {
                 excused = true;
                 stateSinceMs = moment.nowMs();
             }
-            if (report.presence() == SubscriberPresence.LEFT) {
-                end(State.EXITED, moment);
-            } else if (moment.nowMs() - stateSinceMs >= timeouts.graceMs()) {
-                end(excused ? State.MISSING : State.CRASHED, moment);
+            Signal signal = signal(moment);
+            for (Transition each : TRANSITIONS) {
+                if (each.from() == state && each.on() == signal) {
+                    each.effect().accept(this, moment);
+                    enter(each.to(), moment);
+                    break;
+                }
             }
+
+            Status status = report.status();
+            pendingSinceMs = status == Status.PENDING ? Math.min(pendingSinceMs, moment.nowMs()) : NEVER;
+            if (status == Status.OFFLINE || status == Status.WAITING) {
+                appliedSinceMs = NEVER;
+            } else if (status != Status.PENDING) {
+                appliedSinceMs = status == response ? Math.min(appliedSinceMs, moment.nowMs()) : moment.nowMs();
+                response = status;
+            }
+        }
+
+        private Signal signal(Moment moment) {
+            if (report.presence() != SubscriberPresence.LOST) {
+                return report.isConnected() ? Signal.CONNECTION : Signal.CLEAN_EXIT;
+            } else if (state != State.LOST || moment.nowMs() - stateSinceMs < timeouts.graceMs()) {
+                return Signal.DISCONNECTION;
+            }
+            return excused ? Signal.TIMEOUT_AFTER_FAULT : Signal.TIMEOUT;
+        }
+
+        private void onConnection(Moment moment) {
+            expose(report.selected());
+            hasCanary |= isCanary(moment);
+        }
+
+        private void onReconnection(Moment moment) {
+            if (!excused && isCanary(moment)) {
+                generations = Math.max(generations, generation + 1);
+                generation = generations;
+            }
+            onConnection(moment);
+        }
+
+        private void onDisconnection(Moment moment) {
+            // It may have been selected and have failed between two observations.
+            expose(exposed || report.selected());
+            interrupted |= isCanary(moment);
+            hasCanary |= isCanary(moment);
+            excused = !moment.reliable();
+        }
+
+        private void onExit(Moment moment) {
+            onDisconnection(moment);
+            onEnd(moment);
+        }
+
+        private void onEnd(Moment moment) {
+            if (isCanary(moment)) {
+                generations = Math.max(generations, generation + 1);
+            }
+            vacate(moment);
         }
 
         /** A process that ends leaves its instance incomplete, unless one with the same name has started after it. */
@@ -305,10 +402,15 @@ final class ApplicationTracker {
             }
         }
 
-        private void end(State how, Moment moment) {
+        private void vacate(Moment moment) {
             if (isCanary(moment)) {
                 interrupted = true;
-                generations = Math.max(generations, generation + (how == State.MISSING ? 0 : 1));
+                recordLoss(
+                        switch (response) {
+                            case PENDING -> Loss.ON_RECEIPT;
+                            case OVERRIDDEN, RESTART -> Loss.NONE;
+                            default -> Loss.AFTER_APPLYING;
+                        });
                 canaryExitMs = moment.nowMs();
                 recountSiblings();
                 Exit exit = new Exit(report.name(), generation);
@@ -319,13 +421,13 @@ final class ApplicationTracker {
                 }
             } else if (report.observable()) {
                 othersExited = true;
+                canaryExitMs = size == 1 ? moment.nowMs() : canaryExitMs;
                 // Unless its successor has already started. The last process keeps its place, as it may be restarting.
                 Roster roster = roster(moment);
                 if (roster.vacancies(size) >= 0 && roster.vacancies(0) > 1) {
                     expected--;
                 }
             }
-            enter(how, moment);
         }
     }
 }

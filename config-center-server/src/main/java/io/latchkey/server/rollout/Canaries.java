@@ -22,8 +22,13 @@ import java.util.stream.Stream;
  * @param waived the suspects of earlier pauses, which a user accepted by resuming
  * @param rosters by application
  */
-public record Canaries(List<String> exposed, List<String> suspects, List<String> waived, Map<String, Roster> rosters) {
-    static final Canaries NONE = new Canaries(List.of(), List.of(), List.of(), Map.of());
+public record Canaries(
+        List<String> exposed,
+        List<String> suspects,
+        List<String> waived,
+        Map<String, Roster> rosters,
+        Coverage coverage) {
+    static final Canaries NONE = new Canaries(List.of(), List.of(), List.of(), Map.of(), Coverage.NONE);
 
     public Canaries {
         exposed = bounded(exposed);
@@ -37,7 +42,7 @@ public record Canaries(List<String> exposed, List<String> suspects, List<String>
         rosters = Collections.unmodifiableMap(kept);
     }
 
-    private static List<String> bounded(Collection<String> names) {
+    static List<String> bounded(Collection<String> names) {
         List<String> kept = new ArrayList<>();
         int characters = 0;
         for (String name : new TreeSet<>(names)) {
@@ -55,27 +60,35 @@ public record Canaries(List<String> exposed, List<String> suspects, List<String>
     }
 
     Canaries withExposed(Collection<String> more) {
-        return new Canaries(union(exposed, more), suspects, waived, rosters);
+        return new Canaries(union(exposed, more), suspects, waived, rosters, coverage);
     }
 
     Canaries withSuspects(List<String> names) {
-        return new Canaries(exposed, names, waived, rosters);
+        return new Canaries(exposed, names, waived, rosters, coverage);
     }
 
     Canaries withRosters(Map<String, Roster> changed) {
         Map<String, Roster> all = new HashMap<>(rosters);
         all.putAll(changed);
-        return new Canaries(exposed, suspects, waived, all);
+        return new Canaries(exposed, suspects, waived, all, coverage);
+    }
+
+    Canaries withCoverage(Coverage next) {
+        return new Canaries(exposed, suspects, waived, rosters, next);
     }
 
     Canaries waivingSuspects() {
-        return new Canaries(exposed, List.of(), union(waived, suspects), rosters);
+        return new Canaries(exposed, List.of(), union(waived, suspects), rosters, coverage);
     }
 
     /** Returns a copy without the instances that have confirmed that they no longer have the values. */
     public Canaries without(Set<String> confirmed) {
         return new Canaries(
-                exposed.stream().filter(name -> !confirmed.contains(name)).toList(), List.of(), List.of(), Map.of());
+                exposed.stream().filter(name -> !confirmed.contains(name)).toList(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                coverage);
     }
 
     /** Returns a copy that reflects arrivals and exits. */
@@ -95,10 +108,11 @@ public record Canaries(List<String> exposed, List<String> suspects, List<String>
                 }
             }
         }
+        nowExposed.removeAll(evidence.retired());
         nowExposed.addAll(staying);
         boolean same = nowExposed.size() == exposed.size() && nowExposed.containsAll(exposed);
-        return same && nowRosters.equals(rosters)
+        return same && nowRosters.equals(rosters) && evidence.coverage().equals(coverage)
                 ? this
-                : new Canaries(List.copyOf(nowExposed), suspects, waived, nowRosters);
+                : new Canaries(List.copyOf(nowExposed), suspects, waived, nowRosters, evidence.coverage());
     }
 }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 final class CanarySelection {
     static final GrayTargeting EVERY_INSTANCE = new GrayTargeting(Map.of(), List.of(), GrayTargeting.ALL);
 
-    private final int seed;
+    private final long seed;
     private final boolean sharesSupported;
     private final Set<String> names;
     private final Map<String, String> identities;
@@ -36,7 +38,8 @@ final class CanarySelection {
      * @param sharesSupported whether every server supports rules for one application
      */
     CanarySelection(GrayTargeting current, int seed, boolean sharesSupported) {
-        this.seed = seed;
+        // The first numbers of Random are nearly the same for consecutive seeds.
+        this.seed = new SplittableRandom(seed).nextLong();
         this.sharesSupported = sharesSupported;
         names = new HashSet<>(current.instances());
         identities = new HashMap<>(current.identities());
@@ -80,9 +83,7 @@ final class CanarySelection {
     void startStep(RolloutStep step, Evidence evidence) {
         Set<String> connected = new HashSet<>();
         evidence.applications().forEach(application -> connected.addAll(application.instances()));
-        names.retainAll(step.equals(RolloutStep.ALL) ? Set.of() : connected);
-        identities.keySet().retainAll(names);
-        characters = names.stream().mapToInt(String::length).sum();
+        removeNames(name -> step.equals(RolloutStep.ALL) || !connected.contains(name));
         if (step.equals(RolloutStep.ALL)) {
             shares.clear();
             percent = GrayTargeting.ALL;
@@ -101,7 +102,7 @@ final class CanarySelection {
                 step,
                 applications.stream()
                         .map(each -> new StepSizes.Application(
-                                each.name(), each.instances().size(), each.isJudged(), selected(each)))
+                                each.name(), each.instances().size(), each.size() > 0, selected(each)))
                         .toList());
         for (ApplicationEvidence each : applications) {
             if (!each.isJudged() || !goesLast(each, evidence)) {
@@ -179,6 +180,22 @@ final class CanarySelection {
                 identities.put(process.name(), process.identity());
             }
         }
+    }
+
+    /** Selects the successors of recycled workers. Returns whether there were any. */
+    boolean addHeirs(Evidence evidence) {
+        if (percent > 0 || evidence.heirs().isEmpty()) {
+            return false;
+        }
+        removeNames(evidence.retired()::contains);
+        evidence.heirs().forEach(this::add);
+        return !added.isEmpty();
+    }
+
+    private void removeNames(Predicate<String> test) {
+        names.removeIf(test);
+        identities.keySet().retainAll(names);
+        characters = names.stream().mapToInt(String::length).sum();
     }
 
     /** Selects a canary's name for the identity of this process instead. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.rollout;
 
+import io.latchkey.server.rollout.Coverage.Role;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import java.util.TreeMap;
 final class EvidenceCollector {
     private final RolloutTimeouts timeouts;
     private final StartupFilter startups;
+    private final RecycleFilter recycling;
+    private final Census census;
     private final Map<String, ApplicationTracker> trackers = new TreeMap<>();
 
     /** The rollout's event count at the last observation, or 0 before the first. */
@@ -30,15 +33,14 @@ final class EvidenceCollector {
     EvidenceCollector(RolloutTimeouts timeouts) {
         this.timeouts = timeouts;
         this.startups = new StartupFilter(timeouts);
+        this.recycling = new RecycleFilter(timeouts);
+        this.census = new Census(timeouts);
     }
 
-    /**
-     * @param grayZxid the transaction that last wrote the rollout's gray release
-     * @param nowMs a monotonic time
-     * @param faultMs when the leader last changed, stalled, or lost or regained a peer. A server's failure disconnects its
-     *     clients, so disconnections around that time are not crashes
-     */
-    Evidence observe(Rollout rollout, long grayZxid, Collection<ProcessReport> reports, long nowMs, long faultMs) {
+    /** @param grayZxid the transaction that last wrote the rollout's gray release */
+    Evidence observe(Rollout rollout, long grayZxid, Collection<ProcessReport> reports, RolloutEvaluator.Round round) {
+        long nowMs = round.nowMs();
+        long faultMs = round.faultMs();
         boolean first = eventCount == 0;
         boolean settled = nowMs - faultMs >= timeouts.graceMs();
         boolean repeated = rollout.eventCount() != eventCount && rollout.isRepeated();
@@ -56,9 +58,13 @@ final class EvidenceCollector {
             hold = rollout.isHolding() && !first ? Evidence.Hold.RUNNING : Evidence.Hold.UNOBSERVED;
         }
 
+        Coverage coverage = step == 0
+                ? census.update(rollout, reports, round)
+                : rollout.canaries().coverage();
+        RecycleFilter.Result filtered = recycling.apply(startups.processes(reports, nowMs, settled && !first), nowMs);
         Map<String, List<ProcessReport>> byApplication = new HashMap<>();
         List<ProcessReport> namesakes = new ArrayList<>();
-        for (ProcessReport report : startups.processes(reports, nowMs, settled && !first)) {
+        for (ProcessReport report : filtered.processes()) {
             // An impostor must neither hold up a step nor stand in for a canary.
             if (report.selected() || !report.namesake()) {
                 byApplication
@@ -70,14 +76,19 @@ final class EvidenceCollector {
         }
         byApplication.keySet().forEach(name -> track(name, rollout, nowMs));
         rollout.canaries().rosters().keySet().forEach(name -> track(name, rollout, nowMs));
+        coverage.roles().keySet().stream()
+                .filter(name -> coverage.roleOf(name) == Role.REQUIRED)
+                .forEach(name -> track(name, rollout, nowMs));
 
         ApplicationTracker.Moment moment =
-                new ApplicationTracker.Moment(rollout, nowMs, settled && !first, transitionMs);
+                new ApplicationTracker.Moment(rollout, coverage, nowMs, settled && !first, transitionMs);
         List<ApplicationEvidence> applications = new ArrayList<>();
         boolean interrupted = false;
         for (Map.Entry<String, ApplicationTracker> each : trackers.entrySet()) {
-            interrupted |= each.getValue().update(byApplication.getOrDefault(each.getKey(), List.of()), moment);
-            applications.add(each.getValue().evidence(moment));
+            boolean changed = each.getValue().update(byApplication.getOrDefault(each.getKey(), List.of()), moment);
+            ApplicationEvidence application = each.getValue().evidence(moment);
+            interrupted |= changed && application.isJudged();
+            applications.add(application);
         }
         for (ApplicationEvidence each : applications) {
             if (each.processes().isEmpty() && !each.isJudged()) {
@@ -99,10 +110,26 @@ final class EvidenceCollector {
         }
         observedMs = nowMs;
         List<StartupFilter.Starting> starting = startups.starting(nowMs).stream()
-                .filter(each ->
-                        !rollout.spec().plan().exclude().contains(each.report().application()))
+                .filter(each -> isAwaited(each.report().application(), moment))
                 .toList();
-        return new Evidence(applications, starting, namesakes, settled, nowMs - transitionMs, hold);
+        return new Evidence(
+                applications,
+                starting,
+                namesakes,
+                filtered.heirs(),
+                filtered.retired(),
+                coverage,
+                settled,
+                nowMs - transitionMs,
+                hold);
+    }
+
+    /** Earlier starters load their values without an application name, so such a load may belong to any application. */
+    private static boolean isAwaited(String application, ApplicationTracker.Moment moment) {
+        Role role = moment.roleOf(application);
+        return role == Role.REQUIRED
+                || role == Role.UNDECIDED
+                || (application.isEmpty() && !moment.coverage().roles().containsKey(application));
     }
 
     private void track(String application, Rollout rollout, long nowMs) {

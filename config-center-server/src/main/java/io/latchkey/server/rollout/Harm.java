@@ -26,10 +26,21 @@ record Harm(
 
     /** @param waived the instances to ignore */
     static @Nullable Harm find(Evidence evidence, List<String> waived) {
+        Harm harm = find(evidence, waived, false);
+        return harm != null ? harm : find(evidence, waived, true);
+    }
+
+    /** @param doubtful whether to find the failures of applications that were already crashing, or all other harm */
+    private static @Nullable Harm find(Evidence evidence, List<String> waived, boolean doubtful) {
         List<ProcessEvidence> rejecting = new ArrayList<>();
         List<ProcessEvidence> crashed = new ArrayList<>();
         for (ApplicationEvidence application : evidence.applications()) {
             for (ProcessEvidence each : application.processes()) {
+                boolean familiar =
+                        application.role().wasCrashing() && each.report().status() != ProcessReport.Status.REJECTED;
+                if (familiar != doubtful || (familiar && !each.canary())) {
+                    continue;
+                }
                 // An excluded application that rejects a value evidently does not ignore it.
                 if (each.exposed() && each.report().status().isHarm() && !waived.contains(each.name())) {
                     rejecting.add(each);
@@ -41,7 +52,7 @@ record Harm(
         List<ProcessEvidence> harmed = new ArrayList<>(rejecting);
         harmed.addAll(crashed);
         if (harmed.isEmpty()) {
-            return evidence.applications().stream()
+            return evidence.judged().stream()
                     .filter(Harm::isCrashLoop)
                     .map(each -> InstanceNames.distinct(each.exited()))
                     .map(names -> new Harm(
@@ -69,6 +80,13 @@ record Harm(
         return first.status() == ProcessReport.Status.REJECTED
                 ? new Harm(Cause.REJECTED, first.name() + " rejected " + first.key(), first.reason(), names, first)
                 : new Harm(Cause.UNHEALTHY, first.name() + " became unhealthy", first.reason(), names, first);
+    }
+
+    /** Returns whether the application was failing like this before it received the values. */
+    boolean isDoubtful(Coverage coverage) {
+        return cause != Cause.REJECTED
+                && report != null
+                && coverage.roleOf(report.application()).wasCrashing();
     }
 
     /** Exits that look clean are a crash loop if only canaries exit, and none survives. Short jobs exit either way. */

@@ -41,7 +41,15 @@ record Need(
     static Need of(ApplicationEvidence application, CanarySelection selection, RolloutTimeouts timeouts) {
         boolean used = application.any(ProcessEvidence::isWitness);
         if (used && application.vacancies() <= 0) {
-            return of(Kind.NOTHING, application);
+            // Canaries that override the values are the witnesses only if the search for another has failed.
+            boolean searching = !application.any(each -> each.isWitness() && each.isCanaryWith(Status.APPLIED))
+                    && application.roster().replacements() < Roster.REPLACEMENTS_MAX;
+            ProcessEvidence other = searching ? candidate(application, selection) : null;
+            return new Need(other == null ? Kind.NOTHING : Kind.REPLACEMENT, application, "", List.of(), other);
+        }
+        if (!used
+                && application.any(each -> each.isCanaryWith(Status.UNREADY) && each.statusMs() < timeouts.graceMs())) {
+            return time(application); // The values may be about to fix it.
         }
         List<String> restartable =
                 InstanceNames.of(application.processesThat(each -> each.isCanaryWith(Status.RESTART)));
@@ -55,19 +63,25 @@ record Need(
         } else if (!used && selection.isInvited(application)) {
             return of(Kind.RESTART, application); // The restart is in progress.
         }
-        ProcessEvidence candidate = selection.candidates(application).stream()
-                .filter(each -> each.report().observable())
-                .findFirst()
-                .orElse(null);
+        ProcessEvidence candidate = candidate(application, selection);
         if (!used && !application.roster().hasCanary()) {
             boolean present =
                     application.any(each -> each.isConnected() && each.report().observable());
-            // An application that has disconnected may be restarting. It is dropped if it does not return.
+            // An application that has disconnected may be restarting.
             return candidate != null
                     ? of(Kind.FIRST_CANARIES, application)
-                    : present ? lackOfEvidence(application, false) : time(application);
+                    : present || application.quietMs() >= timeouts.timeoutMs()
+                            ? lackOfEvidence(application, false)
+                            : time(application);
         }
         return replacement(application, used, candidate, timeouts);
+    }
+
+    private static @Nullable ProcessEvidence candidate(ApplicationEvidence application, CanarySelection selection) {
+        return selection.candidates(application).stream()
+                .filter(each -> each.report().observable())
+                .findFirst()
+                .orElse(null);
     }
 
     /** @param used whether another canary uses the values, in which case the last replacement is kept in reserve */
@@ -104,19 +118,19 @@ record Need(
     }
 
     private static Need lackOfEvidence(ApplicationEvidence application, boolean used) {
-        List<String> overridden =
-                InstanceNames.of(application.processesThat(each -> each.isCanaryWith(Status.OVERRIDDEN)));
+        List<String> unready = InstanceNames.of(application.processesThat(each -> each.isCanaryWith(Status.UNREADY)));
         List<String> exited = InstanceNames.distinct(application.exited());
         String summary;
-        if (!used && !overridden.isEmpty()) {
-            summary = "the values are overridden in " + InstanceNames.describe(overridden) + "; no canary of "
-                    + application.describe() + " uses them";
-        } else if (application.vacancies() > 0 || application.any(ProcessEvidence::supervisor)) {
+        if (!used && !unready.isEmpty()) {
+            summary = "no canary of " + application.describe() + " is ready; check " + InstanceNames.describe(unready);
+        } else if (application.vacancies() > 0
+                || application.size() == 0
+                || application.any(ProcessEvidence::supervisor)) {
             summary = (exited.isEmpty() ? "a process of " + application.describe() : exited.get(0))
                     + " has exited, and no process has taken its place";
         } else {
             summary = "no canary of " + application.describe() + " uses the values, and no other can be selected";
         }
-        return new Need(Kind.EVIDENCE, application, summary, used || overridden.isEmpty() ? exited : overridden, null);
+        return new Need(Kind.EVIDENCE, application, summary, used || unready.isEmpty() ? exited : unready, null);
     }
 }

@@ -9,7 +9,9 @@ package io.latchkey.server.rollout;
  * @param newcomer whether it started during the rollout, so that a deployment in progress will not replace it again
  * @param supervisor whether it may be a parent process that does not use the values: it says so, or another process with its
  *     name has exited without a successor
- * @param statusMs how long it has been pending, or has used the values without interruption
+ * @param representative whether its last response makes it a witness: it uses the values, or overrides them like all other
+ *     canaries of its application
+ * @param statusMs how long it has been pending, or has given the same response without interruption
  */
 record ProcessEvidence(
         ProcessReport report,
@@ -19,6 +21,7 @@ record ProcessEvidence(
         boolean original,
         boolean newcomer,
         boolean supervisor,
+        boolean representative,
         long statusMs) {
     enum State {
         CONNECTED,
@@ -48,7 +51,7 @@ record ProcessEvidence(
 
     /** Returns whether its health is evidence about the values. */
     boolean isWitness() {
-        return isCanaryWith(ProcessReport.Status.APPLIED) && !supervisor;
+        return representative && isConnected() && report.status() != ProcessReport.Status.PENDING;
     }
 
     /** Returns whether a step can select it by name. */

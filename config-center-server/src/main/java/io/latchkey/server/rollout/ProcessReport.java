@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param selected whether the rollout's gray release includes it
  * @param tentative whether it may only be loading the values for an application that is starting; see {@link StartupFilter}
  * @param parent whether it has forked, and so may only supervise the processes that use the values
+ * @param recycled whether it has exited because its pool replaces it on schedule
+ * @param sinceMs see {@link DeliveryAck#sinceMs}
  * @param key the key that it rejects or does not use, or empty
  * @param reason its reason for that, or empty
  */
@@ -48,6 +50,8 @@ public record ProcessReport(
         boolean selected,
         boolean tentative,
         boolean parent,
+        boolean recycled,
+        long sinceMs,
         SubscriberPresence presence,
         Status status,
         String key,
@@ -60,9 +64,10 @@ public record ProcessReport(
         UNHEALTHY,
         /** Selected, and has not acknowledged the latest version of the gray release. */
         PENDING,
-        OVERRIDDEN,
+        UNREADY,
         /** The values need a restart, or something that was built from the previous values may still be in use. */
         RESTART,
+        OVERRIDDEN,
         APPLIED,
         /** Connected and not selected. */
         WAITING,
@@ -73,14 +78,28 @@ public record ProcessReport(
         }
 
         public String externalName() {
-            return this == OVERRIDDEN || this == RESTART ? "unused" : EnumNames.of(this);
+            return this == OVERRIDDEN || this == RESTART || this == UNREADY ? "unused" : EnumNames.of(this);
         }
     }
 
     /** Returns the report for a selected instance of which no server has a record. */
     public static ProcessReport unknown(String name) {
         return new ProcessReport(
-                0, name, "", false, "", true, true, false, false, SubscriberPresence.LOST, Status.OFFLINE, "", "");
+                0,
+                name,
+                "",
+                false,
+                "",
+                true,
+                true,
+                false,
+                false,
+                false,
+                0,
+                SubscriberPresence.LOST,
+                Status.OFFLINE,
+                "",
+                "");
     }
 
     /** Returns the name that the process reports, without the identity that marks a namesake. */
@@ -167,6 +186,11 @@ public record ProcessReport(
                 selected,
                 subscriber.isPush() && subscriber.feed() != HttpSubscribers.FEED && ack.zxid() == 0,
                 subscriber.labels().containsKey(PARENT_LABEL),
+                ack.presence() == SubscriberPresence.LEFT
+                        && ack.refused().stream()
+                                .anyMatch(each ->
+                                        DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.RECYCLED),
+                ack.sinceMs(),
                 ack.presence(),
                 status,
                 decisive == null ? "" : decisive.key(),
@@ -178,7 +202,11 @@ public record ProcessReport(
 
     private static Status statusOf(RejectedValue entry, @Nullable DeliveryRemark remark) {
         if (remark != null) {
-            return remark == DeliveryRemark.UNREAD ? Status.APPLIED : Status.RESTART;
+            return switch (remark) {
+                case UNREAD, RECYCLED -> Status.APPLIED;
+                case UNCONFIRMED ->
+                    remark.decode(entry.reason()).startsWith(HealthReport.NOT_READY) ? Status.UNREADY : Status.RESTART;
+            };
         } else if (entry.state() == DeliveryState.REFUSED) {
             return entry.reason().startsWith(HealthReport.UNHEALTHY) ? Status.UNHEALTHY : Status.REJECTED;
         }
@@ -198,6 +226,8 @@ public record ProcessReport(
                 selected,
                 tentative && other.tentative,
                 parent,
+                (recycled || other.recycled) && presence == other.presence,
+                Math.min(sinceMs, other.sinceMs),
                 presence.compareTo(other.presence) <= 0 ? presence : other.presence,
                 first.status,
                 first.key,
@@ -206,6 +236,18 @@ public record ProcessReport(
 
     /** Returns this report for a process that no server lists any longer. */
     ProcessReport lost() {
+        return with(id, SubscriberPresence.LOST, Status.OFFLINE, "", "");
+    }
+
+    ProcessReport pending() {
+        return with(id, SubscriberPresence.CONNECTED, Status.PENDING, "", "");
+    }
+
+    ProcessReport withId(long other) {
+        return with(other, presence, status, key, reason);
+    }
+
+    private ProcessReport with(long id, SubscriberPresence presence, Status status, String key, String reason) {
         return new ProcessReport(
                 id,
                 name,
@@ -216,10 +258,12 @@ public record ProcessReport(
                 selected,
                 false,
                 parent,
-                SubscriberPresence.LOST,
-                Status.OFFLINE,
-                "",
-                "");
+                recycled,
+                sinceMs,
+                presence,
+                status,
+                key,
+                reason);
     }
 
     /** Returns the instances that exited cleanly, or have acknowledged this zxid on all their connections. */

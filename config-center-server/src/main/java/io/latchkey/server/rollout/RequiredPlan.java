@@ -43,6 +43,8 @@ record RequiredPlan(RolloutPlan required) {
             return "the hold must be at least " + required.holdMs() + " ms, but is " + plan.holdMs() + " ms";
         } else if (plan.pauseOnHarm() && !required.pauseOnHarm()) {
             return "harm must cause a rollback, not a pause";
+        } else if (plan.allowUnverified() && !required.allowUnverified()) {
+            return "it must not allow unverified completion; start it without that option, and resume it if it pauses";
         }
         return plan.exclude().stream()
                 .filter(name -> !required.exclude().contains(name))

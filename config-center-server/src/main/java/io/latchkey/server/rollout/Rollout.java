@@ -97,6 +97,19 @@ public record Rollout(
         return latest().type() == RolloutEvent.Transition.REPEATED;
     }
 
+    /** Returns whether it is paused because of harm or missing evidence. */
+    public boolean isPausedUnproven() {
+        RolloutEvent.Cause cause = latest().cause();
+        return state() == RolloutState.PAUSED
+                && cause != null
+                && (cause.isHarm() || cause == RolloutEvent.Cause.NO_EVIDENCE);
+    }
+
+    /** See {@link Coverage#unverified}. */
+    public boolean isUnverified() {
+        return canaries.coverage().unverified();
+    }
+
     public boolean isRetryable() {
         return !retained.isEmpty();
     }
@@ -116,12 +129,18 @@ public record Rollout(
         }
         List<RolloutEvent> all = new ArrayList<>(events);
         all.add(event);
-        Canaries next = event.type() == RolloutEvent.Transition.COMPLETED ? Canaries.NONE : canaries;
+        Canaries next = event.type() == RolloutEvent.Transition.COMPLETED
+                ? Canaries.NONE.withCoverage(canaries.coverage())
+                : canaries;
         return new Rollout(namespace, number, spec, gray, release, next, all, eventCount + 1, retained);
     }
 
     Rollout withCanaries(Canaries next) {
         return new Rollout(namespace, number, spec, gray, release, next, events, eventCount, retained);
+    }
+
+    Rollout withCoverage(Coverage next) {
+        return withCanaries(canaries.withCoverage(next));
     }
 
     Rollout withGray(int grayNumber) {

@@ -76,7 +76,8 @@ final class RolloutEvaluator {
      * The inputs that all decisions of one round share.
      *
      * @param nowMs a monotonic time
-     * @param faultMs that time at the last cluster fault; see {@link EvidenceCollector#observe}
+     * @param faultMs when the leader last changed, stalled, or lost or regained a peer. A server's failure disconnects its
+     *     clients, so disconnections around that time are not crashes
      * @param wallMs the wall clock, which only timestamps events and starts scheduled rollouts
      * @param clockTrusted false after a jump of that clock, or while it disagrees with the other servers
      * @param supported whether every server supports rollouts
@@ -167,8 +168,7 @@ final class RolloutEvaluator {
                         rollout,
                         gray.zxid(),
                         state.reports(deliveries.withDeparted(round.tree(), rollout.namespace()), gray),
-                        round.nowMs(),
-                        round.faultMs());
+                        round);
         return new Observation(round, restored, gray == null ? null : gray.audience(), timeouts, evidence);
     }
 

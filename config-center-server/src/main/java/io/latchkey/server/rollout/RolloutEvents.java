@@ -52,6 +52,9 @@ public final class RolloutEvents implements WebhookEventSource {
         if (cause != null) {
             details.put("cause", EnumNames.of(cause));
         }
+        if (rollout.isUnverified()) {
+            details.put("unverified", true);
+        }
         // The summary of a user's action only names the author, as the event's text does anyway.
         String summary = last.isRequested() ? last.verb() : last.summary();
         List<String> keys = rollout.spec().keyNames();

@@ -16,18 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param pauseOnHarm whether to pause instead of rolling back
  * @param at the start time, or null to start immediately
  * @param exclude the applications from which no evidence is required, sorted
+ * @param allowUnverified whether to run the holds and complete if no application can give evidence at the start
  */
 public record RolloutPlan(
         List<RolloutStep> steps,
         int holdMs,
         boolean pauseOnHarm,
         @Nullable Instant at,
-        List<String> exclude) {
+        List<String> exclude,
+        boolean allowUnverified) {
     public static final String STEPS = "steps";
     public static final String HOLD_MS = "holdMs";
     public static final String ON_HARM = "onHarm";
     public static final String AT = "at";
     public static final String EXCLUDE = "exclude";
+    public static final String ALLOW_UNVERIFIED = "allowUnverified";
 
     public static final int HOLD_MS_DEFAULT = 300_000;
     private static final Duration SCHEDULE_MAX = Duration.ofDays(366);
@@ -37,7 +40,8 @@ public record RolloutPlan(
             HOLD_MS_DEFAULT,
             false,
             null,
-            List.of());
+            List.of(),
+            false);
 
     public RolloutPlan {
         steps = List.copyOf(steps);
@@ -60,7 +64,8 @@ public record RolloutPlan(
                 json.getInteger(HOLD_MS),
                 json.getString(ON_HARM).equals("pause"),
                 at == null ? null : Instant.parse(at),
-                RolloutStore.strings(json, EXCLUDE));
+                RolloutStore.strings(json, EXCLUDE),
+                json.getBoolean(ALLOW_UNVERIFIED, false));
     }
 
     public boolean hasGate() {
@@ -68,7 +73,7 @@ public record RolloutPlan(
     }
 
     RolloutPlan startingNow() {
-        return new RolloutPlan(steps, holdMs, pauseOnHarm, null, exclude);
+        return new RolloutPlan(steps, holdMs, pauseOnHarm, null, exclude, allowUnverified);
     }
 
     /** Returns why the plan cannot be accepted at this time, or null if it can. */
@@ -89,6 +94,9 @@ public record RolloutPlan(
                 .put(ON_HARM, pauseOnHarm ? "pause" : "rollback");
         if (!exclude.isEmpty()) {
             json.put(EXCLUDE, new JsonArray(exclude));
+        }
+        if (allowUnverified) {
+            json.put(ALLOW_UNVERIFIED, true);
         }
         return at == null ? json : json.put(AT, at.toString());
     }

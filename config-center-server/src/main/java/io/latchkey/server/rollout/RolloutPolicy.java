@@ -46,7 +46,8 @@ record RolloutPolicy(Rollout rollout, Observation seen) {
     private Decision pauseAfterRestore() {
         return new Decision(rollout.after(
                         event(Transition.PAUSED, "a backup was restored").withCause(Cause.FAILED))
-                .withCanaries(Canaries.NONE.withExposed(rollout.canaries().exposed())));
+                .withCanaries(Canaries.NONE.withExposed(rollout.canaries().exposed()))
+                .withCoverage(rollout.canaries().coverage()));
     }
 
     private @Nullable Decision whenScheduled() {

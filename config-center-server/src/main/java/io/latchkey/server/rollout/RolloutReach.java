@@ -3,6 +3,7 @@ package io.latchkey.server.rollout;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberPresence;
+import io.latchkey.server.rollout.Coverage.Role;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -23,13 +24,28 @@ public final class RolloutReach {
     }
 
     public static JsonObject of(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
+        return count(plan, keys, subscriptions).json();
+    }
+
+    private static RolloutReach count(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
         RolloutReach reach = new RolloutReach(plan);
         for (SubscriberEntry entry : ProcessReport.subscribingTo(keys, subscriptions)) {
             if (entry.receipt().presence() == SubscriberPresence.CONNECTED) {
                 reach.add(entry.subscriber());
             }
         }
-        return reach.json();
+        return reach;
+    }
+
+    /** Predicts the roles of the connected applications. Only the leader decides which are running steadily. */
+    public static Map<String, Role> roles(RolloutPlan plan, List<String> keys, List<SubscriberEntry> subscriptions) {
+        RolloutReach reach = count(plan, keys, subscriptions);
+        Map<String, Role> roles = new TreeMap<>();
+        for (String name : reach.instances.keySet()) {
+            Role role = reach.observable.contains(name) ? Role.UNDECIDED : Role.UNOBSERVABLE;
+            roles.put(name, plan.exclude().contains(name) ? Role.EXCLUDED : role);
+        }
+        return roles;
     }
 
     private void add(ConfigSubscriber subscriber) {

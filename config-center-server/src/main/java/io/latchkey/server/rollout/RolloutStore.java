@@ -165,6 +165,9 @@ public record RolloutStore(DataTree tree, String namespace) {
                         new JsonArray(rollout.events().stream()
                                 .map(RolloutEvent::json)
                                 .toList()));
+        if (!canaries.coverage().equals(Coverage.NONE)) {
+            json.put("coverage", canaries.coverage().json());
+        }
         if (!canaries.rosters().isEmpty()) {
             JsonObject rosters = new JsonObject();
             canaries.rosters().forEach((application, roster) -> rosters.put(application, roster.json()));
@@ -200,7 +203,11 @@ public record RolloutStore(DataTree tree, String namespace) {
         stored.fieldNames().forEach(name -> rosters.put(name, Roster.decode(stored.getJsonObject(name))));
         // Earlier releases list the exposed instances that crashed separately.
         Canaries canaries = new Canaries(
-                        strings(json, "exposed"), strings(json, "suspects"), strings(json, "waived"), rosters)
+                        strings(json, "exposed"),
+                        strings(json, "suspects"),
+                        strings(json, "waived"),
+                        rosters,
+                        Coverage.decode(json.getJsonObject("coverage", new JsonObject())))
                 .withExposed(strings(json, "crashed"));
         return new Rollout(
                 namespace,

@@ -13,6 +13,11 @@ record RolloutTimeouts(long graceMs) {
         return Math.max(TIMEOUT_MS_MIN, lastReplacementMs());
     }
 
+    /** Returns the age at which a process is no longer taken for a short job. */
+    long steadyMs() {
+        return 3 * graceMs;
+    }
+
     /** Returns how long the last replacement is reserved for a new process, which a deployment will not stop again. */
     long lastReplacementMs() {
         return 3 * graceMs;

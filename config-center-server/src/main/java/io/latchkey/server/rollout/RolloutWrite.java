@@ -266,8 +266,14 @@ public sealed interface RolloutWrite extends ConfigWrite {
      * Applies a user's action to the latest state of a rollout.
      *
      * @param seen the event count that the user saw, or -1 for any
+     * @param mayExcuse whether every server supports unverified rollouts
      */
-    record Control(String namespace, int number, UserAction action, int seen, long nowMs) implements RolloutWrite {
+    record Control(String namespace, int number, UserAction action, int seen, long nowMs, boolean mayExcuse)
+            implements RolloutWrite {
+        Control(String namespace, int number, UserAction action, int seen, long nowMs) {
+            this(namespace, number, action, seen, nowMs, true);
+        }
+
         @Override
         public Collection<String> keys(ConfigTree config) {
             return new RolloutStore(config.tree(), namespace)
@@ -291,7 +297,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             boolean mayAccept =
                     !NamespaceSettings.of(config.tree(), namespace).rollouts().required()
                             || rollout.spec().provenance().approval().rolloutWaived();
-            Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept);
+            Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept, mayExcuse);
             if (next != null && action == UserAction.PROMOTE && !by.approval().isOverridden()) {
                 requireNoPolicy(config);
             } else if (next != null && action == UserAction.RESUME && rollout.isScheduled()) {

@@ -17,12 +17,23 @@ import java.util.stream.Collectors;
  * @param replacements how many instances were selected in this step beyond its size
  * @param hasCanary whether it has had a canary  in this step
  * @param processes how many processes share the name of each canary, if there should be several
+ * @param loss the most suspicious exit of a canary in this step
  */
-record Roster(int expected, int writtenOff, int replacements, boolean hasCanary, Map<String, Integer> processes) {
+record Roster(
+        int expected, int writtenOff, int replacements, boolean hasCanary, Map<String, Integer> processes, Loss loss) {
+    /** The external names are stored. */
+    enum Loss {
+        NONE,
+        /** It had applied the values, so canaries that override them do not represent the application. */
+        AFTER_APPLYING,
+        /** It never acknowledged the values, so its exit is not taken for scaling in either. */
+        ON_RECEIPT
+    }
+
     /** The replacement canaries that one step may select in one application. */
     static final int REPLACEMENTS_MAX = 2;
 
-    static final Roster EMPTY = new Roster(0, 0, 0, false, Map.of());
+    static final Roster EMPTY = new Roster(0, 0, 0, false, Map.of(), Loss.NONE);
 
     Roster {
         processes = Map.copyOf(processes);
@@ -34,7 +45,7 @@ record Roster(int expected, int writtenOff, int replacements, boolean hasCanary,
     }
 
     Roster withCounts(int nowExpected, Map<String, Integer> nowProcesses) {
-        return new Roster(nowExpected, writtenOff, replacements, hasCanary, nowProcesses);
+        return new Roster(nowExpected, writtenOff, replacements, hasCanary, nowProcesses, loss);
     }
 
     /** @param sortedNames the instances whose processes remain counted */
@@ -45,17 +56,23 @@ record Roster(int expected, int writtenOff, int replacements, boolean hasCanary,
                 : this;
     }
 
+    Roster withLoss(Loss other) {
+        return other.compareTo(loss) > 0
+                ? new Roster(expected, writtenOff, replacements, hasCanary, processes, other)
+                : this;
+    }
+
     Roster withCanary() {
-        return new Roster(expected, writtenOff, replacements, true, processes);
+        return new Roster(expected, writtenOff, replacements, true, processes, loss);
     }
 
     Roster withReplacements(int instances, int vacanciesFilled) {
-        return new Roster(expected, writtenOff + vacanciesFilled, replacements + instances, true, processes);
+        return new Roster(expected, writtenOff + vacanciesFilled, replacements + instances, true, processes, loss);
     }
 
     /** Returns the roster at the start of a step. Vacancies remain only if a user has accepted the previous step. */
     Roster forNextStep(int running, boolean withCanary) {
-        return new Roster(expected, writtenOff + Math.max(0, vacancies(running)), 0, withCanary, processes);
+        return new Roster(expected, writtenOff + Math.max(0, vacancies(running)), 0, withCanary, processes, Loss.NONE);
     }
 
     JsonObject json() {
@@ -64,6 +81,7 @@ record Roster(int expected, int writtenOff, int replacements, boolean hasCanary,
                 .put("writtenOff", writtenOff)
                 .put("replacements", replacements)
                 .put("hasCanary", hasCanary)
+                .put("loss", EnumNames.of(loss))
                 .put("processes", new JsonObject(new TreeMap<>(processes)));
     }
 
@@ -74,6 +92,7 @@ record Roster(int expected, int writtenOff, int replacements, boolean hasCanary,
                 json.getInteger("writtenOff"),
                 json.getInteger("replacements"),
                 json.getBoolean("hasCanary"),
-                counts.fieldNames().stream().collect(Collectors.toMap(name -> name, counts::getInteger)));
+                counts.fieldNames().stream().collect(Collectors.toMap(name -> name, counts::getInteger)),
+                EnumNames.parse(Loss.class, json.getString("loss", "none")));
     }
 }

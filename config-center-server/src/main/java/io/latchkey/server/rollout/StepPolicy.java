@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one decision for a rollout in progress. A step passes only in {@link #duringHold}, and only if, in each application,
- * a canary has used the values for the whole hold, every canary has answered since, and none is unaccounted for.
+ * Takes one decision for a rollout in progress. A step passes only in {@link #duringHold}, and only if, in each required
+ * application, a canary has used the values for the whole hold, every canary has answered since, and none is unaccounted for.
  */
 final class StepPolicy {
     private final Rollout rollout;
@@ -53,6 +53,8 @@ final class StepPolicy {
             return withSelection(rollout);
         } else if ((paused && !rollout.latest().awaiting()) || !seen.round().supported()) {
             return null;
+        } else if (rollout.step() == 0) {
+            return beforeFirstStep();
         } else if (rollout.isStepAccepted()) {
             // Passing a gate accepts nothing about the canaries, so one that has just disconnected must not be outrun.
             return rollout.latest().cause() == Cause.GATE && (isAnyCanaryLost() || !evidence.settled())
@@ -62,8 +64,8 @@ final class StepPolicy {
             return startStep(rollout.step() - 1);
         } else if (rollout.isRepeated()) {
             return startStep(rollout.step());
-        } else if (rollout.step() == 0) {
-            return evidence.instances() == 0 ? awaitInstances() : paused ? resume() : advance();
+        } else if (selection.addHeirs(evidence)) {
+            return withSelection(rollout);
         }
         List<ProcessReport> successors = CanarySuccessors.find(seen, audience);
         if (!successors.isEmpty()) {
@@ -73,12 +75,12 @@ final class StepPolicy {
         List<String> silent = canaries(each -> each.isCanaryWith(Status.PENDING)
                 && each.statusMs() >= seen.timeouts().timeoutMs());
         if (!silent.isEmpty()) {
-            return stop(lackOfEvidence(InstanceNames.describe(silent) + " did not respond"), silent);
+            return stop(lackOfEvidence(InstanceNames.describe(silent) + " did not respond"), silent, limitedTo(silent));
         }
         for (ApplicationEvidence each : judged) {
             if (each.generations() >= Harm.GENERATIONS_MAX) {
                 String summary = "the canaries of " + each.describe() + " keep exiting or disconnecting";
-                return stop(lackOfEvidence(summary), List.of());
+                return stop(lackOfEvidence(summary), List.of(), List.of(each.name()));
             }
         }
         if (isAnyCanaryLost()) {
@@ -89,9 +91,30 @@ final class StepPolicy {
             String name = first.report().name();
             return first.forMs() < seen.timeouts().timeoutMs()
                     ? null
-                    : await(name + " has loaded the values, but has not started", List.of(name));
+                    : await(
+                            name + " has loaded the values, but has not started",
+                            List.of(name),
+                            List.of(first.report().application()));
         }
         return rollout.isHolding() ? duringHold() : beforeHold();
+    }
+
+    private @Nullable Decision beforeFirstStep() {
+        FirstStep first = new FirstStep(rollout, seen);
+        if (first.isUndecided()) {
+            return null;
+        } else if (judged.isEmpty()
+                && !rollout.isUnverified()
+                && !rollout.isStepAccepted()
+                && (isWithinGrace() || !first.mayStartUnverified())) {
+            return awaitInstances();
+        } else if (rollout.state() == RolloutState.PAUSED) {
+            return resume();
+        }
+        Decision start = advance();
+        Coverage closed = evidence.coverage()
+                .closedWith(judged.stream().map(ApplicationEvidence::name).toList());
+        return new Decision(start.next().withCoverage(closed), start.audience());
     }
 
     private RolloutEvent event(Transition type, String summary) {
@@ -107,7 +130,9 @@ final class StepPolicy {
     }
 
     private boolean isAnyCanaryLost() {
-        return anyCanary(each -> each.state() == ProcessEvidence.State.LOST);
+        return evidence.applications().stream()
+                .anyMatch(application ->
+                        application.any(each -> each.canary() && each.state() == ProcessEvidence.State.LOST));
     }
 
     private List<String> canaries(Predicate<ProcessEvidence> test) {
@@ -119,20 +144,34 @@ final class StepPolicy {
     }
 
     private Decision onHarm(Harm harm) {
-        RolloutEvent event = event(plan.pauseOnHarm() ? Transition.PAUSED : Transition.ROLLED_BACK, harm.summary())
+        boolean doubtful = harm.isDoubtful(evidence.coverage());
+        RolloutEvent event = event(
+                        plan.pauseOnHarm() || doubtful ? Transition.PAUSED : Transition.ROLLED_BACK,
+                        harm.summary() + (doubtful ? ", but its application was already crashing" : ""))
                 .withCause(harm.cause());
         ProcessReport report = harm.report();
         return stop(
                 report == null
                         ? event
                         : event.withReason(report.key(), harm.reason()).withReporter(report.identity()),
-                harm.instances());
+                harm.instances(),
+                doubtful && report != null ? List.of(report.application()) : limitedTo(harm.instances()));
     }
 
-    /** @param suspects the instances to ignore if a user resumes the rollout */
-    private Decision stop(RolloutEvent event, List<String> suspects) {
+    /** Returns the required applications that have no other instances than these. */
+    private List<String> limitedTo(List<String> instances) {
+        return judged.stream()
+                .filter(application -> application.any(each -> instances.contains(each.name()))
+                        && instances.containsAll(application.instances()))
+                .map(ApplicationEvidence::name)
+                .toList();
+    }
+
+    /** If a user resumes the rollout, it ignores the suspects and no longer waits for the blocking applications. */
+    private Decision stop(RolloutEvent event, List<String> suspects, List<String> blocking) {
         return new Decision(rollout.after(event.withInstances(suspects, evidence.instances()))
-                .withCanaries(rollout.canaries().withSuspects(suspects)));
+                .withCanaries(rollout.canaries().withSuspects(suspects))
+                .withCoverage(evidence.coverage().blockedBy(blocking)));
     }
 
     /** An invitation admits one instance, and lasts only while the rollout waits for it. Returns whether any has ended. */
@@ -157,7 +196,7 @@ final class StepPolicy {
     private @Nullable Decision duringHold() {
         if (evidence.hold() == Evidence.Hold.UNOBSERVED) {
             return restartHold("a server failed, restarted or stalled");
-        } else if (evidence.hold() == Evidence.Hold.INTERRUPTED || judged.isEmpty()) {
+        } else if (evidence.hold() == Evidence.Hold.INTERRUPTED || (judged.isEmpty() && !rollout.isUnverified())) {
             return restartHold("canaries restarted, exited or reconnected");
         }
         for (ApplicationEvidence each : judged) {
@@ -182,7 +221,7 @@ final class StepPolicy {
         if (step.equals(RolloutStep.ALL) && !audience.equals(CanarySelection.EVERY_INSTANCE)) {
             return paused ? resume() : startStep(rollout.step()); // A restore has emptied the audience.
         } else if (judged.isEmpty()) {
-            return awaitInstances();
+            return !rollout.isUnverified() ? awaitInstances() : paused ? resume() : startHold();
         } else if (anyCanary(each -> each.isCanaryWith(Status.PENDING))) {
             return null;
         }
@@ -191,9 +230,15 @@ final class StepPolicy {
         return switch (first.kind()) {
             case FIRST_CANARIES, REPLACEMENT -> paused ? resume() : select(needs, step);
             case TIME -> null;
-            case RESTART, EVIDENCE -> await(first, needs);
+            case RESTART -> mayConfirmDeletion() ? null : await(first, needs);
+            case EVIDENCE -> await(first, needs);
             case NOTHING -> paused ? resume() : startHold();
         };
+    }
+
+    /** A deletion is unconfirmed until the application reads the key again. */
+    private boolean mayConfirmDeletion() {
+        return isWithinGrace() && rollout.spec().keys().stream().anyMatch(RolloutSpec.Key::delete);
     }
 
     /** Returns the needs of the applications, the most urgent first. */
@@ -245,13 +290,19 @@ final class StepPolicy {
     private Decision startHold() {
         List<String> using = canaries(ProcessEvidence::isWitness);
         int total = evidence.instances();
-        return new Decision(rollout.after(event(Transition.HOLDING, using.size() + " of " + total + " applied")
-                .withInstances(using, total)));
+        List<String> overriding = canaries(each -> each.isWitness() && each.isCanaryWith(Status.OVERRIDDEN));
+        String summary = judged.isEmpty()
+                ? "no instance is observed"
+                : using.size() + " of " + total + " applied"
+                        + (overriding.isEmpty() ? "" : ", but overridden in " + InstanceNames.describe(overriding));
+        return new Decision(rollout.after(event(Transition.HOLDING, summary).withInstances(using, total)));
     }
 
     private Decision advance() {
         if (rollout.step() == plan.steps().size()) {
-            return new Decision(rollout.after(event(Transition.COMPLETED, "published to all instances")));
+            return new Decision(rollout.after(event(
+                    Transition.COMPLETED,
+                    (rollout.isUnverified() ? "unverified, " : "") + "published to all instances")));
         } else if (!plan.steps().get(rollout.step()).isGate()) {
             return startStep(rollout.step() + 1);
         }
@@ -293,20 +344,14 @@ final class StepPolicy {
                 wanted.equals(audience) ? null : wanted);
     }
 
+    /** Returns whether it is too early to pause, because instances may be starting. */
+    private boolean isWithinGrace() {
+        return rollout.state() != RolloutState.PAUSED
+                && evidence.sinceTransitionMs() < seen.timeouts().graceMs();
+    }
+
     private @Nullable Decision awaitInstances() {
-        if (rollout.state() != RolloutState.PAUSED
-                && evidence.sinceTransitionMs() < seen.timeouts().graceMs()) {
-            return null; // They may be starting.
-        }
-        boolean unobservable = evidence.applications().stream()
-                .anyMatch(each -> !each.excluded() && !each.instances().isEmpty());
-        return await(
-                unobservable
-                        ? "the selected instances use clients that cannot report their health"
-                        : evidence.instances() > 0
-                                ? "only excluded applications subscribe to the keys"
-                                : "no instance that subscribes to the keys is connected",
-                List.of());
+        return isWithinGrace() ? null : await(new FirstStep(rollout, seen).obstacle(), List.of(), List.of());
     }
 
     private @Nullable Decision await(Need first, List<Need> needs) {
@@ -316,18 +361,25 @@ final class StepPolicy {
                 selection.invite(need.application());
             }
         }
-        return await(first.summary(), first.instances());
+        // An application that still has a witness only needs its step repeated.
+        List<String> blocking = needs.stream()
+                .filter(need ->
+                        need.kind() == first.kind() && !need.application().any(ProcessEvidence::isWitness))
+                .map(need -> need.application().name())
+                .toList();
+        return await(first.summary(), first.instances(), blocking);
     }
 
     /** Pauses until the missing evidence arrives. An empty summary keeps that of the current pause. */
-    private @Nullable Decision await(String summary, List<String> instances) {
+    private @Nullable Decision await(String summary, List<String> instances, List<String> blocking) {
+        Rollout blocked = rollout.withCoverage(evidence.coverage().blockedBy(blocking));
         if (!evidence.settled()) {
             return null; // Instances may still be reconnecting.
         } else if (rollout.state() == RolloutState.PAUSED
                 && (summary.isEmpty() || summary.equals(rollout.latest().summary()))) {
-            return selection.audience().equals(audience) ? null : withSelection(rollout);
+            return selection.audience().equals(audience) && blocked.equals(rollout) ? null : withSelection(blocked);
         }
-        return withSelection(rollout.after(lackOfEvidence(summary)
+        return withSelection(blocked.after(lackOfEvidence(summary)
                 .withInstances(instances, evidence.instances())
                 .asAwaiting()));
     }

@@ -26,10 +26,11 @@ public enum UserAction {
      * Returns the rollout after this action, or null if it is already in the requested state.
      *
      * @param mayAccept whether a resume may pass a step without evidence. Otherwise it only excuses the suspects
+     * @param mayExcuse whether every server supports unverified rollouts
      * @throws ConfigWriteException if its state does not allow the action
      */
     @Nullable
-    Rollout applyTo(Rollout rollout, Note note, long nowMs, boolean mayAccept) {
+    Rollout applyTo(Rollout rollout, Note note, long nowMs, boolean mayAccept, boolean mayExcuse) {
         RolloutState state = rollout.state();
         // Pausing a rollout that the evidence or a gate's check would continue makes the pause last.
         boolean mayContinue = rollout.latest().awaiting()
@@ -64,11 +65,16 @@ public enum UserAction {
             return rollout.after(event);
         }
         RolloutEvent.Cause cause = rollout.latest().cause();
-        boolean unproven = cause != null && (cause.isHarm() || cause == RolloutEvent.Cause.NO_EVIDENCE);
+        boolean unproven = rollout.isPausedUnproven();
         RolloutEvent resumed = !unproven || mayAccept
                 ? event.withCause(cause)
                 : rollout.step() == 0 ? event : event.as(Transition.REPEATED);
-        return rollout.after(resumed).withCanaries(rollout.canaries().waivingSuspects());
+        Canaries canaries = rollout.canaries().waivingSuspects();
+        Rollout next = rollout.after(resumed).withCanaries(canaries);
+        return unproven && mayExcuse
+                ? next.withCoverage(canaries.coverage()
+                        .afterResume(mayAccept || canaries.rosters().isEmpty()))
+                : next;
     }
 
     static String summary(String author) {

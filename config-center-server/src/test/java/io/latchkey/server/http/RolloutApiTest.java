@@ -138,16 +138,22 @@ class RolloutApiTest extends RolloutApiTestBase {
     }
 
     @Test
-    void rollout_without_instances_must_be_resumed_at_each_step() throws Exception {
+    void rollout_without_instances_completes_unverified_after_one_resume() throws Exception {
         publish("empty", "max", "1");
-        ok(start("empty", "'steps': ['all']"));
-        for (int step = 0; step <= 1; step++) {
-            JsonObject outcome = awaitState("empty/rollouts/1", "paused").getJsonObject("outcome");
-            assertThat(outcome.getMap()).containsEntry("cause", "no-evidence").containsEntry("step", step);
-            assertThat(read("empty/keys/max").getString("value")).isEqualTo("1");
-            ok(send("empty/rollouts/1/resume", ""));
-        }
-        awaitState("empty/rollouts/1", "completed");
+        ok(put(
+                API + "empty/settings",
+                body("'rolloutRequired': true, 'rolloutPlan': {'steps': ['1'], 'holdMs': 1000}"),
+                admin));
+        String publisher = createUserWithRules("pat", "read empty/", "write empty/");
+        assertProblem(start("empty", "'allowUnverified': true"), 409, "rollout-required", "unverified");
+        ok(start("empty", "'steps': ['1']"));
+
+        JsonObject outcome = awaitState("empty/rollouts/1", "paused").getJsonObject("outcome");
+        assertThat(outcome.getMap()).containsEntry("cause", "no-evidence").containsEntry("step", 0);
+        ok(post(API + "empty/rollouts/1/resume", body(""), publisher));
+
+        assertThat(awaitState("empty/rollouts/1", "completed").getBoolean("unverified"))
+                .isTrue();
     }
 
     @Test
@@ -268,13 +274,12 @@ class RolloutApiTest extends RolloutApiTestBase {
     @Test
     void unapproved_rollout_cannot_complete_after_review_is_enabled() throws Exception {
         publish("strict", "max", "1");
-        ok(start("strict", "'steps': ['1']"));
+        ok(start("strict", "'steps': ['1'], 'holdMs': 1000"));
         awaitState("strict/rollouts/1", "paused");
         ok(put(API + "strict/settings", body("'review': true"), admin));
-        for (int step = 0; step <= 1; step++) {
-            ok(send("strict/rollouts/1/resume", ""));
-            awaitState("strict/rollouts/1", "paused");
-        }
+        ok(send("strict/rollouts/1/resume", ""));
+        awaitState("strict/rollouts/1", "paused");
+
         assertThat(read("strict/rollouts/1").getJsonObject("outcome").getString("cause"))
                 .isEqualTo("failed");
     }
@@ -363,6 +368,9 @@ class RolloutApiTest extends RolloutApiTestBase {
 
         JsonObject holding = awaitHold("partial/rollouts/1");
         assertThat(holding.getJsonArray("exclude")).containsExactly("shop");
+        assertThat(objects(holding, "coverage"))
+                .extracting(each -> each.getString("role"))
+                .containsExactly("required", "excluded");
         assertThat(holding.getInteger("selected")).isEqualTo(1);
         assertThat(objects(holding, "applications").get(0))
                 .isEqualTo(

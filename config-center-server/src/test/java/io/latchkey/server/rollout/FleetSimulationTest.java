@@ -44,7 +44,8 @@ class FleetSimulationTest {
             boolean resumed = result.paused() && result.outcome() == RolloutState.COMPLETED;
             tally.merge(
                     (result.harmful() ? "harmful " : "harmless ") + result.conditions() + " " + result.outcome()
-                            + (resumed ? " after a pause" : ""),
+                            + (resumed ? " after a pause" : "")
+                            + (result.unrelatedCrash() && !result.harmful() ? " with an unrelated crash" : ""),
                     1,
                     Integer::sum);
             if (result.violation() != null) {

@@ -31,6 +31,7 @@ class GoldenRolloutsTest {
         assertThat(store.require(2).gray()).isEqualTo(4);
         assertThat(store.require(2).spec().plan().json().encode())
                 .isEqualTo("{\"steps\":[\"1\",\"all\"],\"holdMs\":300000,\"onHarm\":\"rollback\"}");
+        assertThat(store.require(2).canaries().coverage().roleOf("any")).isEqualTo(Coverage.Role.UNDECIDED);
         Rollout scheduled = store.require(3);
         assertThat(Instant.parse(scheduled.spec().plan().json().getString("at")))
                 .isEqualTo("2026-12-27T19:59:02Z");

@@ -5,9 +5,6 @@ import static io.latchkey.server.rollout.SimulatedRollout.NEW;
 import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.RolloutSettings;
-import io.latchkey.server.config.namespace.NamespaceSettingsWrite;
 import io.latchkey.server.rollout.RolloutEvent.Cause;
 import org.junit.jupiter.api.Test;
 
@@ -79,8 +76,7 @@ class RolloutGateTest {
 
     @Test
     void resuming_a_required_rollout_after_a_hung_canary_does_not_skip_the_hold() {
-        shop.commit(new NamespaceSettingsWrite(
-                "shop", NamespaceSettings.DEFAULT, null, null, any -> new RolloutSettings(null, true), -1, ""));
+        shop.requireRollouts();
         shop.reactions = subscriber ->
                 shop.exposed.size() == 1 ? SimulatedRollout.Reaction.HANGS : SimulatedRollout.Reaction.APPLIES;
         assertThat(shop.start("1,all").runToOutcome().cause()).isEqualTo(Cause.NO_EVIDENCE);

@@ -101,7 +101,7 @@ class RolloutPolicyTest {
         shop = new SimulatedRollout(0).start("25%,all");
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 0);
         shop.act(UserAction.RESUME);
-        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
+        shop.runToHold(1);
         assertThat(shop.rollout().events()).extracting(RolloutEvent::summary).contains("0 of 0 selected");
         assertThat(shop.add("app", "late").value()).isEqualTo(OLD);
     }
@@ -318,12 +318,12 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void crash_of_an_unselected_application_does_not_prevent_completion() {
+    void application_that_stops_before_it_is_selected_is_still_required() {
         Instance single = shop.add("single", "single-1");
         shop.start("1,all").runUntil(rollout -> rollout.step() == 1);
         shop.run(GRACE_MS);
         single.stop(false);
-        assertOutcome(Transition.COMPLETED, null, 2);
+        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
     }
 
     @Test
@@ -333,7 +333,7 @@ class RolloutPolicyTest {
         shop.add("late", "late-1");
         shop.reactions = subscriber -> subscriber.application().equals("late") ? Reaction.CRASHES : Reaction.APPLIES;
         shop.failAfterMs = HOLD_MS;
-        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 1);
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 2);
     }
 
     @Test
@@ -356,7 +356,7 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void clean_exit_in_the_last_step_pauses_until_a_replacement_starts() {
+    void clean_exit_in_the_only_step_pauses_until_a_replacement_starts() {
         shop.start("all").runToHold(1);
         shop.fleet.get(0).stop(true);
         assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
@@ -461,10 +461,9 @@ class RolloutPolicyTest {
     }
 
     @Test
-    void rollout_pauses_if_its_canaries_override_the_value() {
+    void overriding_canaries_are_witnesses_once_the_replacements_also_override() {
         shop.reactions = subscriber -> Reaction.OVERRIDES;
-        shop.start("1,all");
-        assertOutcome(Transition.PAUSED, Cause.NO_EVIDENCE, 1);
+        assertThat(shop.start("1,all").runToHold(1).latest().summary()).contains("overridden in");
         assertThat(shop.exposed).hasSize(1 + Roster.REPLACEMENTS_MAX);
     }
 

@@ -49,6 +49,7 @@ final class SimulatedFleet {
             boolean harmful,
             RolloutState outcome,
             boolean paused,
+            boolean unrelatedCrash,
             @Nullable String violation) {}
 
     private record Event(long atMs, long order, Runnable action) {}
@@ -64,8 +65,13 @@ final class SimulatedFleet {
     private final Conditions conditions;
     private final String plan;
     private final Reaction reaction;
+
+    /** Whether the first failure stops every instance of that application permanently, even those without the value. */
+    private final boolean killsApplication;
+
     private long order;
     private boolean paused;
+    private boolean unrelatedCrash;
     private @Nullable String violation;
 
     private final class Application {
@@ -88,6 +94,7 @@ final class SimulatedFleet {
         private final Map<Integer, Integer> exposedInStep = new HashMap<>();
         private int sizeMax;
         private int started;
+        private boolean killed;
 
         Application(String name, boolean observable) {
             this.name = name;
@@ -113,6 +120,9 @@ final class SimulatedFleet {
         }
 
         private void subscribe(String instance) {
+            if (killed) {
+                return;
+            }
             int feed = !observable ? ConfigSubscriber.POLLING : workers > 0 ? HttpSubscribers.FEED : 0;
             List<Instance> processes = running.computeIfAbsent(instance, any -> new ArrayList<>());
             for (int i = 0; i <= workers; i++) {
@@ -134,7 +144,13 @@ final class SimulatedFleet {
 
         void restart(ConfigSubscriber failed) {
             String instance = failed.instance();
-            if (workers > 0) {
+            if (killsApplication) {
+                killed = true;
+                List.copyOf(running.keySet()).forEach(each -> stop(each, reaction == Reaction.EXITS));
+                if (conditions != Conditions.STABLE && oneIn(2)) {
+                    after(0, SimulatedFleet.this::failServer);
+                }
+            } else if (workers > 0) {
                 after(between(0, 4_000), () -> {
                     if (supervised && running.containsKey(instance)) {
                         running.get(instance).add(shop.add(name, instance, failed.feed()));
@@ -202,6 +218,8 @@ final class SimulatedFleet {
                 subscriber -> applications.get(subscriber.application()).restart(subscriber);
         shop.onExposure = this::checkExposure;
         scheduleDisturbances();
+        shop.allowUnverified = random.nextBoolean();
+        killsApplication = (reaction == Reaction.CRASHES || reaction == Reaction.EXITS) && oneIn(4);
     }
 
     private boolean oneIn(int odds) {
@@ -292,6 +310,7 @@ final class SimulatedFleet {
     private void crash(Application application) {
         String instance = application.any();
         if (!instance.isEmpty()) {
+            unrelatedCrash = true;
             application.stop(instance, false);
             after(
                     application.startupMs,
@@ -328,7 +347,7 @@ final class SimulatedFleet {
             activeMs = running || noisy || eventCount != shop.rollout().eventCount() ? shop.nowMs : activeMs;
         }
         return new Result(
-                conditions, reaction != Reaction.APPLIES, shop.rollout().state(), paused, violation());
+                conditions, reaction != Reaction.APPLIES, shop.rollout().state(), paused, unrelatedCrash, violation());
     }
 
     private @Nullable String violation() {
@@ -338,6 +357,8 @@ final class SimulatedFleet {
             return "safety: " + violation;
         } else if (reaction != Reaction.APPLIES && (completed || rollout.step() > 1)) {
             return "safety: a harmful value " + (completed ? "was published" : "passed its first step");
+        } else if (rollout.isUnverified()) {
+            return "safety: the rollout is unverified, although an application was running";
         } else if (rollout.state() == RolloutState.RUNNING) {
             return "liveness: the rollout neither ends nor pauses";
         } else if (reaction == Reaction.APPLIES && conditions != Conditions.NOISY && !completed) {

@@ -7,9 +7,12 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.KeyChange;
+import io.latchkey.server.config.NamespaceSettings;
+import io.latchkey.server.config.RolloutSettings;
 import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.config.history.ReleaseRule;
 import io.latchkey.server.config.history.RevisionRule;
+import io.latchkey.server.config.namespace.NamespaceSettingsWrite;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.Provenance;
@@ -19,6 +22,7 @@ import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.tree.Caller;
@@ -34,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +76,9 @@ final class SimulatedRollout {
         UNHEALTHY,
         NEEDS_RESTART,
         UNCONFIRMED,
-        OVERRIDES
+        OVERRIDES,
+        UNREAD,
+        UNREADY
     }
 
     /** One process. */
@@ -85,7 +92,7 @@ final class SimulatedRollout {
         boolean loader;
 
         private final GrayOverlay overlay;
-        private final boolean startedWithNew;
+        final boolean startedWithNew;
         private long newSinceMs = -1;
         private long valueZxid = -1;
         private String value = "";
@@ -105,6 +112,14 @@ final class SimulatedRollout {
             }
             connected = false;
             fleet.remove(this);
+        }
+
+        /** Exits as a worker that its pool replaces on schedule. */
+        void recycle() {
+            String reason = DeliveryRemark.RECYCLED.encode("task limit");
+            deliveries.acknowledge(
+                    subscriber, tree.zxid(), 0, List.of(new RejectedValue(KEY.key(), DeliveryRemark.mask(0), reason)));
+            stop(true);
         }
 
         /** Returns the value that the server delivers to it. */
@@ -132,7 +147,11 @@ final class SimulatedRollout {
             }
             Reaction reaction = newSinceMs < 0 ? Reaction.APPLIES : reactions.apply(subscriber);
             boolean ofRestart = reaction == Reaction.NEEDS_RESTART || reaction == Reaction.UNCONFIRMED;
-            if (ofRestart ? startedWithNew : reaction != Reaction.OVERRIDES && nowMs - newSinceMs < failAfterMs) {
+            if (ofRestart
+                    ? startedWithNew
+                    : reaction != Reaction.OVERRIDES
+                            && reaction != Reaction.UNREADY
+                            && nowMs - newSinceMs < failAfterMs) {
                 reaction = Reaction.APPLIES;
             }
             if (reaction == Reaction.CRASHES || reaction == Reaction.EXITS) {
@@ -154,11 +173,15 @@ final class SimulatedRollout {
                 case UNHEALTHY -> HealthReport.UNHEALTHY + "errors";
                 case NEEDS_RESTART -> "needs a restart";
                 case UNCONFIRMED -> DeliveryRemark.UNCONFIRMED.encode("a pool");
+                case UNREAD -> DeliveryRemark.UNREAD.encode("no code has read it");
+                case UNREADY -> DeliveryRemark.UNCONFIRMED.encode(HealthReport.NOT_READY + "it rejects traffic");
                 case OVERRIDES -> "overridden by a variable";
                 default -> null;
             };
             int version = RejectedValue.grayVersion(rollout == null ? 0 : rollout.gray());
-            version = reaction == Reaction.UNCONFIRMED ? DeliveryRemark.mask(version) : version;
+            version = reason != null && DeliveryRemark.of(DeliveryRemark.mask(version), reason) != null
+                    ? DeliveryRemark.mask(version)
+                    : version;
             deliveries.acknowledge(
                     subscriber,
                     tree.zxid(),
@@ -187,6 +210,11 @@ final class SimulatedRollout {
 
     long holdMs = HOLD_MS;
     List<String> excluded = List.of();
+    boolean allowUnverified;
+
+    /** Runs before the instances in each tick. */
+    Runnable onTick = () -> {};
+
     boolean applicationRulesSupported = true;
     long nowMs;
     boolean supported = true;
@@ -196,7 +224,7 @@ final class SimulatedRollout {
             new Preparer(List.of(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(100)));
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
     private DataTree tree = DataTree.empty();
-    private DeliveryTable deliveries = new DeliveryTable(() -> nowMs);
+    private DeliveryTable deliveries = new DeliveryTable(this::wallMs);
     private RolloutEvaluator leader = new RolloutEvaluator(deliveries, GRACE_MS);
     private long faultMs = -GRACE_MS;
     private long clients;
@@ -248,6 +276,27 @@ final class SimulatedRollout {
         return applied.result().error() == ErrorCode.OK;
     }
 
+    void requireRollouts() {
+        commit(new NamespaceSettingsWrite(
+                "shop", NamespaceSettings.DEFAULT, null, null, any -> new RolloutSettings(null, true), -1, ""));
+    }
+
+    /** Starts a process of the application in each period, and passes it to {@code end} after its lifetime. */
+    void repeat(String application, long periodMs, long lifeMs, Consumer<Instance> end) {
+        Runnable others = onTick;
+        Map<Long, Instance> byEndMs = new HashMap<>();
+        onTick = () -> {
+            others.run();
+            Instance due = byEndMs.remove(nowMs);
+            if (due != null && due.alive) {
+                end.accept(due);
+            }
+            if (nowMs % periodMs == 0) {
+                byEndMs.put(nowMs + lifeMs, add(application, application + "-" + clients, HttpSubscribers.FEED));
+            }
+        };
+    }
+
     ConfigTree configTree() {
         return new ConfigTree(tree);
     }
@@ -281,6 +330,7 @@ final class SimulatedRollout {
                 .put("steps", new JsonArray(steps.isEmpty() ? List.of() : List.of(steps.split(","))))
                 .put("holdMs", holdMs)
                 .put("onHarm", pauseOnHarm ? "pause" : "rollback")
+                .put("allowUnverified", allowUnverified)
                 .put("exclude", new JsonArray(excluded))
                 .put(
                         "at",
@@ -311,7 +361,7 @@ final class SimulatedRollout {
 
     /** Like {@link #failLeader}, but the delivery status is lost too. */
     void restartCluster() {
-        deliveries = new DeliveryTable(() -> nowMs);
+        deliveries = new DeliveryTable(this::wallMs);
         failLeader(instance -> true);
     }
 
@@ -345,6 +395,7 @@ final class SimulatedRollout {
     /** Advances the time by one tick, and returns the leader's decisions without committing them. */
     List<RolloutWrite.Commit> propose() {
         nowMs += TICK_MS;
+        onTick.run();
         for (Instance instance : List.copyOf(fleet)) {
             if (instance.alive) {
                 instance.run();

@@ -30,6 +30,9 @@ public record RolloutDrafts(HttpLoopContext loop) implements DraftPlans {
         if (parsed.at() != null) {
             throw ProblemException.badRequest("the plan of a namespace must not have a start time in \"at\"");
         }
+        if (parsed.allowUnverified()) {
+            loop.require(Feature.UNVERIFIED_ROLLOUTS);
+        }
         return parsed.json();
     }
 

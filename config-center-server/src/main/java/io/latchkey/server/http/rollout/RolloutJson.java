@@ -1,16 +1,20 @@
 package io.latchkey.server.http.rollout;
 
+import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.server.delivery.GrayReleaseStore;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberPresence;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.rollout.Coverage;
+import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.EnumNames;
 import io.latchkey.server.rollout.ProcessReport;
 import io.latchkey.server.rollout.Rollout;
@@ -27,6 +31,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -90,6 +95,9 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
         if (rollout.isRetryable()) {
             json.put("retryable", true);
         }
+        if (rollout.isUnverified()) {
+            json.put("unverified", true);
+        }
         if (rollout.release() != 0) {
             json.put("release", rollout.release());
         }
@@ -119,7 +127,69 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
         return new JsonObject()
                 .put("namespace", store.namespace())
                 .mergeIn(plan.json())
-                .put("reach", reach(plan, keys, subscriptions));
+                .put("reach", reach(plan, keys, subscriptions))
+                .put("coverage", coverage(predictedRoles(plan, keys, subscriptions), List.of()));
+    }
+
+    private Map<String, Role> predictedRoles(
+            RolloutPlan plan, Collection<String> keys, List<SubscriberEntry> subscriptions) {
+        return plan.steps().isEmpty()
+                ? Map.of()
+                : RolloutReach.roles(plan, keys.stream().filter(this::canRead).toList(), visible(subscriptions));
+    }
+
+    private JsonArray coverage(Rollout rollout, List<SubscriberEntry> subscriptions) {
+        Coverage coverage = rollout.canaries().coverage();
+        Map<String, Role> connected =
+                predictedRoles(rollout.spec().plan(), rollout.spec().keyNames(), subscriptions);
+        Map<String, Role> roles = new TreeMap<>(coverage.roles());
+        if (!rollout.keys().stream().allMatch(caller::canReadKey)) {
+            roles.keySet().retainAll(connected.keySet());
+        }
+        if (rollout.state().isActive()) {
+            connected.forEach((name, role) ->
+                    roles.putIfAbsent(name, role == Role.UNDECIDED && coverage.closed() ? Role.UNSTEADY : role));
+        }
+        return coverage(roles, rollout.isPausedUnproven() ? coverage.blocking() : List.of());
+    }
+
+    private static JsonArray coverage(Map<String, Role> roles, List<String> blocking) {
+        return ApiJson.array(
+                roles.entrySet().stream(),
+                each -> new JsonObject()
+                        .put("application", each.getKey())
+                        .put("role", EnumNames.of(each.getValue()))
+                        .put("blocking", blocking.contains(each.getKey())));
+    }
+
+    /** Counts the connected instances that report each gray value as unread. */
+    private JsonArray unread(GrayRelease gray, List<SubscriberEntry> subscriptions) {
+        Map<RejectedValue, Set<String>> instances =
+                new TreeMap<>(Comparator.comparing(RejectedValue::key).thenComparing(RejectedValue::reason));
+        for (SubscriberEntry entry : subscriptions) {
+            for (RejectedValue each : entry.receipt().refused()) {
+                if (entry.receipt().presence() == SubscriberPresence.CONNECTED
+                        && DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.UNREAD
+                        && DeliveryRemark.mask(each.version()) == gray.version()
+                        && canRead(each.key())) {
+                    instances
+                            .computeIfAbsent(each, any -> new HashSet<>())
+                            .add(entry.subscriber().instance());
+                }
+            }
+        }
+        return ApiJson.array(instances.entrySet().stream(), each -> {
+            String key = each.getKey().key();
+            return new JsonObject()
+                    .put("key", key)
+                    .put(
+                            "reason",
+                            reader.quote(
+                                    store.namespace(),
+                                    key,
+                                    DeliveryRemark.UNREAD.decode(each.getKey().reason())))
+                    .put("instances", each.getValue().size());
+        });
     }
 
     private JsonObject reach(RolloutPlan plan, Collection<String> keys, List<SubscriberEntry> subscriptions) {
@@ -157,6 +227,8 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
                 .put("instances", gray == null ? new JsonArray() : instances(rollout, connected, reports))
                 .mergeIn(counts(connected.values()))
                 .put("applications", applications(rollout, connected.values()))
+                .put("coverage", coverage(rollout, subscriptions))
+                .put("unread", gray == null ? new JsonArray() : unread(gray, subscriptions))
                 .put("unobservable", new JsonArray(unobservable))
                 .put("anonymous", deliveries.anonymous().count(store.namespace()))
                 .put("mayStillHaveValue", new JsonArray(unconfirmed));

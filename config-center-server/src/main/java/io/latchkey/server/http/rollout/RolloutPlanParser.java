@@ -16,8 +16,13 @@ import java.util.Set;
 
 /** Parses and validates the plan in a request. Stored plans are not subject to these limits. */
 final class RolloutPlanParser {
-    static final Set<String> FIELDS =
-            Set.of(RolloutPlan.STEPS, RolloutPlan.HOLD_MS, RolloutPlan.ON_HARM, RolloutPlan.AT, RolloutPlan.EXCLUDE);
+    static final Set<String> FIELDS = Set.of(
+            RolloutPlan.STEPS,
+            RolloutPlan.HOLD_MS,
+            RolloutPlan.ON_HARM,
+            RolloutPlan.AT,
+            RolloutPlan.EXCLUDE,
+            RolloutPlan.ALLOW_UNVERIFIED);
 
     private static final int STEPS_MAX = 10;
     private static final int EXCLUDED_MAX = 50;
@@ -57,7 +62,8 @@ final class RolloutPlanParser {
                 BodyFields.number(json, RolloutPlan.HOLD_MS, HOLD_MS_MIN, HOLD_MS_MAX, RolloutPlan.HOLD_MS_DEFAULT),
                 onHarm.equals("pause"),
                 json.containsKey(RolloutPlan.AT) ? parseTime(BodyFields.text(json, RolloutPlan.AT)) : null,
-                parseExcluded(json, steps));
+                parseExcluded(json, steps),
+                BodyFields.isTrue(json, RolloutPlan.ALLOW_UNVERIFIED) && !steps.isEmpty());
     }
 
     private static List<String> parseExcluded(JsonObject json, List<String> steps) {

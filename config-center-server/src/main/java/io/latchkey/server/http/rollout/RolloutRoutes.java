@@ -116,6 +116,9 @@ public record RolloutRoutes(HttpLoopContext loop) {
         if (!plan.exclude().isEmpty()) {
             loop.require(Feature.APPLICATION_RULES);
         }
+        if (plan.allowUnverified()) {
+            loop.require(Feature.UNVERIFIED_ROLLOUTS);
+        }
         if (plan.hasGate()) {
             loop.require(Feature.ROLLOUT_POLICIES);
         }
@@ -167,7 +170,12 @@ public record RolloutRoutes(HttpLoopContext loop) {
             loop.require(Feature.ROLLOUT_POLICIES);
         }
         ConfigWrite write = new RolloutWrite.Control(
-                request.namespace(), number, action, BodyFields.expectedVersion(body), loop.wallClockMs());
+                request.namespace(),
+                number,
+                action,
+                BodyFields.expectedVersion(body),
+                loop.wallClockMs(),
+                loop.unsupportedReason(Feature.UNVERIFIED_ROLLOUTS) == null);
         new ConfigWriteService(loop)
                 .applyAndRespond(
                         request,

@@ -13,9 +13,15 @@ import java.util.Random;
  * @param exclude the applications from which no evidence is required
  * @param atMs the start time, or 0 for now
  */
-record Plan(List<String> steps, int holdMs, boolean pausesOnHarm, List<String> exclude, long atMs) {
+record Plan(
+        List<String> steps,
+        int holdMs,
+        boolean pausesOnHarm,
+        List<String> exclude,
+        boolean allowsUnverified,
+        long atMs) {
     static final String GATE = "gate";
-    static final Plan DEFAULT = new Plan(List.of("1", "25%", "all"), 300_000, false, List.of(), 0);
+    static final Plan DEFAULT = new Plan(List.of("1", "25%", "all"), 300_000, false, List.of(), false, 0);
 
     private static final List<List<String>> STEPS = List.of(
             List.of("all"),
@@ -38,15 +44,16 @@ record Plan(List<String> steps, int holdMs, boolean pausesOnHarm, List<String> e
                 random.nextInt(4) == 0 ? 2_000 : 1_000,
                 random.nextInt(5) == 0,
                 random.nextInt(3) > 0 ? List.of() : List.of(Run.pick(random, List.of(Instance.APPLICATION, "batch"))),
+                random.nextInt(4) == 0,
                 0);
     }
 
     static Plan release(long atMs) {
-        return new Plan(List.of(), 1_000, false, List.of(), atMs);
+        return new Plan(List.of(), 1_000, false, List.of(), false, atMs);
     }
 
     Plan at(long otherMs) {
-        return new Plan(steps, holdMs, pausesOnHarm, exclude, otherMs);
+        return new Plan(steps, holdMs, pausesOnHarm, exclude, allowsUnverified, otherMs);
     }
 
     /** Returns this plan with one field of the {@link #json} taken from another. */
@@ -56,6 +63,7 @@ record Plan(List<String> steps, int holdMs, boolean pausesOnHarm, List<String> e
                 field.equals("holdMs") ? from.holdMs : holdMs,
                 field.equals("onHarm") ? from.pausesOnHarm : pausesOnHarm,
                 field.equals("exclude") ? from.exclude : exclude,
+                field.equals("allowUnverified") ? from.allowsUnverified : allowsUnverified,
                 atMs);
     }
 
@@ -64,6 +72,7 @@ record Plan(List<String> steps, int holdMs, boolean pausesOnHarm, List<String> e
                 .put("steps", new JsonArray(steps))
                 .put("holdMs", holdMs)
                 .put("onHarm", pausesOnHarm ? "pause" : "rollback")
+                .put("allowUnverified", allowsUnverified)
                 .put("exclude", new JsonArray(exclude));
         return atMs == 0 ? json : json.put("at", Instant.ofEpochMilli(atMs).toString());
     }
@@ -73,12 +82,13 @@ record Plan(List<String> steps, int holdMs, boolean pausesOnHarm, List<String> e
         Invariant.OUTCOMES.checkEquals(steps, actual.getJsonArray("steps").getList(), "the steps of " + what);
         if (!steps.isEmpty()) {
             Invariant.OUTCOMES.checkEquals(
-                    List.of(holdMs, pausesOnHarm, exclude),
+                    List.of(holdMs, pausesOnHarm, allowsUnverified, exclude),
                     List.of(
                             actual.getInteger("holdMs"),
                             actual.getString("onHarm").equals("pause"),
+                            actual.getBoolean("allowUnverified", false),
                             actual.getJsonArray("exclude", new JsonArray()).getList()),
-                    "the hold, pause on harm and exclusions of " + what);
+                    "the hold, pause on harm, allow unverified and exclusions of " + what);
         }
     }
 
@@ -94,6 +104,7 @@ record Plan(List<String> steps, int holdMs, boolean pausesOnHarm, List<String> e
     boolean isAtLeastAsStrictAs(Plan required) {
         return holdMs >= required.holdMs
                 && (!pausesOnHarm || required.pausesOnHarm)
+                && (!allowsUnverified || required.allowsUnverified)
                 && required.exclude.containsAll(exclude)
                 && isWithinLimit(sizes(), required.sizes())
                 && (required.gate() < 0 || keepsGateOf(required));

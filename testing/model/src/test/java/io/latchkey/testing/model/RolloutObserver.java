@@ -91,6 +91,7 @@ final class RolloutObserver {
             run.trace.add("    " + what);
         }
         checkRequired(number, rollout, observed.getBoolean("active") || state.equals("completed"), state, what);
+        checkVerification(rollout, observed, what);
         switch (state) {
             case "completed" -> {
                 checkStart(rollout, what);
@@ -123,6 +124,23 @@ final class RolloutObserver {
             }
             default -> Invariant.OUTCOMES.checkEquals(rollout.state(), state, "the state of rollout " + number);
         }
+    }
+
+    private static void checkVerification(Namespace.Rollout rollout, JsonObject observed, String what) {
+        boolean unverified = observed.getBoolean("unverified", false);
+        Invariant.OUTCOMES.check(
+                !unverified
+                        || rollout.plan().allowsUnverified()
+                        || has(observed, "events", "type", Set.of("resumed", "repeated")),
+                () -> what + " and unverified, although neither its plan nor a user allowed that");
+        Invariant.OUTCOMES.check(
+                unverified || observed.getInteger("step") == 0 || has(observed, "coverage", "role", Set.of("required")),
+                () -> what + " without a required application, but is not marked as unverified");
+    }
+
+    private static boolean has(JsonObject json, String array, String field, Set<String> values) {
+        return json.getJsonArray(array).stream()
+                .anyMatch(each -> values.contains(((JsonObject) each).getString(field)));
     }
 
     private void checkRequired(int number, Namespace.Rollout rollout, boolean active, String state, String what) {

@@ -35,7 +35,7 @@ final class RolloutOperations {
         Plan inherited = attempt.namespace.policy().plan();
         Plan effective = plan;
         if (inherited != null && !plan.steps().isEmpty()) {
-            for (String field : List.of("steps", "holdMs", "onHarm", "exclude")) {
+            for (String field : List.of("steps", "holdMs", "onHarm", "exclude", "allowUnverified")) {
                 if (random.nextInt(3) > 0) {
                     body.remove(field);
                     effective = effective.inherit(field, inherited);

@@ -1,0 +1,199 @@
+package io.latchkey.server.rollout;
+
+import static io.latchkey.server.rollout.SimulatedRollout.HOLD_MS;
+import static io.latchkey.server.rollout.SimulatedRollout.TICK_MS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.server.config.write.WritePlan;
+import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.rollout.Coverage.Role;
+import io.latchkey.server.rollout.SimulatedRollout.Instance;
+import io.latchkey.server.rollout.SimulatedRollout.Reaction;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which applications must give evidence in a required rollout, and how a publisher continues without it. */
+class RolloutCoverageTest {
+    private final SimulatedRollout shop = new SimulatedRollout(0);
+
+    @BeforeEach
+    void requireRollouts() {
+        shop.requireRollouts();
+    }
+
+    private void service(int instances) {
+        IntStream.range(0, instances).forEach(i -> shop.add("app", "i" + i));
+        shop.run(120_000);
+    }
+
+    private void assertOutcome(RolloutState state, boolean unverified) {
+        assertThat(shop.runToOutcome().type().state)
+                .as(shop.rollout().events()::toString)
+                .isEqualTo(state);
+        assertThat(shop.rollout().isUnverified()).isEqualTo(unverified);
+    }
+
+    private Role roleOf(String application) {
+        return shop.rollout().canaries().coverage().roleOf(application);
+    }
+
+    @Test
+    void one_resume_runs_every_hold_for_stock_clients() {
+        shop.add("nacos", "nacos-1", ConfigSubscriber.POLLING);
+        shop.start("1,50%,all");
+        assertOutcome(RolloutState.PAUSED, false);
+        assertThat(shop.exposed).isEmpty();
+        long pausedMs = shop.nowMs;
+        shop.act(UserAction.RESUME);
+        shop.failLeader(instance -> false);
+        assertOutcome(RolloutState.COMPLETED, true);
+        assertThat(shop.nowMs - pausedMs).isGreaterThan(3 * HOLD_MS);
+    }
+
+    @Test
+    void resume_excuses_nothing_while_a_server_is_too_old() {
+        shop.start("all").runToOutcome();
+        shop.commit(new RolloutWrite.Control("shop", 1, UserAction.RESUME, -1, shop.wallMs(), false));
+        assertOutcome(RolloutState.PAUSED, false);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HANGS", "EXITS", "NEEDS_RESTART", "UNREADY"})
+    void only_a_resume_excuses_a_required_application(Reaction reaction) {
+        service(1);
+        shop.allowUnverified = true;
+        shop.failAfterMs = 0;
+        shop.reactions = subscriber -> reaction;
+        shop.start("1,all").runUntil(rollout -> rollout.step() == 1);
+        shop.run(TICK_MS);
+        shop.restartCluster();
+        shop.fleet.forEach(shop::reconnect);
+        shop.run(20 * HOLD_MS);
+        assertOutcome(RolloutState.PAUSED, false);
+        shop.act(UserAction.RESUME);
+        assertOutcome(RolloutState.COMPLETED, true);
+        assertThat(roleOf("app")).isEqualTo(Role.EXCUSED);
+    }
+
+    @Test
+    void application_stays_required_after_an_older_leader_has_dropped_the_roles() {
+        service(1);
+        Rollout earlier = shop.start("1,all").runToHold(1).withCoverage(Coverage.NONE);
+        shop.commit(new WritePlan(List.of(new RolloutStore(shop.configTree().tree(), "shop").update(earlier))));
+        shop.fleet.get(0).stop(true);
+        shop.restartCluster();
+        assertOutcome(RolloutState.PAUSED, false);
+        shop.act(UserAction.RESUME);
+        assertOutcome(RolloutState.COMPLETED, true);
+    }
+
+    @Test
+    void application_that_is_still_reconnecting_at_the_start_is_required() {
+        Instance slow = shop.add("slow", "slow-1");
+        service(2);
+        shop.restartCluster();
+        shop.fleet.stream().filter(each -> each != slow).forEach(shop::reconnect);
+        shop.start("all").run(3 * TICK_MS);
+        shop.reconnect(slow);
+        shop.runToHold(1);
+        assertThat(roleOf("slow")).isEqualTo(Role.REQUIRED);
+    }
+
+    @Test
+    void job_that_runs_for_the_first_time_at_the_start_is_not_required() {
+        service(2);
+        Instance job = shop.add("job", "job-1");
+        shop.start("all").run(20_000);
+        assertThat(shop.exposed).isEmpty();
+        job.stop(true);
+        assertOutcome(RolloutState.COMPLETED, false);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REJECTS", "CRASHES"})
+    void harm_to_a_short_job_rolls_back_an_unverified_rollout(Reaction reaction) {
+        shop.repeat("job", 20_000, 10_000, job -> job.stop(true));
+        shop.run(120_000);
+        shop.allowUnverified = true;
+        shop.reactions = subscriber -> reaction;
+        shop.start("1,all");
+        assertOutcome(RolloutState.ROLLED_BACK, true);
+    }
+
+    @Test
+    void rerun_does_not_publish_a_value_that_has_killed_the_only_instance() {
+        service(1);
+        shop.allowUnverified = true;
+        shop.reactions = subscriber -> Reaction.CRASHES;
+        shop.start("1,all").runToOutcome();
+        shop.start("1,all").run(20 * HOLD_MS);
+        assertOutcome(RolloutState.PAUSED, false);
+    }
+
+    @Test
+    void application_that_keeps_crashing_pauses_the_rollout_once() {
+        shop.repeat("broken", 10_000, 6_000, process -> process.stop(false));
+        service(2);
+        shop.start("1,all");
+        assertOutcome(RolloutState.PAUSED, false);
+        shop.act(UserAction.RESUME);
+        assertOutcome(RolloutState.COMPLETED, true);
+    }
+
+    @Test
+    void overriding_canary_does_not_replace_a_witness_that_has_exited() {
+        service(2);
+        shop.reactions = subscriber -> subscriber.instance().equals("i0") ? Reaction.EXITS : Reaction.OVERRIDES;
+        shop.start("1,all");
+        assertOutcome(RolloutState.PAUSED, false);
+        assertThat(shop.rollout().step()).isEqualTo(1);
+    }
+
+    @Test
+    void exit_on_receipt_in_the_last_step_is_not_taken_for_scaling_in() {
+        service(4);
+        shop.start("1,all").runToHold(1);
+        List<String> survivors = List.copyOf(shop.exposed);
+        shop.failAfterMs = 0;
+        shop.reactions = subscriber -> survivors.contains(subscriber.instance()) ? Reaction.APPLIES : Reaction.EXITS;
+        assertOutcome(RolloutState.PAUSED, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4})
+    void workers_that_are_recycled_within_each_hold_give_evidence(int workers) {
+        IntStream.range(0, workers)
+                .forEach(i -> shop.repeat("tasks", 20_000 + i * TICK_MS, 18_000 + i * TICK_MS, Instance::recycle));
+        shop.run(120_000);
+        shop.holdMs = 300_000;
+        shop.start("1,all").runToHold(1);
+        shop.run(200_000);
+        assertThat(shop.canaries()).hasSizeLessThanOrEqualTo(1);
+        assertThat(shop.rollout().canaries().exposed()).hasSize(1);
+        assertOutcome(RolloutState.COMPLETED, false);
+    }
+
+    @Test
+    void recycled_worker_without_a_successor_gives_no_evidence() {
+        service(1);
+        shop.start("all").runToHold(1);
+        shop.fleet.get(0).recycle();
+        assertOutcome(RolloutState.PAUSED, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void successive_rollouts_select_different_canaries(int instances) {
+        service(instances);
+        for (int i = 0; i < 20; i++) {
+            shop.start("1,all").runToHold(1);
+            shop.act(UserAction.ABORT);
+        }
+        assertThat(shop.exposed).hasSize(instances);
+    }
+}
