@@ -194,6 +194,7 @@ public final class PlanExecutor {
                 out.println(plan.to().namespace() + ": would start a rollout ("
                         + RolloutPlan.of(response).describe() + ")");
                 RolloutReport.reach(response).forEach(out::println);
+                EvidenceReport.coverage(response).forEach(out::println);
                 RolloutReport.reachWarning(response).forEach(publisher.notes());
             }
         }

@@ -135,6 +135,24 @@ public record Rollout(JsonNode json) {
         return json.has("gray");
     }
 
+    boolean isUnverified() {
+        return json.path("unverified").asBoolean();
+    }
+
+    /** Returns the state as it is displayed. */
+    String status() {
+        return state() + (isUnverified() ? " (unverified)" : "");
+    }
+
+    /** Returns the applications that a resume excuses. */
+    List<String> blocking() {
+        return json.path("coverage")
+                .valueStream()
+                .filter(each -> each.path("blocking").asBoolean())
+                .map(each -> each.path("application").asText())
+                .toList();
+    }
+
     boolean isRetryable() {
         return json.path("retryable").asBoolean();
     }
@@ -239,7 +257,7 @@ public record Rollout(JsonNode json) {
 
     /** Describes it, such as {@code orders rollout 3 is running at step 1/3: pool.max}. */
     public String describe() {
-        return name() + " is " + state() + " at step " + step() + "/"
+        return name() + " is " + status() + " at step " + step() + "/"
                 + plan().steps().size() + ": " + Table.abbreviate(keys());
     }
 }

@@ -211,6 +211,7 @@ public final class RolloutCommand extends CommandGroup {
             List<String> lines =
                     new ArrayList<>(List.of(RolloutPlan.of(response).describe()));
             lines.addAll(RolloutReport.reach(response));
+            lines.addAll(EvidenceReport.coverage(response));
             if (response.path("reviewNeeded").asBoolean()) {
                 lines.add("the namespace requires a review; save drafts with this plan and get them approved");
             }
@@ -268,6 +269,7 @@ public final class RolloutCommand extends CommandGroup {
         protected CommandResult execute() throws InterruptedException {
             JsonNode response = client().get(path(namespace));
             Table table = Table.of("NUMBER, STATE, TIME=timeMs, AUTHOR, KEYS, PLAN, OUTCOME")
+                    .with("STATE", row -> new Rollout(row).status())
                     .with("KEYS", row -> Table.abbreviate(new Rollout(row).keys()))
                     .with("PLAN", row -> RolloutPlan.of(row).describe())
                     .with("OUTCOME", row -> new Rollout(row).outcome().summary());
@@ -298,7 +300,7 @@ public final class RolloutCommand extends CommandGroup {
                     ? ""
                     : "; its instances revert to the published values, see: latchkey rollout status "
                             + rollout.arguments();
-            return new CommandResult(rollout.json(), rollout.name() + " " + rollout.state() + next);
+            return new CommandResult(rollout.json(), rollout.name() + " " + rollout.status() + next);
         }
     }
 
@@ -316,7 +318,7 @@ public final class RolloutCommand extends CommandGroup {
             name = "resume",
             description = {
                 "Resume a paused rollout, pass its gate, or schedule a paused scheduled release again.",
-                "After a manual pause, the hold restarts. After an automatic pause, this accepts the current step, unless the namespace requires rollouts."
+                "After a manual pause, the hold restarts. After an automatic pause, the rollout continues without the missing evidence, as unverified. If the namespace requires rollouts, it skips no hold."
             },
             footer = "  latchkey rollout resume orders")
     static final class Resume extends Control {

@@ -63,15 +63,14 @@ record RolloutFollower(
     private CommandResult progress(Rollout first, boolean follow) throws InterruptedException {
         Rollout rollout = first;
         RolloutReport report = new RolloutReport();
-        report.progress(rollout).forEach(out::println);
-        out.flush();
+        EvidenceReport evidence = new EvidenceReport();
+        printNews(rollout, report, evidence);
         if (rollout.isActive()) {
             RolloutReport.blindSpots(rollout).forEach(notes);
         }
         while (follow && continuesAutomatically(rollout) && !options.hasTimedOut()) {
             rollout = isAtCheckedGate(rollout) ? decideGate(rollout) : poll(rollout);
-            report.progress(rollout).forEach(out::println);
-            out.flush();
+            printNews(rollout, report, evidence);
         }
         for (int i = 0;
                 follow && i < CONFIRMATION_POLLS && !rollout.mayStillHaveValue().isEmpty();
@@ -89,6 +88,13 @@ record RolloutFollower(
             notes.accept("to keep following a pause that ends automatically, add --timeout TIME");
         }
         return new CommandResult(rollout.json(), lines).with(RolloutReport.exitCode(rollout));
+    }
+
+    private void printNews(Rollout rollout, RolloutReport report, EvidenceReport evidence) {
+        evidence.changes(rollout).forEach(out::println);
+        report.progress(rollout).forEach(out::println);
+        out.flush();
+        evidence.warnings(rollout).forEach(notes);
     }
 
     private boolean continuesAutomatically(Rollout rollout) {

@@ -20,9 +20,10 @@ record RolloutPlan(
         @Nullable Duration hold,
         @Nullable String onHarm,
         List<String> exclude,
+        @Nullable Boolean allowUnverified,
         @Nullable Instant at) {
-    static final RolloutPlan EMPTY = new RolloutPlan(List.of(), null, null, List.of(), null);
-    static final RolloutPlan BUILT_IN = new RolloutPlan(List.of("1", "25%", "all"), null, null, List.of(), null);
+    static final RolloutPlan EMPTY = new RolloutPlan(List.of(), null, null, List.of(), null, null);
+    static final RolloutPlan BUILT_IN = new RolloutPlan(List.of("1", "25%", "all"), null, null, List.of(), null, null);
 
     /** Reads the plan's fields from a rollout, a draft's plan or a namespace's plan. */
     static RolloutPlan of(JsonNode json) {
@@ -31,6 +32,7 @@ record RolloutPlan(
                 json.has("holdMs") ? Duration.ofMillis(json.path("holdMs").asLong()) : null,
                 json.path("onHarm").textValue(),
                 Rollout.texts(json.path("exclude")),
+                json.path("allowUnverified").asBoolean() ? true : null,
                 json.has("at") ? Instant.parse(json.path("at").asText()) : null);
     }
 
@@ -48,11 +50,18 @@ record RolloutPlan(
         if (!exclude.isEmpty()) {
             exclude.forEach(json.putArray("exclude")::add);
         }
+        if (allowUnverified != null) {
+            json.put("allowUnverified", allowUnverified);
+        }
         return at == null ? json : json.put("at", at.toString());
     }
 
     RolloutPlan startingAt(@Nullable Instant time) {
-        return new RolloutPlan(steps, hold, onHarm, exclude, time);
+        return new RolloutPlan(steps, hold, onHarm, exclude, allowUnverified, time);
+    }
+
+    boolean allowsUnverified() {
+        return allowUnverified != null && allowUnverified;
     }
 
     boolean hasGate() {
@@ -64,6 +73,7 @@ record RolloutPlan(
         return (requested.steps.isEmpty() || requested.partialSteps().equals(partialSteps()))
                 && (requested.hold == null || requested.hold.equals(hold))
                 && (requested.onHarm == null || requested.onHarm.equals(onHarm))
+                && requested.allowsUnverified() == allowsUnverified()
                 && Set.copyOf(requested.exclude).equals(Set.copyOf(exclude));
     }
 
@@ -84,6 +94,9 @@ record RolloutPlan(
             parts.add("pause on harm");
         }
         exclude.forEach(name -> parts.add("exclude " + name));
+        if (allowsUnverified()) {
+            parts.add("allow unverified");
+        }
         if (at != null) {
             parts.add("at " + at);
         }

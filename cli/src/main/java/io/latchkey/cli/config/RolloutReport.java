@@ -50,7 +50,8 @@ final class RolloutReport {
                 || (type.equals("completed") && !event.summary().startsWith("requested by "))
                 || event.cause().equals("gate");
         if (hold != null && passed) {
-            lines.add(stepLine(rollout, hold) + "   healthy for "
+            lines.add(stepLine(rollout, hold)
+                    + (rollout.isUnverified() ? "   unverified for " : "   healthy for ")
                     + duration(Objects.requireNonNull(rollout.plan().hold())));
         }
         hold = type.equals("holding") ? event : null;
@@ -87,7 +88,7 @@ final class RolloutReport {
         return DurationConverter.format(time.toMillis()).replaceFirst("(?<=[a-z])0[a-z]$", "");
     }
 
-    private static String application(String name) {
+    static String application(String name) {
         return name.isEmpty() ? "(no application)" : name;
     }
 
@@ -129,13 +130,14 @@ final class RolloutReport {
                     + (count ? "; '" + first + "' is a number of instances, and a percentage needs a % sign" : ""));
         }
         return reach.has("total") && reach.path("total").asInt() == 0 && !first.isEmpty() && !response.has("at")
-                ? List.of("WARNING: no instance that subscribes to the keys is connected; the rollout waits for one")
+                ? List.of("WARNING: no instance that subscribes to the keys is connected; the rollout "
+                        + (RolloutPlan.of(response).allowsUnverified() ? "may complete unverified" : "waits for one"))
                 : List.of();
     }
 
     static String heading(Rollout rollout) {
-        return rollout.name() + " " + rollout.state().replace('-', ' ') + ": " + Table.abbreviate(rollout.keys()) + " ("
-                + rollout.plan().describe() + ")";
+        return rollout.name() + " " + rollout.status().replace('-', ' ') + ": " + Table.abbreviate(rollout.keys())
+                + " (" + rollout.plan().describe() + ")";
     }
 
     /** Describes the current step, the applications and the selected instances that have not applied the values. */
@@ -227,9 +229,19 @@ final class RolloutReport {
                 + commands
                 + (cause.isEmpty()
                         ? "restart the hold"
-                        : cause.equals("failed") || cause.equals("gate")
-                                ? "continue"
-                                : "accept this step (to repeat it, if the namespace requires rollouts)");
+                        : cause.equals("failed") || cause.equals("gate") ? "continue" : resumeWithoutEvidence(rollout));
+    }
+
+    private static String resumeWithoutEvidence(Rollout rollout) {
+        if (rollout.step() == 0 && rollout.json().has("coverage")) {
+            return "run the holds and complete unverified";
+        }
+        return rollout.blocking().isEmpty()
+                ? "accept this step as unverified (to repeat it, if the namespace requires rollouts)"
+                : "continue unverified, without evidence from "
+                        + rollout.blocking().stream()
+                                .map(RolloutReport::application)
+                                .collect(Collectors.joining(", "));
     }
 
     static int exitCode(Rollout rollout) {

@@ -48,6 +48,13 @@ final class StepOptions {
                     "Leave out this application, for example because it ignores the keys. It receives the values in the last step. Repeatable.")
     private List<String> excluded = List.of();
 
+    @Option(
+            names = "--allow-unverified",
+            negatable = true,
+            description =
+                    "If no application can be observed at the start, run the holds and complete as unverified instead of waiting.")
+    private @Nullable Boolean allowUnverified;
+
     enum HarmAction {
         rollback,
         pause
@@ -66,13 +73,14 @@ final class StepOptions {
     }
 
     boolean areGiven() {
-        return !steps.isEmpty() || hold != null || onHarm != null || !excluded.isEmpty();
+        return !steps.isEmpty() || hold != null || onHarm != null || !excluded.isEmpty() || allowUnverified != null;
     }
 
     /** Returns the plan that these options make of a default plan, which may be empty. */
     RolloutPlan applyTo(RolloutPlan defaults) {
         if (steps.isEmpty() && defaults.steps().isEmpty() && areGiven()) {
-            throw new CliException(ExitCode.USAGE, "--hold, --on-harm and --exclude require --steps");
+            throw new CliException(
+                    ExitCode.USAGE, "--hold, --on-harm, --exclude and --allow-unverified require --steps");
         }
         if (excluded.stream().anyMatch(String::isBlank)) {
             throw new CliException(ExitCode.USAGE, "--exclude must be the name of an application, but is empty");
@@ -88,6 +96,7 @@ final class StepOptions {
                 excluded.isEmpty()
                         ? defaults.exclude()
                         : excluded.stream().distinct().toList(),
+                allowUnverified == null ? defaults.allowUnverified() : allowUnverified,
                 defaults.at());
     }
 

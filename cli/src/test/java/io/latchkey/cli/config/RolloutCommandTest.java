@@ -38,13 +38,11 @@ class RolloutCommandTest {
     @Test
     void the_exit_code_distinguishes_paused_completed_and_aborted() {
         server.runOk("put", "shop/max", "1");
-        assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout start shop/max 2 --set min=1 --steps all --hold 1h"))
-                .contains("(steps all, hold 1h)", "paused: no instance", "latchkey rollout resume shop 1");
-        run(ExitCode.OK, "rollout resume shop");
-        run(ExitCode.ROLLOUT_PAUSED, "rollout status shop --follow");
+        assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout start shop/max 2 --set min=1 --steps all --hold 1s"))
+                .contains("(steps all, hold 1s)", "paused: no instance", "latchkey rollout resume shop 1");
         run(ExitCode.OK, "rollout resume shop");
         assertThat(run(ExitCode.OK, "rollout status shop --follow"))
-                .contains("completed", "release 2")
+                .contains("completed: unverified", "release 2")
                 .doesNotContain("healthy");
         assertThat(server.runOk("get", "shop/min")).isEqualTo("1\n");
 
@@ -115,6 +113,19 @@ class RolloutCommandTest {
         server.runOk("put", "typo/max", "1");
         assertThat(run(ExitCode.OK, "rollout start typo/max 2 --exclude a,b --detach"))
                 .contains("--exclude 'a,b' matches no connected application", "repeat --exclude");
+    }
+
+    @Test
+    void plan_that_allows_unverified_rollouts_completes_without_instances() {
+        server.runOk("put", "idle/max", "1");
+        run(ExitCode.OK, "namespace idle --steps all --hold 1s --allow-unverified --require-rollout true");
+
+        assertThat(run(ExitCode.OK, "put idle/max 2"))
+                .contains("unverified for 1s")
+                .doesNotContain("healthy");
+        assertThat(run(ExitCode.OK, "rollout list idle")).contains("completed (unverified)");
+        assertThat(run(ExitCode.ROLLOUT_PAUSED, "put idle/max 3 --no-allow-unverified"))
+                .contains("'latchkey rollout resume idle 2' to run the holds");
     }
 
     @Test

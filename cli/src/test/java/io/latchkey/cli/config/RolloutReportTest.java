@@ -15,6 +15,18 @@ class RolloutReportTest {
     }
 
     @Test
+    void coverage_and_unread_keys_are_reported_once() throws Exception {
+        Rollout rollout = rollout("'selected': 2, 'unread': [{'key': 'mxa', 'reason': 'not read', 'instances': 1}],"
+                + " 'coverage': [{'application': 'shop', 'role': 'required'}]");
+        EvidenceReport report = new EvidenceReport();
+
+        assertThat(report.changes(rollout)).containsExactly("  observed: shop");
+        assertThat(report.warnings(rollout)).containsExactly("WARNING: mxa: not read (1 of 2 selected instances)");
+        assertThat(report.changes(rollout)).isEmpty();
+        assertThat(report.warnings(rollout)).isEmpty();
+    }
+
+    @Test
     void plan_summary_lists_the_excluded_applications() throws Exception {
         assertThat(rollout("'steps': ['all'], 'holdMs': 1000, 'exclude': ['batch', 'cron']")
                         .plan()
