@@ -32,7 +32,7 @@ test('a time that daylight saving time skips is invalid', () => {
 test('the plan of a draft survives editing unchanged', () => {
   const at = '2031-01-05T02:00:30.000Z';
   for (const holdMs of [1500, 90_000, 300_000, 7_200_000]) {
-    const plan = { steps: ['1', '25%', 'all'], holdMs, onHarm: 'pause', exclude: ['batch'], at };
+    const plan = { steps: ['1', '25%', 'all'], holdMs, onHarm: 'pause', exclude: ['batch'], allowUnverified: true, at };
     assert.deepEqual(planOf(formOf(plan)), plan);
   }
   assert.deepEqual(planOf(formOf({ steps: [], holdMs: 300_000, onHarm: 'rollback', at })), { steps: [], at });

@@ -71,7 +71,7 @@ function RolloutRow({ ns, rollout, timeMs, mayWrite, onChanged }) {
   const name = rolloutName(rollout);
   return html`<tr class="rollout-row"><td></td><td><${Age} ms=${timeMs} /></td><td>${rollout.author}<${Reviewed} release=${rollout} /></td>
       <td class="long"><${Keys} ns=${ns} keys=${rollout.keys.map(one => one.key)} total=${rollout.keys.length} /></td>
-      <td>${name} <${RolloutState} state=${rollout.state} />${rollout.comment && ` · ${rollout.comment}`}
+      <td>${name} <${RolloutState} rollout=${rollout} />${rollout.comment && ` · ${rollout.comment}`}
         ${rollout.outcome && rollout.state !== 'completed' && html`<div class="quiet"><${RolloutEvent} event=${rollout.outcome} unstarted=${!rollout.gray} /></div>`}</td>
       <td class="row-actions">${!rollout.active && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('rollout.details')} ${name}`}
         onClick=${() => setQuery({ rollout: open ? '' : rollout.number }, true)}>${t('rollout.details')}</button>`}</td></tr>

@@ -6,7 +6,7 @@ import { formatDuration, t, timeZone } from '../i18n.js';
 import { toInputValue } from '../logic/point-in-time.js';
 import { isLocalTime, parseSteps, UNIT_MS } from '../logic/rollout.js';
 import { Acknowledge } from './recipients.js';
-import { describeExclusions, Steps } from './rollout-summary.js';
+import { Coverage, describeExclusions, Steps } from './rollout-summary.js';
 
 const PREVIEW_S = 5;
 const HOLD_MS_MAX = 24 * UNIT_MS.hours;
@@ -29,8 +29,9 @@ export function PlanPreview({ preview: { answer, error }, confirms }) {
   if (error) return html`<p class="banner bad" role="alert">${error.message}</p>`;
   if (!answer) return null;
   const { reach, holdMs } = answer;
-  return html`<div class="part" id="steps-preview"><${Steps} rollout=${answer} /><p class="quiet">${t('rollout.preview', { time: formatDuration(reach.steps.length * holdMs) })}</p></div>
-    ${!reach.total && html`<p class="banner warn">${t('rollout.unobserved')}</p>`}
+  return html`<div class="part" id="steps-preview"><${Steps} rollout=${answer} /><p class="quiet">${t('rollout.preview', { time: formatDuration(reach.steps.length * holdMs) })}</p>
+    <${Coverage} rollout=${answer} /></div>
+    ${!reach.total && html`<p class="banner warn">${t(answer.allowUnverified ? 'rollout.unobserved.allowed' : 'rollout.unobserved')}</p>`}
     ${confirms && reach.firstStepReachesAll && reach.total > 1 && html`<${Acknowledge} name="uncanaried" text=${t('rollout.noCanary', { n: reach.total })} />`}`;
 }
 
@@ -52,6 +53,8 @@ export function StepFields({ form, onChange, children }) {
           <option value="rollback">${t('rollout.harm.rollback')}</option><option value="pause">${t('rollout.pause')}</option></select></label>
     </div>
     <p id="steps-hint" class="quiet">${t('rollout.steps.invalid')}</p>
+    <label class="choice"><input type="checkbox" name="unverified" checked=${Boolean(form.allowUnverified)}
+      onChange=${event => onChange({ ...form, allowUnverified: event.target.checked })} />${t('rollout.plan.unverified')}</label>
     ${form.exclude.length > 0 && html`<p class="quiet">${describeExclusions(form.exclude)}</p>`}
     ${children}
   </div>`;

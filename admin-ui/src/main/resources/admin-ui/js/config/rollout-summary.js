@@ -20,17 +20,28 @@ const holdLabel = ms => t(`rollout.duration.${unitOf(ms)}`, { n: formatNumber(ms
 export const describeExclusions = names => (names.length ? t('rollout.plan.exclude', { names: escapeInvisible(names.join(', ')) }) : '');
 
 /** @param {Plan} plan @param withSteps false if the steps are shown separately */
-export const describePlan = ({ steps = [], holdMs = 0, onHarm, exclude = [], at }, withSteps = true) => [
+export const describePlan = ({ steps = [], holdMs = 0, onHarm, exclude = [], allowUnverified, at }, withSteps = true) => [
   at && t('rollout.plan.at', { time: formatZonedTime(Date.parse(at)) }),
   withSteps && steps.map(stepLabel).join(' → '),
   steps.length > 0 && t('rollout.plan.hold', { time: holdLabel(holdMs) }),
   steps.length > 0 && t(`rollout.plan.${onHarm}`),
   describeExclusions(exclude),
+  allowUnverified && t('rollout.plan.unverified'),
 ].filter(Boolean).join(' · ');
 
-export const toneOf = state => TONES[state] ?? 'warn';
+export const toneOf = ({ state, unverified }) => (unverified && TONES[state] === 'ok' ? 'warn' : TONES[state] ?? 'warn');
 
-export const RolloutState = ({ state }) => html`<span class="badge ${toneOf(state)}">${t(`rollout.state.${state}`)}</span>`;
+export const RolloutState = ({ rollout }) => html`<span class="badge ${toneOf(rollout)}">${t(`rollout.state.${rollout.state}`)}${rollout.unverified && ` · ${t('rollout.unverified')}`}</span>`;
+
+const ROLES = ['required', 'undecided', 'unsteady', 'crashing', 'still-crashing', 'unobservable', 'excused'];
+
+export const applicationNames = coverage => escapeInvisible(coverage.map(one => one.application || '–').join(', '));
+
+/** Which applications must give evidence, and why the others need not. The plan lists the excluded ones. */
+export const Coverage = ({ rollout: { coverage = [] } }) => ROLES.map(role => {
+  const names = applicationNames(coverage.filter((/** @type {any} */ one) => one.role === role));
+  return names && html`<p key=${role} class="quiet" data-role=${role}>${t(`rollout.role.${role}`, { names })}</p>`;
+});
 
 /** Why the server paused or ended a rollout. */
 export const RolloutCause = ({ event: { cause, key, instances } }) => t(`rollout.cause.${cause}`, { key: key ?? '', names: instances.join(', ') });

@@ -18,7 +18,7 @@ import { Reason } from './delivery.js';
 import { ChangeList } from './gray-release.js';
 import { namespaceUrl } from './namespaces.js';
 import { InstanceNames } from './recipients.js';
-import { describePlan, RolloutCause, rolloutName, RolloutState, Steps, toneOf } from './rollout-summary.js';
+import { applicationNames, Coverage, describePlan, RolloutCause, rolloutName, RolloutState, Steps, toneOf } from './rollout-summary.js';
 
 const RUNNING_POLL_S = 1;
 const IDLE_POLL_S = 3;
@@ -81,8 +81,9 @@ function Instances({ instances }) {
   ${instances.length > shown.length && html`<p class="quiet">${t('delivery.cut', { shown: formatNumber(shown.length), total: formatNumber(instances.length) })}</p>`}`;
 }
 
-/** The clients that the rollout cannot observe, and those that have not confirmed a rollback. */
-const Caveats = ({ rollout: { active, unobservable = [], anonymous = 0, mayStillHaveValue = [] } }) => html`
+/** The unread keys, the clients that the rollout cannot observe, and those that have not confirmed a rollback. */
+const Caveats = ({ rollout: { active, unobservable = [], anonymous = 0, mayStillHaveValue = [], unread = [] } }) => html`
+  ${unread.slice(0, NAMES_SHOWN).map(({ key, reason }) => html`<p class="banner warn">${escapeInvisible(key)}: <${Reason} name=${key} text=${reason} /></p>`)}
   ${active && unobservable.length > 0 && html`<p class="quiet">${t('rollout.unobservable', { names: listNames(unobservable) })}</p>`}
   ${active && anonymous > 0 && html`<p class="quiet">${t('rollout.anonymous', { n: formatNumber(anonymous) })}</p>`}
   ${mayStillHaveValue.length > 0 && html`<p class="banner warn">${t('rollout.stale', { names: listNames(mayStillHaveValue) })}</p>`}`;
@@ -102,13 +103,19 @@ const promotionOf = (ns, rollout) => ({
 
 /** Only an unedited retry keeps the approval of the failed rollout. @return {Promise<import('./change.js').Change>} */
 async function retryOf(ns, rollout, editable) {
-  const { steps, holdMs, onHarm, exclude } = rollout;
-  const plan = { steps, holdMs, onHarm, exclude };
+  const { steps, holdMs, onHarm, exclude, allowUnverified } = rollout;
+  const plan = { steps, holdMs, onHarm, exclude, allowUnverified };
   const send = async signed => ({ rollout: (await api.controlRollout(ns, rollout.number, 'retry', signed)).number });
   return {
     ns, editable, title: t('rollout.retry.title', { name: rolloutName(rollout) }), form: { comment: rollout.comment, plan: formOf(plan) },
     steps: await stepsTo(ns, rollout.changes.map(({ key, after }) => [key, contentOf(after)])), stored: editable ? undefined : { send, plan: () => plan },
   };
+}
+
+function describeResume({ step, steps, coverage }) {
+  if (!step) return t('rollout.accept.first');
+  const names = applicationNames(coverage?.filter(one => one.blocking) ?? []);
+  return [t(step === steps.length ? 'rollout.accept.last' : 'rollout.accept.text'), t('rollout.accept.required'), names && t('rollout.accept.excuses', { names })].filter(Boolean).join(' ');
 }
 
 function Controls({ ns, rollout, onDone }) {
@@ -132,8 +139,8 @@ function Controls({ ns, rollout, onDone }) {
       act=${() => api.controlRollout(ns, rollout.number, 'abort', { author: author.value })} text=${t(scheduled ? 'rollout.abort.scheduled' : 'gray.abort.text')}>
       ${rollout.changes && html`<${ChangeList} changes=${rollout.changes} reverse=${!scheduled} />`}
       <${InstanceNames} clients=${(rollout.instances ?? []).filter(one => one.selected)} /></${ConfirmDialog}>`}
-    ${accepting && html`<${ConfirmDialog} title=${t('rollout.accept.title', { name })} go=${t('rollout.accept')} act=${() => resume(accepting)} onClose=${close} onDone=${done}
-      text=${t(accepting.step === accepting.steps.length ? 'rollout.accept.last' : 'rollout.accept.text')}>
+    ${accepting && html`<${ConfirmDialog} title=${t('rollout.accept.title', { name })} go=${t(accepting.step ? 'rollout.accept' : 'rollout.resume')} act=${() => resume(accepting)} onClose=${close} onDone=${done}
+      text=${describeResume(accepting)}>
       <p class="banner warn"><${RolloutEvent} event=${accepting.outcome} /></p></${ConfirmDialog}>`}`;
 }
 
@@ -164,7 +171,7 @@ export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, o
   const started = active && !isScheduled(rollout);
   return html`<div class="rollout" data-state=${state}>
     <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${focus}>
-      <span class="row" role="status"><strong>${name}</strong> <${RolloutState} state=${state} />${started && html` <span>${t('rollout.step', { n: Math.max(1, rollout.step), all: steps.length })}</span>`}</span>
+      <span class="row" role="status"><strong>${name}</strong> <${RolloutState} rollout=${rollout} />${started && html` <span>${t('rollout.step', { n: Math.max(1, rollout.step), all: steps.length })}</span>`}</span>
       ${state === 'scheduled' ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${formatZonedTime(Date.parse(rollout.at))}</span></span>
         <button type="button" name="details" class="plain" aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>${t('rollout.details')}</button>` : html`<span class="spacer"></span>`}
       ${rollout.retryable && rollout.changes && mayWrite && [false, true].map(edit => html`<button type="button" name=${edit ? 'edit' : 'retry'}
@@ -174,12 +181,13 @@ export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, o
     </div>
     <div class="rollout-body" hidden=${state === 'scheduled' && !open && !error}>
       ${error && html`<p class="banner bad" role="alert">${t('rollout.outdated', { reason: error.message })}</p>`}
-      ${outcome && html`<p class="banner ${toneOf(state)} outcome" role="status"><${RolloutEvent} event=${outcome} unstarted=${!rollout.gray} />
+      ${outcome && html`<p class="banner ${toneOf(rollout)} outcome" role="status"><${RolloutEvent} event=${outcome} unstarted=${!rollout.gray} />
         ${rollout.release > 0 && html`<a href=${`${namespaceUrl(ns)}?tab=releases&release=${rollout.release}`}>${t('rollout.release', { n: rollout.release })}</a>`}</p>`}
       ${rollout.changes?.length ? html`<${ChangeList} changes=${rollout.changes} />` : html`<p class="mono">${names}</p>`}
       <p class="quiet">${describePlan(rollout, false)} · ${rollout.author} · <${Age} ms=${rollout.timeMs} />${rollout.comment && ` · “${rollout.comment}”`}</p>
       ${steps.length > 0 && html`<${Steps} rollout=${rollout} />`}
       ${started && rollout.instances && html`<${Progress} rollout=${rollout} />${rollout.instances.length > 0 && html`<${Instances} instances=${rollout.instances} />`}`}
+      <${Coverage} rollout=${rollout} />
       <${Caveats} rollout=${rollout} />
       ${rollout.events && html`<details><summary>${t('rollout.events')}</summary><${EventLog} events=${rollout.events} unstarted=${!rollout.gray} /></details>`}
     </div>

@@ -17,9 +17,9 @@ export const usePendingWork = () => usePolled(() => api.attention(), POLL_S);
 const Item = ({ icon, tone, href, name, children }) => html`<li class=${tone}><${Icon} name=${icon} /><a href=${href}>${name}</a>${children}</li>`;
 
 function Rollout({ rollout }) {
-  const { namespace, state, active, keys, outcome, at, step, steps } = rollout;
+  const { namespace, active, keys, outcome, at, step, steps } = rollout;
   return html`<${Item} icon=${isScheduled(rollout) ? 'wait' : 'gray'} tone=${!active ? 'bad' : outcome ? '' : 'plain'} href=${link('config', namespace)} name=${`${namespace}: ${rolloutName(rollout)}`}>
-    <${RolloutState} state=${state} /><span class="mono">${keyNames({ changed: keys.length, keys: keys.map(one => one.key) })}</span>
+    <${RolloutState} rollout=${rollout} /><span class="mono">${keyNames({ changed: keys.length, keys: keys.map(one => one.key) })}</span>
     <span>${outcome?.cause ? html`<${RolloutCause} event=${outcome} />` : isScheduled(rollout) ? formatZonedTime(Date.parse(at))
       : active && t('rollout.step', { n: Math.max(1, step), all: steps.length })}</span></${Item}>`;
 }

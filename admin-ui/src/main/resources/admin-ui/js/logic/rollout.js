@@ -1,10 +1,10 @@
 // Rollout plans and progress.
 import { toInputValue } from './point-in-time.js';
 
-/** A plan in API form. Without steps, it is a scheduled release. @typedef {{steps?: string[], holdMs?: number, onHarm?: string, exclude?: string[], at?: string}} Plan */
+/** A plan in API form. Without steps, it is a scheduled release. @typedef {{steps?: string[], holdMs?: number, onHarm?: string, exclude?: string[], allowUnverified?: boolean, at?: string}} Plan */
 /**
  * The state of the plan form. `at` is in local time.
- * @typedef {{stepped: boolean, steps: string, hold: string, unit: keyof typeof UNIT_MS, onHarm: string, exclude: string[], scheduled: boolean, at: string}} PlanForm
+ * @typedef {{stepped: boolean, steps: string, hold: string, unit: keyof typeof UNIT_MS, onHarm: string, exclude: string[], allowUnverified?: boolean, scheduled: boolean, at: string}} PlanForm
  */
 
 export const UNIT_MS = { seconds: 1000, minutes: 60_000, hours: 3_600_000 };
@@ -38,6 +38,7 @@ export function planOf(form) {
     steps,
     ...(form.stepped ? { holdMs: holdMsOf(form), onHarm: form.onHarm } : {}),
     ...(form.stepped && form.exclude.length ? { exclude: form.exclude } : {}),
+    ...(form.stepped && form.allowUnverified !== undefined ? { allowUnverified: form.allowUnverified } : {}),
     ...(form.scheduled ? { at: new Date(form.at).toISOString() } : {}),
   };
 }
@@ -49,11 +50,11 @@ const holdMsOf = form => Math.round(Number(form.hold) * UNIT_MS[form.unit]);
 export const unitOf = ms => (ms % UNIT_MS.hours === 0 ? 'hours' : ms % UNIT_MS.minutes === 0 ? 'minutes' : 'seconds');
 
 /** @param {Plan|undefined} plan @return {PlanForm} */
-export function formOf({ steps = [], holdMs = 0, onHarm = NO_PLAN.onHarm, exclude = [], at } = {}) {
+export function formOf({ steps = [], holdMs = 0, onHarm = NO_PLAN.onHarm, exclude = [], allowUnverified, at } = {}) {
   const unit = unitOf(holdMs);
   return {
     ...NO_PLAN,
-    ...(steps.length ? { stepped: true, steps: steps.join(', '), hold: String(holdMs / UNIT_MS[unit]), unit, onHarm, exclude } : {}),
+    ...(steps.length ? { stepped: true, steps: steps.join(', '), hold: String(holdMs / UNIT_MS[unit]), unit, onHarm, exclude, allowUnverified } : {}),
     ...(at ? { scheduled: true, at: toInputValue(Date.parse(at)) } : {}),
   };
 }

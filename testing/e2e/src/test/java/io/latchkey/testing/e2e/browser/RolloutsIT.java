@@ -111,6 +111,21 @@ class RolloutsIT extends BrowserTestBase {
     }
 
     @Test
+    void rollout_without_instances_is_shown_as_unverified() throws Exception {
+        others.publish("idle", KEY, "10");
+        openKey("idle", KEY);
+        browser.write("20");
+        browser.click("#publish");
+        chooseSteps("all", "seconds");
+        browser.click("dialog input[name=unverified]");
+        browser.see("dialog .banner", "may complete unverified");
+        browser.click("#publish-now", "Start rollout");
+
+        browser.see("#arriving .rollout-header .badge.warn", "completed · unverified");
+        closeDialog();
+    }
+
+    @Test
     void healthy_rollout_reaches_all_instances() throws Exception {
         subscribe("good");
         openPublishDialog("good", "20");
@@ -142,6 +157,7 @@ class RolloutsIT extends BrowserTestBase {
         browser.see("#arriving .rollout-instances li:first-child", name);
         browser.see("#arriving .rollout-instances li:first-child", "applied");
         browser.see("#arriving .rollout-instances li:last-child", "not selected yet");
+        browser.see("#arriving [data-role=required]", "Observed: orders");
         checkAccessibility("rollout-running");
         closeDialog();
         browser.see("main .rollout-header", "Step 1 of 3");

@@ -1,0 +1,28 @@
+import{useState as y,html as s,useEffect as S}from"../vendor/ui.js";import{c as C,j as h,g as v,cR as E,ao as M,t as r,ap as d,n as g,cF as B,cS as q,G as D,e as u,l as f,f as N,r as P,av as G,aw as k,ak as I}from"./app.js";import{c as L,f as O,u as j,D as z,I as A}from"./config-ehkqiicx.js";import{r as T,R as H}from"./home-i0xss4k3.js";import{RolloutEvent as W,RolloutPanel as F}from"./rollout-iiugdy4d.js";import"./gray-release-n3yq7u53.js";import"./recipients-ju0fc6g9.js";import"./rollout-plan-o6uyvaw6.js";import"./plan-table-nzgeecbd.js";const K=50,Q=5,w=t=>t.value===null?{...I,version:t.version}:t;function V(t,e){const[n,$]=y({});return S(()=>{let o=!1;return P(t,e).then(l=>o||$({answer:l}),l=>o||$({error:l})),()=>{o=!0}},[e]),n}const _=({changes:t})=>t.map(({key:e,kind:n,before:$,after:o})=>s`<section key=${e} class="part" aria-label=${e}><h2 class="mono">${u(e)}</h2>
+  ${$.kept&&o.kept?s`<${G} name=${e} before=${w($)} after=${w(o)} labels=${[k($),n==="DELETE"?r("publish.deleted"):k(o)]} />`:s`<p class="quiet">${r("releases.gone")}</p>`}</section>`);function J({ns:t,zxid:e}){const n=j(t,e);return n&&s`<${z} counts=${n} latency=${n.latencyMicros} /><${A} clients=${n.clients} />`}function U({ns:t,n:e,newest:n}){const{answer:$,error:o}=V(t,e);return o?s`<div class="banner bad" role="alert">${o.message}</div>`:$?s`<div class="part release">
+    ${n&&s`<${J} ns=${t} zxid=${$.zxid} />`}
+    ${e>1&&s`<p><a href=${`${f("config",t)}?at=${e-1}`}>${r("releases.before")}</a></p>`}
+    <${_} changes=${$.changes} />
+  </div>`:s`<${v} rows=${3} />`}const R=({release:t})=>s`${t.approvedBy&&s`<div class="quiet">${r("releases.reviewed",{authors:(t.draftedBy??[]).join(", "),approvers:t.approvedBy.join(", ")})}</div>`}${t.overriddenBy&&s`<div class="quiet">${r(t.reviewBypassed===!1?"releases.overridden.rollout":"releases.overridden",{by:u(t.overriddenBy)})}</div>`}`,m=({ns:t,keys:e,total:n})=>s`${e.slice(0,3).map($=>s`<a class="mono" href=${f("config",t,$)}>${u($)}</a> `)}
+  ${n>3&&s`<span class="quiet">+${N(n-3)}</span>`}`,X=({ns:t,event:e})=>s`<tr><td></td><td><${d} ms=${e.timeMs} /></td><td>${e.author}</td>
+  <td class="long"><${m} ns=${t} keys=${e.keys} total=${e.changed} /></td><td><${D} event=${e} />${e.comment&&` · ${e.comment}`}</td><td></td></tr>`;function Y({ns:t,rollout:e,timeMs:n,mayWrite:$,onChanged:o}){const l=!e.active&&h.value.query.get("rollout")===String(e.number),i=T(e);return s`<tr class="rollout-row"><td></td><td><${d} ms=${n} /></td><td>${e.author}<${R} release=${e} /></td>
+      <td class="long"><${m} ns=${t} keys=${e.keys.map(c=>c.key)} total=${e.keys.length} /></td>
+      <td>${i} <${H} rollout=${e} />${e.comment&&` · ${e.comment}`}
+        ${e.outcome&&e.state!=="completed"&&s`<div class="quiet"><${W} event=${e.outcome} unstarted=${!e.gray} /></div>`}</td>
+      <td class="row-actions">${!e.active&&s`<button type="button" class="plain" aria-expanded=${String(l)} aria-label=${`${r("rollout.details")} ${i}`}
+        onClick=${()=>g({rollout:l?"":e.number},!0)}>${r("rollout.details")}</button>`}</td></tr>
+    ${l&&s`<tr><td colspan="6"><${F} expanded ns=${t} summary=${e} mayWrite=${$} onChanged=${o} /></td></tr>`}`}async function Z(t,e){const[n,$]=await Promise.all([B(t,K,e),q(t)]);return{...n,rollouts:$}}function ee({ns:t,mayWrite:e}){const[n,$]=y([]),{answer:o,error:l,refresh:i}=C(()=>Z(t,n.at(-1)?.number),Q,[t,n.at(-1)]),c=Number(h.value.query.get("release"));if(l&&!o)return s`<div class="banner bad" role="alert">${l.message}</div>`;if(!o)return s`<${v} />`;const p=o.next?o.releases.at(-1)?.timeMs??0:0,b=E(M(o.releases,o.grayEvents??[]),o.rollouts,{fromMs:p,toMs:n.at(-1)?.timeMs??1/0});return b.length?s`<div class="scroll" tabindex="0" role="group" aria-label=${r("tab.releases")}><table id="releases">
+    <thead><tr><th scope="col" class="num">${r("releases.number")}</th><th scope="col">${r("releases.when")}</th><th scope="col">${r("releases.who")}</th>
+      <th scope="col">${r("releases.keys")}</th><th scope="col">${r("releases.why")}</th><th scope="col"><span class="unseen">${r("releases.see")}</span></th></tr></thead>
+    <tbody>${b.map(a=>a.summary?s`<${Y} key=${`rollout ${a.summary.number}`} ns=${t} rollout=${a.summary} timeMs=${a.timeMs} mayWrite=${e} onChanged=${i} />`:a.action?s`<${X} key=${`gray ${a.number} ${a.zxid}`} ns=${t} event=${a} />`:s`<tr key=${a.number}>
+        <th scope="row" class="num">${a.number}</th><td><${d} ms=${a.timeMs} /></td><td>${a.author}<${R} release=${a} /></td>
+        <td class="long"><${m} ns=${t} keys=${a.changes.map(x=>x.key)} total=${a.changed} /></td>
+        <td>${a.kind!=="CHANGE"&&s`<span class="badge flat">${r(`release.${a.kind}`)}</span> `}${a.comment}</td>
+        <td class="row-actions">${e&&s`<button type="button" class="plain undo" aria-label=${`${r("releases.undo")} ${a.number}`} onClick=${()=>L(O(t,a.number,i))}>${r("releases.undo")}</button>`}
+          <button type="button" class="plain" aria-expanded=${String(c===a.number)} aria-label=${`${r("releases.see")} ${a.number}`}
+          onClick=${()=>g({release:c===a.number?"":a.number},!0)}>${r("releases.see")}</button></td></tr>
+      ${c===a.number&&s`<tr key="open"><td colspan="6"><${U} ns=${t} n=${a.number} newest=${a===o.releases[0]&&!n.length} /></td></tr>`}`)}</tbody>
+  </table></div>
+  ${(n.length>0||o.next)&&s`<div class="row">
+    <button type="button" disabled=${!n.length} onClick=${()=>$(n.slice(0,-1))}>${r("page.previous")}</button>
+    <button type="button" disabled=${!o.next} onClick=${()=>$([...n,{number:o.next,timeMs:p}])}>${r("page.next")}</button></div>`}`:s`<p class="empty">${r("releases.none")}</p>`}export{ee as Releases};
