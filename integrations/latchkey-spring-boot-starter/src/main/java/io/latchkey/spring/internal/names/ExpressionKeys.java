@@ -55,7 +55,8 @@ public final class ExpressionKeys {
                     .collect(Collectors.joining(", ", "{", "}"));
         } else if (value instanceof Collection<?> || value.getClass().isArray()) {
             Stream<?> elements = value instanceof Set<?> set ? sorted(set, depth) : contents(value).stream();
-            List<String> texts = elements.map(element -> canonical(element, depth + 1, converted)).toList();
+            List<String> texts = elements.map(element -> canonical(element, depth + 1, converted))
+                    .toList();
             return converted ? String.join(",", texts) : texts.toString();
         }
         Map<String, String> replacements = new TreeMap<>(Comparator.reverseOrder()); // Longer matches come first.
