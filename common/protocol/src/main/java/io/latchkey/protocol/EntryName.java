@@ -20,6 +20,10 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     private static final String PROTECTED = "_c_";
     private static final String PERMIT = "lease-";
     private static final int DIGITS = 10;
+    /** The directories of the recipes that have no queue, and whose znodes are named by applications. */
+    private static final Pattern OTHER_RECIPES =
+            Pattern.compile("/locks(/[^/]+)?/_(counters|latches|barriers|double_barriers|groups)(/|$)");
+
     private static final Pattern KAZOO_ENTRY = Pattern.compile("[0-9a-f]{32}__r?lock__");
 
     /** Latchkey's entries use UUID version 8, and Curator's use version 4. */
@@ -64,6 +68,11 @@ public record EntryName(String name, EntryKind kind, int sequence) {
     public static boolean isReserved(String segment) {
         EntryName entry = parse(segment);
         return entry != null && (entry.isGenerated() || entry.sequence() < 0);
+    }
+
+    /** Returns whether the children of this znode are counters, latches, barriers or groups, whatever their names. */
+    public static boolean isOfOtherRecipe(String parent) {
+        return OTHER_RECIPES.matcher(parent).find();
     }
 
     private static @Nullable EntryName named(String name, int end, long number) {

@@ -40,6 +40,7 @@ class LatchkeyPropertiesTest {
         Map<String, Hint> hints = new TreeMap<>();
         addHints("latchkey.", LatchkeyProperties.class, hints);
         hints.put(LocksAutoConfiguration.PREFIX, new Hint("java.lang.String", null));
+        hints.put(ClientOptionsMapper.SCOPE, new Hint("java.lang.String", null));
         hints.put(ClientOptionsMapper.TOKEN_FILE, new Hint("java.lang.String", null));
         hints.put("latchkey.locked.order", new Hint("java.lang.Integer", null));
         hints.put(EnabledProperty.NAME, new Hint("java.lang.Boolean", true));

@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.regex.Pattern;
 import kotlinx.collections.immutable.ExtensionsKt;
 import kotlinx.collections.immutable.PersistentMap;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EntryQueue {
     static final EntryQueue EMPTY = new EntryQueue(QueueOrder.EMPTY, QueueOrder.EMPTY, 0, 0, 0);
-
-    /** The directories of the recipes that have no queue, and whose znodes are named by applications. */
-    private static final Pattern OTHER_RECIPES =
-            Pattern.compile("/locks(/[^/]+)?/_(counters|latches|barriers|double_barriers|groups)(/|$)");
 
     private final QueueOrder all;
     /** Only the exclusive entries. The same instance as {@link #all} while there are no shared ones. */
@@ -56,7 +51,7 @@ public final class EntryQueue {
         if (entry == null || entry.isGenerated()) {
             return entry;
         }
-        return kind == NodeKind.CONTAINER || OTHER_RECIPES.matcher(parent).find() ? null : entry;
+        return kind == NodeKind.CONTAINER || EntryName.isOfOtherRecipe(parent) ? null : entry;
     }
 
     /** Returns the entry's sequence number, extended to 64 bits. */

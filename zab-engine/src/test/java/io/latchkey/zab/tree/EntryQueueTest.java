@@ -287,6 +287,22 @@ class EntryQueueTest {
                 .tree();
     }
 
+    @Test
+    void locks_and_counters_named_like_entries_are_in_no_queue_even_after_loading() {
+        String name = "/user-lock-1234567890";
+        for (String path : List.of("/q", "/q" + name, "/locks", "/locks/prod", "/locks/prod/_counters")) {
+            leader.submit(new Request.Create(path, null, Acl.OPEN, CreateMode.CONTAINER));
+        }
+        String counter = "/locks/prod/_counters" + name;
+        leader.submit(new Request.Create(counter, null, Acl.OPEN, CreateMode.PERSISTENT));
+
+        assertThat(leader.tree().node(counter)).isNotNull();
+        assertThat(leader.tree().queuePaths()).isEmpty();
+        assertThat(withCreateCount(leader.tree(), 1).queuePaths()).isEmpty();
+        leader.submit(new Request.Delete(counter, Request.ANY_VERSION));
+        assertThat(leader.tree().node(counter)).isNull();
+    }
+
     /** Returns the tree with the create count of {@code /q} set to {@code count}. */
     private static DataTree withCreateCount(DataTree tree, long count) {
         TreeLoader loader = TestNodeSpec.loader(tree.zxid());
