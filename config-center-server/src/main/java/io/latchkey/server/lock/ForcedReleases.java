@@ -101,7 +101,8 @@ public record ForcedReleases(LocalTreeView view) {
                     : view.sync().compose(synced -> attempt(order, waiterOnly, caller, synced, round + 1));
         }
         EntryQueue queue = tree.queue(order.path());
-        boolean held = queue.isGranted(order.entry());
+        String latch = LeaderLatches.latchBefore(tree, order.path(), order.entry());
+        boolean held = latch == null && queue.isGranted(order.entry());
         if (held && waiterOnly) {
             return Future.failedFuture(new NotWaitingException("the entry with fencing token " + order.token()
                     + " is not waiting; it holds the lock " + order.path() + ", so nothing was changed"));
@@ -113,7 +114,8 @@ public record ForcedReleases(LocalTreeView view) {
         List<Request> ops = new ArrayList<>();
         if (!held) {
             // Fails the transaction if the waiter acquires the lock first, so that the next attempt sees a holder.
-            ops.add(new Request.Check(ZPath.child(order.path(), blocker(queue, order.entry())), Request.ANY_VERSION));
+            String blocker = latch != null ? latch : blocker(queue, order.entry());
+            ops.add(new Request.Check(ZPath.child(order.path(), blocker), Request.ANY_VERSION));
         }
         ops.addAll(deletion(tree, entry, node, kept).ops());
         return view.submit(new Submission(0, 0, caller, null, new Request.Multi(ops)))

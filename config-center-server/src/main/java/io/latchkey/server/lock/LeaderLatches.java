@@ -1,37 +1,26 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the elections of Curator's {@code LeaderLatch}, which Flink and ElasticJob use. The tree does not index them as
- * queues, so they are found only by their path.
+ * queues, so an election without other candidates is found only by its path.
  */
 public final class LeaderLatches {
-    private static final String MARK = "latch-";
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{9,10}");
-
     private LeaderLatches() {}
 
-    /** Returns the leader as the holder and the other candidates as waiters, or null if there is no candidate. */
+    /** Returns the leader as the holder and the other candidates as waiters, or null if there is no latch. */
     public static @Nullable LockQueue at(DataTree tree, String path, int entriesMax) {
         ZNode parent = tree.node(path);
-        if (parent == null) {
+        if (parent == null || !hasLatch(tree, path)) {
             return null;
         }
-        List<String> names = parent.childNames().stream()
-                .filter(name ->
-                        name.contains(MARK) && NUMBER.matcher(number(name)).matches())
-                .sorted(Comparator.comparing(LeaderLatches::number)) // Curator compares the numbers as text.
-                .toList();
-        if (names.isEmpty()) {
-            return null;
-        }
+        List<String> names = new CuratorLatches(parent.childNames()).names();
         List<LockQueueEntry> entries = names.stream()
                 .limit(entriesMax + 1L)
                 .map(name -> LockInspector.entry(name, Objects.requireNonNull(parent.child(name))))
@@ -46,7 +35,26 @@ public final class LeaderLatches {
                 names.size() - 1);
     }
 
-    private static String number(String name) {
-        return name.substring(name.lastIndexOf(MARK) + MARK.length());
+    /** Returns whether a Curator latch is a candidate. Scans the children only if some are not queue entries. */
+    private static boolean hasLatch(DataTree tree, String path) {
+        ZNode parent = tree.node(path);
+        return parent != null
+                && parent.childCount() > tree.queue(path).size()
+                && parent.childNames().stream()
+                        .limit(LockInspector.EXAMINED_MAX)
+                        .anyMatch(CuratorLatches::isLatch);
+    }
+
+    /** Returns whether the path is an election with a Curator latch. Locks ignore latches. */
+    public static boolean isShared(DataTree tree, String path) {
+        return LockInspector.kind(path) != QueueType.LOCK && hasLatch(tree, path);
+    }
+
+    /** Returns the nearest latch that a queue entry must wait for even if its queue grants it, or null. */
+    public static @Nullable String latchBefore(DataTree tree, String path, String entry) {
+        ZNode parent = tree.node(path);
+        return parent != null && parent.child(entry) != null && isShared(tree, path)
+                ? new CuratorLatches(parent.childNames()).latchBefore(entry)
+                : null;
     }
 }

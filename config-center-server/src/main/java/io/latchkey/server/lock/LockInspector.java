@@ -29,7 +29,7 @@ public final class LockInspector {
     public static final String ELECTIONS = "/elections/";
 
     /** The maximum number of queues examined, to avoid stalling an event loop. */
-    private static final int EXAMINED_MAX = 200_000;
+    static final int EXAMINED_MAX = 200_000;
 
     private static final int OWNER_BYTES_MAX = 200;
 
@@ -133,6 +133,10 @@ public final class LockInspector {
     }
 
     private static LockQueue describe(DataTree tree, String path, int entriesMax) {
+        LockQueue election = kind(path) == QueueType.LOCK ? null : LeaderLatches.at(tree, path, entriesMax);
+        if (election != null) {
+            return election;
+        }
         EntryQueue queue = tree.queue(path);
         int held = queue.grantedCount();
         // Include some waiters even if many readers share the lock.

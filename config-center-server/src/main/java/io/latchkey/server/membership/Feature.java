@@ -41,6 +41,8 @@ public enum Feature {
     SCOPE_ROLES(6, "assigning a scope: or reader: role"),
     /** Older servers would show such a rollout as healthy, and an older leader would wait for evidence again. */
     UNVERIFIED_ROLLOUTS(6, "allowing unverified rollouts"),
+    /** An older server would not find the entry of a campaign that is retried there, and would queue it twice. */
+    RANKED_CAMPAIGNS(6, "making Curator's latches wait for HTTP candidates"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
     TOKEN_ROTATION(6, "rotating an access token"),
     /** An older leader grants the lock again before the minimum hold has elapsed. */

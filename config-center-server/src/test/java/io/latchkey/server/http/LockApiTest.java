@@ -46,6 +46,7 @@ class LockApiTest {
     /** The TTL of leases that a test keeps alive. It tolerates a pause of the machine. */
     private static final int SHORT_MS = 4_000;
 
+    private static final String ADMIN_KEY = "the admin key of this test";
     private static final String LEASES = "/api/v1/leases";
 
     private static HttpTestServer server;
@@ -54,6 +55,8 @@ class LockApiTest {
     @BeforeAll
     static void start() {
         server = new HttpTestServer(Map.of(
+                Settings.HTTP_ADMIN_KEY,
+                ADMIN_KEY,
                 Settings.CLIENT_MIN_SESSION_TIMEOUT_MS,
                 Integer.toString(SHORTEST_MS),
                 Settings.CLIENT_MAX_SESSION_TIMEOUT_MS,
@@ -382,6 +385,67 @@ class LockApiTest {
             }
         }
         held(server.post(campaign, withLease(lease())));
+    }
+
+    @Test
+    void later_curator_latch_waits_for_an_http_candidate() throws Exception {
+        String lease = lease();
+        JsonObject campaign = withLease(lease).put("attempt", "one").put("owner", "http");
+        JsonObject term = held(server.post("/api/v1/elections/campaign/later", campaign));
+        try (CuratorFramework curator = curator();
+                LeaderLatch latch = new LeaderLatch(curator, "/elections/later", "curator")) {
+            latch.start();
+            Waiting.until("the latch has joined", () -> latch.getOurPath() != null);
+            assertThat(latch.getLeader().getId()).isEqualTo("http");
+            assertThat(latch.hasLeadership()).isFalse();
+            assertThat(held(server.post("/api/v1/elections/campaign/later", campaign)))
+                    .as("a retry")
+                    .isEqualTo(term);
+            held(server.post("/api/v1/elections/resign/later", withLease(lease).put("token", term.getString("token"))));
+            latch.await();
+        }
+    }
+
+    @Test
+    void candidate_behind_a_curator_latch_is_shown_and_removed_as_a_waiter() throws Exception {
+        String path = "/elections/behind";
+        try (CuratorFramework curator = curator();
+                LeaderLatch latch = new LeaderLatch(curator, path, "curator");
+                LockClient client = LockClient.connect("127.0.0.1:" + clientPort);
+                var ours = client.leaderLatch("behind")) {
+            latch.start();
+            latch.await();
+            ours.start();
+            awaitTree(tree -> tree.queue(path).size() == 1);
+            JsonObject election = onlyLock("path=" + path);
+            JsonObject leader = election.getJsonArray("holders").getJsonObject(0);
+            assertThat(leader.getString("owner")).isEqualTo("curator");
+            JsonObject waiter = election.getJsonArray("queue").getJsonObject(0);
+            assertThat(onlyLock("token=" + token(waiter))).isEqualTo(election);
+            assertProblem(forceRelease(path, leader, leader.getString("token")), 409, "conflict");
+            assertThat(held(forceRelease(path, waiter, waiter.getString("token"))).getBoolean("held"))
+                    .isFalse();
+        }
+    }
+
+    private static CuratorFramework curator() {
+        CuratorFramework curator = CuratorFrameworkFactory.newClient("127.0.0.1:" + clientPort, new RetryOneTime(100));
+        curator.start();
+        return curator;
+    }
+
+    private static JsonObject onlyLock(String query) {
+        return held(server.get("/api/v1/locks?" + query)).getJsonArray("locks").getJsonObject(0);
+    }
+
+    private static HttpResponse<String> forceRelease(String path, JsonObject entry, String token) {
+        JsonObject body = new JsonObject()
+                .put("path", path)
+                .put("entry", entry.getString("entry"))
+                .put("token", token)
+                .put("reason", "stuck");
+        return server.post(
+                "/api/v1/locks/forced-releases", body, "Latchkey-Author", "ann", "Authorization", "Bearer " + ADMIN_KEY);
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.HttpUsage;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.Feature;
@@ -176,7 +177,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
             String entry = ZPath.name(path);
             ZNode node = tree.node(path);
             if (node != null && tree.queue(queue).position(entry) != null) {
-                (tree.queue(queue).isGranted(entry) ? holds : waits)
+                boolean held =
+                        tree.queue(queue).isGranted(entry) && LeaderLatches.latchBefore(tree, queue, entry) == null;
+                (held ? holds : waits)
                         .add(new JsonObject().put("path", queue).put("name", LockInspector.name(queue)));
                 owner = LockInspector.entry(entry, node).owner();
             }

@@ -2,6 +2,7 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -52,6 +53,10 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
         ForcedReleases.ReleaseRequest order = order(request, body);
         boolean waiterOnly = BodyFields.isTrue(body, "waiterOnly");
         request.require(Action.ADMINISTER, Resource.path(order.path()));
+        if (CuratorLatches.isLatch(order.entry())) {
+            throw ProblemException.conflict("'" + order.entry() + "' is a Curator LeaderLatch, which would not notice a"
+                    + " forced release; stop its process or close its session instead");
+        }
         loop.requireServing();
         request.respond(loop.withTimeout(new ForcedReleases(loop.view())
                         .perform(order, waiterOnly, request.caller().caller()))

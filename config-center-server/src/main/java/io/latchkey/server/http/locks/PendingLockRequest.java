@@ -1,5 +1,6 @@
 package io.latchkey.server.http.locks;
 
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
@@ -10,6 +11,7 @@ import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestCredential;
 import io.latchkey.server.http.support.RequestLimiter;
+import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.LockQueue;
@@ -36,7 +38,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,10 +61,6 @@ public final class PendingLockRequest {
     /** The version of an entry that no other request has taken over. */
     private static final int UNTOUCHED = 0;
 
-    /** Bounds the event loop's search for a Curator latch. */
-    private static final int SCANNED_CHILDREN_MAX = 1_000;
-
-    private static final Pattern CURATOR_LATCH = Pattern.compile("latch-\\d{10}$");
     private static final byte[] REVOCATION_DATA = "__REVOKE__".getBytes(StandardCharsets.UTF_8);
 
     private final HttpLoopContext loop;
@@ -72,6 +69,7 @@ public final class PendingLockRequest {
     private final ApiRequest request;
     private final Vertx vertx;
     private final Promise<Void> disconnected = Promise.promise();
+    private Request.NewEntry newEntry;
     private boolean responded;
     private boolean revoked;
 
@@ -90,6 +88,7 @@ public final class PendingLockRequest {
         this.loop = loop;
         this.sessions = new LeaseSessions(loop, request.caller());
         this.wanted = wanted;
+        this.newEntry = wanted.queueEntry();
         this.request = request;
         this.vertx = request.context().vertx();
     }
@@ -153,11 +152,12 @@ public final class PendingLockRequest {
 
     /** Avoids a transaction if the lock is held and the client does not want to wait. */
     private Future<QueueEntry> tryEnqueue(Session session) {
-        if (wouldIgnoreCuratorLatch(session, loop.view().tree())) {
-            return Future.failedFuture(
-                    ProblemException.conflict(
-                            "election '" + wanted.name() + "' has a Curator LeaderLatch, which"
-                                    + " would lead at the same time as an HTTP candidate; campaign with the Java client, or stop the Curator latches first"));
+        DataTree current = loop.view().tree();
+        if (newEntry.queue().startsWith(LockInspector.ELECTIONS) && !hasEntry(session, current)) {
+            rankEntry(session, current);
+            if (LeaderLatches.isShared(current, newEntry.queue()) && !hasEntry(session, current)) {
+                return Future.failedFuture(behindLatch());
+            }
         }
         if (wanted.waitMs() > 0 || !wouldFail(session, loop.view().tree())) {
             return enqueue(session, 1);
@@ -168,26 +168,34 @@ public final class PendingLockRequest {
     }
 
     private boolean wouldFail(Session session, DataTree tree) {
-        return !hasEntry(session, tree) && !wanted.queueEntry().isFree(tree);
+        return !hasEntry(session, tree) && !newEntry.isFree(tree);
     }
 
     private boolean hasEntry(Session session, DataTree tree) {
-        return wanted.retried() && wanted.queueEntry().findEntry(tree, session.id()) != null;
+        return wanted.retried() && newEntry.findEntry(tree, session.id()) != null;
     }
 
-    /** Curator's latches are not queue entries, so the children are scanned only if some are not in the queue. */
-    private boolean wouldIgnoreCuratorLatch(Session session, DataTree tree) {
-        String queue = wanted.queueEntry().queue();
-        ZNode election = queue.startsWith(LockInspector.ELECTIONS) ? tree.node(queue) : null;
-        return election != null
-                && election.childCount() > tree.queue(queue).size()
-                && !hasEntry(session, tree)
-                && election.childNames().stream().limit(SCANNED_CHILDREN_MAX).anyMatch(CURATOR_LATCH.asPredicate());
+    /**
+     * Names the entry so that later Curator latches wait for it. The first rank suffices, because a campaign behind a
+     * latch is rejected, and it gives every request of the attempt the same name.
+     */
+    private void rankEntry(Session session, DataTree tree) {
+        String prefix = CuratorLatches.withFirstRank(newEntry.prefix());
+        var ranked = new Request.NewEntry(newEntry.queue(), newEntry.containers(), prefix, newEntry.data());
+        if (loop.unsupportedReason(Feature.RANKED_CAMPAIGNS) == null || ranked.findEntry(tree, session.id()) != null) {
+            newEntry = ranked;
+        }
+    }
+
+    private ProblemException behindLatch() {
+        return ProblemException.conflict("election '" + wanted.name() + "' has a Curator LeaderLatch, which would lead"
+                + " at the same time as an HTTP candidate; campaign with the Java client, or stop the Curator latches"
+                + " first");
     }
 
     private Future<QueueEntry> enqueue(Session session, int round) {
         Request acquire =
-                new Request.Acquire(List.of(wanted.queueEntry()), Acl.OPEN, wanted.waitMs() == 0, wanted.retried());
+                new Request.Acquire(List.of(newEntry), Acl.OPEN, wanted.waitMs() == 0, wanted.retried());
         return sessions.submit(session, acquire).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
                 if (failed.why() == ErrorCode.NO_NODE && round < ROUNDS_MAX) {
@@ -200,23 +208,23 @@ public final class PendingLockRequest {
                 return Future.succeededFuture(
                         new QueueEntry(entry.path(), entry.stat().version()));
             }
-            String name = wanted.queueEntry().findEntry(committed.tree(), session.id());
+            String name = newEntry.findEntry(committed.tree(), session.id());
             return name == null
                     ? again(session, round)
-                    : takeOver(session, ZPath.child(wanted.queueEntry().queue(), name), round);
+                    : takeOver(session, ZPath.child(newEntry.queue(), name), round);
         });
     }
 
     /** Creates the root of this kind of queue, as the Java client does. It is not an error if it already exists. */
     private Future<Committed> createRoot(Session session) {
-        String queue = wanted.queueEntry().queue();
+        String queue = newEntry.queue();
         String root = queue.substring(0, queue.indexOf('/', 1));
         return sessions.submit(session, new Request.Create(root, null, Acl.OPEN, CreateMode.PERSISTENT));
     }
 
     /** Takes over an entry that an earlier request of the attempt created and may be about to abandon. */
     private Future<QueueEntry> takeOver(Session session, String path, int round) {
-        Request write = new Request.SetData(path, wanted.queueEntry().data(), Request.ANY_VERSION);
+        Request write = new Request.SetData(path, newEntry.data(), Request.ANY_VERSION);
         return sessions.submit(session, write)
                 .compose(committed -> committed.result() instanceof Result.Updated now
                         ? Future.succeededFuture(
@@ -264,11 +272,11 @@ public final class PendingLockRequest {
         loop.view()
                 .sync()
                 .onSuccess(tree -> {
-                    String name = wanted.queueEntry().findEntry(tree, session.id());
+                    String name = newEntry.findEntry(tree, session.id());
                     if (name == null) {
                         gone.complete();
                     } else {
-                        String path = ZPath.child(wanted.queueEntry().queue(), name);
+                        String path = ZPath.child(newEntry.queue(), name);
                         withdraw(session, new QueueEntry(path, UNTOUCHED), gone);
                     }
                 })
@@ -279,6 +287,9 @@ public final class PendingLockRequest {
 
     /** Waits for the lock, and completes when no work remains. */
     private Future<Void> awaitGrant(Session session, QueueEntry entry) {
+        if (LeaderLatches.latchBefore(loop.view().tree(), newEntry.queue(), ZPath.name(entry.path())) != null) {
+            return giveUp(session, entry, this::behindLatch); // The latch joined concurrently.
+        }
         Promise<Void> turn = Promise.promise();
         Future<Void> decided = loop.reads().until(() -> !isQueued(entry));
         decided.onSuccess(ignored -> turn.tryComplete());
@@ -308,7 +319,7 @@ public final class PendingLockRequest {
     }
 
     private boolean isGranted(DataTree tree, String path) {
-        return tree.queue(wanted.queueEntry().queue()).isGranted(ZPath.name(path));
+        return tree.queue(newEntry.queue()).isGranted(ZPath.name(path));
     }
 
     /** Writes the granted entry, unless no other request can know it or this request has just done so. */
@@ -435,7 +446,7 @@ public final class PendingLockRequest {
 
     private ProblemException held(DataTree tree) {
         loop.reads().beforeExpose(tree.zxid());
-        LockQueue queue = LockInspector.at(tree, wanted.queueEntry().queue(), 1);
+        LockQueue queue = LockInspector.at(tree, newEntry.queue(), 1);
         LockQueueEntry holder = queue == null || queue.holders().isEmpty()
                 ? null
                 : queue.holders().get(0);

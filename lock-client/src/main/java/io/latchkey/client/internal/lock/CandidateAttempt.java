@@ -6,6 +6,7 @@ import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.Watcher;
 import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.EntryKind;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class CandidateAttempt extends AcquireAttempt<LockLease> {
             if (outcome.code() == ResultCode.UNAVAILABLE) {
                 fail(outcome.code());
             } else { // The rank is verified after joining, which also reports every other error.
-                enter(outcome.ok() ? new CuratorLatches(outcome.get()).rankFor(null) : CuratorLatches.FIRST_RANK);
+                enter(outcome.ok() ? outcome.get().asElection().rankFor(null) : CuratorLatches.FIRST_RANK);
             }
         });
     }
@@ -82,7 +83,7 @@ final class CandidateAttempt extends AcquireAttempt<LockLease> {
                         || (outcome.ok() && outcome.get().indexOf(name) < 0)) {
                     current.failRemoved();
                 } else if (outcome.ok()) {
-                    decide(current, name, new CuratorLatches(outcome.get()));
+                    decide(current, name, outcome.get().asElection());
                 } else {
                     core.retryIfTransient(outcome.code(), this::checkPosition, current::fail);
                 }

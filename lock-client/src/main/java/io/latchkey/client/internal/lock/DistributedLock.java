@@ -239,7 +239,7 @@ public final class DistributedLock implements DLock {
             } else {
                 read(
                         queues.areElections()
-                                ? new CuratorLatches(outcome.get()).names()
+                                ? outcome.get().asElection().names()
                                 : outcome.get().entries.stream()
                                         .map(EntryName::name)
                                         .toList());

@@ -11,6 +11,7 @@ import io.latchkey.client.internal.session.RequestResult;
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.ZkRequest;
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.HeldLocksMarker;

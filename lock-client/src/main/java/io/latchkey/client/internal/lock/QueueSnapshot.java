@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.lock;
 
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One listing of a queue, in grant order. */
@@ -58,6 +60,12 @@ final class QueueSnapshot {
                 .filter(name -> !names.contains(name))
                 .forEach(children::add);
         return of(children);
+    }
+
+    /** Returns this listing as an election, in which Curator's latches are candidates too. */
+    CuratorLatches asElection() {
+        return new CuratorLatches(Stream.concat(entries.stream().map(EntryName::name), otherChildren.stream())
+                .toList());
     }
 
     /** Returns the entries that hold the lock. */

@@ -1,9 +1,10 @@
-package io.latchkey.client.internal.lock;
+package io.latchkey.protocol;
 
-import io.latchkey.protocol.EntryName;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * <em>rank</em>: the highest Curator sequence number or rank that precedes it, so that Curator sorts the entry after
  * all earlier entries and before all later ones.
  */
-final class CuratorLatches {
+public final class CuratorLatches {
     /** The rank of an entry that no Curator entry precedes. */
-    static final String FIRST_RANK = "0000000000";
+    public static final String FIRST_RANK = "0000000000";
 
     private static final String MARK = "latch-";
-    private static final Pattern LATCH = Pattern.compile(MARK + "(\\d{10})$");
+    private static final Pattern LATCH = Pattern.compile(MARK + "(\\d{10}|-\\d{9,10})$");
     private static final Pattern RANK = Pattern.compile(MARK + "(\\d{10})");
 
     private record Candidate(String name, int sequence, boolean curator) {}
@@ -30,34 +31,49 @@ final class CuratorLatches {
     /** In creation order. */
     private final List<Candidate> candidates = new ArrayList<>();
 
-    CuratorLatches(QueueSnapshot queue) {
-        for (EntryName entry : queue.entries) {
-            candidates.add(new Candidate(entry.name(), entry.sequence(), false));
-        }
-        for (String child : queue.otherChildren) {
-            Matcher latch = LATCH.matcher(child);
-            if (latch.find()) {
-                candidates.add(new Candidate(child, (int) Long.parseLong(latch.group(1)), true));
+    /** @param children the names of the election's children, in any order */
+    public CuratorLatches(Collection<String> children) {
+        for (String child : children) {
+            EntryName entry = EntryName.parse(child);
+            if (entry != null) {
+                candidates.add(new Candidate(child, entry.sequence(), false));
+            } else if (isLatch(child)) {
+                String number = child.substring(child.lastIndexOf(MARK) + MARK.length());
+                candidates.add(new Candidate(child, (int) Long.parseLong(number), true));
             }
         }
         if (!candidates.isEmpty()) {
-            int pivot = candidates.get(0).sequence(); // As in QueueSnapshot, the order survives an overflow.
+            int pivot = candidates.get(0).sequence(); // The order survives an overflow of the counter.
             candidates.sort(Comparator.comparingInt(candidate -> candidate.sequence() - pivot));
         }
     }
 
+    /** Returns whether a child of an election is the entry of a Curator latch. */
+    public static boolean isLatch(String child) {
+        return child.contains(MARK) && LATCH.matcher(child).find();
+    }
+
+    /** Returns an entry's name prefix, which ends with its kind, as that of a candidate with the first rank. */
+    public static String withFirstRank(String prefix) {
+        EntryKind kind = Objects.requireNonNull(EntryKind.endingAt(prefix, prefix.length()));
+        return prefix.substring(0, prefix.length() - kind.mark().length())
+                + mark(FIRST_RANK)
+                + EntryName.CANDIDATE
+                + kind.mark();
+    }
+
     /** Returns the part of an entry's name that carries the rank. */
-    static String mark(String rank) {
+    public static String mark(String rank) {
         return MARK + rank + "-";
     }
 
     /** Returns the entries of all candidates. The first one leads. */
-    List<String> names() {
+    public List<String> names() {
         return candidates.stream().map(Candidate::name).toList();
     }
 
     /** @param entry an entry in this listing, or null for an entry that is about to be created */
-    String rankFor(@Nullable String entry) {
+    public String rankFor(@Nullable String entry) {
         String rank = FIRST_RANK;
         for (Candidate earlier : before(entry)) {
             Matcher number = RANK.matcher(earlier.name());
@@ -69,8 +85,7 @@ final class CuratorLatches {
     }
 
     /** Returns the nearest Curator entry that precedes the given entry, or null. */
-    @Nullable
-    String latchBefore(String entry) {
+    public @Nullable String latchBefore(String entry) {
         return before(entry).stream()
                 .filter(Candidate::curator)
                 .map(Candidate::name)
