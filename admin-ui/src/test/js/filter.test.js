@@ -26,4 +26,6 @@ test('keeps a matching waiter deep in the queue, with its position', () => {
 test('finds a lock by its fencing token, in decimal or as the Java client prints it', () => {
   const held = ['4294967323', '4294967324'].map(token => ({ path: '/locks/a', name: 'a', holders: [{ session: '0x1', token }], queue: [] }));
   for (const text of ['4294967323', '0x10000001b', '0x10000001b;a']) assert.deepEqual(filterLocks(held, text, 1).map(lock => lock.holders[0].token), ['4294967323']);
+  const restored = [{ ...held[0], holders: [{ session: '0x1', token: String(0x7000000000000001n) }] }];
+  assert.equal(filterLocks(restored, '0x7000000000000001;a', 1).length, 1);
 });

@@ -2165,7 +2165,7 @@ paths:
         - name: token
           in: query
           description: Return only locks with a holder or waiter that has this fencing token. Cannot be combined with `path`
-          schema: {type: string, pattern: "^[0-9]+$"}
+          schema: {$ref: "#/components/schemas/FencingTokenInput"}
         - name: order
           in: query
           description: Sort by name, or by queue length or hold time in descending order
@@ -2305,7 +2305,7 @@ paths:
               properties:
                 path: {type: string, description: "Znode path of the lock, as listed by `GET /api/v1/locks`"}
                 entry: {type: string, description: Name of the queue entry to remove}
-                token: {$ref: "#/components/schemas/Zxid"}
+                token: {$ref: "#/components/schemas/FencingTokenInput"}
                 reason: {type: string, minLength: 1, maxLength: 500, description: Reason to record for the forced release}
                 waiterOnly: {type: boolean, default: false, description: "Fail with 409 if the entry holds the lock, for example because it acquired the lock after it was listed"}
       security: [{adminKey: []}, {}]
@@ -3549,7 +3549,7 @@ components:
             required: [lease, token]
             properties:
               lease: {type: string, description: The lease ID}
-              token: {$ref: "#/components/schemas/Zxid"}
+              token: {$ref: "#/components/schemas/FencingTokenInput"}
   headers:
     EndedRollouts:
       description: >-
@@ -3776,6 +3776,9 @@ components:
     Zxid:
       type: string
       description: A 64-bit number in decimal
+    FencingTokenInput:
+      type: string
+      description: A fencing token in decimal, or as the Java client prints it, such as `0x100000002;orders/42`
     SessionId:
       type: string
       description: 0x followed by hexadecimal digits

@@ -9,6 +9,6 @@ export function formatZxid(text) {
  * @param {string} text
  */
 export function parseFencingToken(text) {
-  const [, digits] = /^([1-9]\d{9,17}|0x[\da-f]{9,15})(?:;.*)?$/i.exec(text.trim()) ?? [];
-  return digits ? String(BigInt(digits)) : '';
+  const [, digits] = /^([1-9]\d{9,18}|0x[\da-f]{9,16})(?:;.*)?$/i.exec(text.trim()) ?? [];
+  return digits && BigInt(digits) < 2n ** 63n ? String(BigInt(digits)) : '';
 }

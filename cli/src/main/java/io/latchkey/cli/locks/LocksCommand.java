@@ -398,8 +398,10 @@ public final class LocksCommand extends ApiCommand {
         @Option(
                 names = "--token",
                 paramLabel = "N",
-                description = "Fencing token of the entry to remove, if it is a waiter or one of several readers.")
-        private @Nullable String token;
+                converter = FencingTokenConverter.class,
+                description = "Fencing token of the entry to remove, if it is a waiter or one of several readers."
+                        + " In decimal, or quoted as Java prints it.")
+        private @Nullable Long token;
 
         @Option(
                 names = "--author",
@@ -435,7 +437,7 @@ public final class LocksCommand extends ApiCommand {
 
         /** Selects the entry that the options identify from an API response. */
         JsonNode choose(JsonNode lock, String name) {
-            String wantedToken = token;
+            Long wantedToken = token;
             if (wantedToken == null) {
                 if (lock.path("held").asInt() > 1) {
                     throw new CliException(
@@ -446,7 +448,7 @@ public final class LocksCommand extends ApiCommand {
             }
             for (String side : new String[] {"holders", "queue"}) {
                 for (JsonNode entry : lock.path(side)) {
-                    if (entry.path("token").asText().equals(wantedToken)) {
+                    if (entry.path("token").asLong() == wantedToken) {
                         return entry;
                     }
                 }

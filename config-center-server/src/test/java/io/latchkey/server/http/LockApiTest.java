@@ -4,6 +4,7 @@ import static io.latchkey.server.http.HttpTestServer.json;
 import static io.latchkey.server.http.ProblemAssertions.assertProblem;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaderElection;
 import io.latchkey.client.Leadership;
 import io.latchkey.client.LockClient;
@@ -428,6 +429,19 @@ class LockApiTest {
         }
     }
 
+    @Test
+    void fencing_token_is_accepted_as_java_prints_it() {
+        String lease = lease();
+        String first = new FencingToken("printed", token(held(acquire("printed", withLease(lease))))).toString();
+        assertThat(onlyLock("token=" + first.replace(";", "%3B")).getString("name")).isEqualTo("printed");
+        assertThat(held(release("printed", lease, first)).getBoolean("released")).isTrue();
+        JsonObject second = held(acquire("printed", withLease(lease)));
+        held(forceRelease("/locks/printed", second, "0x" + Long.toHexString(token(second))));
+        for (String invalid : List.of("0x", "0", "-1", "printed", "0xffffffffffffffff;printed")) {
+            assertThat(release("printed", lease, invalid).statusCode()).as(invalid).isEqualTo(400);
+        }
+    }
+
     private static CuratorFramework curator() {
         CuratorFramework curator = CuratorFrameworkFactory.newClient("127.0.0.1:" + clientPort, new RetryOneTime(100));
         curator.start();
@@ -568,8 +582,8 @@ class LockApiTest {
                 withLease(lease).put("wait", 1),
                 "unknown field \"wait\"");
         acquires.forEach((body, message) -> assertBadRequest(acquire("wrong", body), message));
-        assertBadRequest(release("wrong", lease, "0x12"), "the fencing token as a string");
-        assertBadRequest(release("wrong", lease, "0"), "the fencing token as a string");
+        assertBadRequest(release("wrong", lease, "0xg"), "invalid fencing token");
+        assertBadRequest(release("wrong", lease, "0"), "positive fencing token");
         assertBadRequest(server.get(LEASES + "/x"), "invalid lease ID");
         for (String name :
                 List.of("a%2F..%2Fb", "_c_1-lock-0000000001", "a/..", "%00", "a".repeat(513), "a/".repeat(32) + "a")) {

@@ -2,6 +2,7 @@ package io.latchkey.server.http.locks;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.protocol.FencingTokenText;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
@@ -71,16 +72,20 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
 
     /** Returns the fencing token in the request body. */
     static long token(JsonObject body) {
-        try {
-            long token = Long.parseLong(BodyFields.text(body, "token"));
-            if (token > 0) {
-                return token;
-            }
-        } catch (NumberFormatException e) {
-            // Not a number; reported below.
+        long token = token(BodyFields.text(body, "token"));
+        if (token == 0) {
+            throw ProblemException.badRequest("\"token\" must be a positive fencing token, but is 0");
         }
-        throw ProblemException.badRequest(
-                "\"token\" must be the fencing token as a string, for example \"4294967298\"");
+        return token;
+    }
+
+    /** Parses a fencing token in decimal, or as the Java client prints it. */
+    static long token(String text) {
+        try {
+            return FencingTokenText.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+        }
     }
 
     private Future<ApiResponse> release(

@@ -69,7 +69,8 @@ public record LockViewRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest(
                     LIMIT + " multiplied by " + PLACES + " must not exceed " + ENTRIES_ALL_MAX);
         }
-        long token = request.query(TOKEN, ANY_TOKEN, "a fencing token");
+        String tokenText = request.query(TOKEN);
+        long token = tokenText == null ? ANY_TOKEN : LockRoutes.token(tokenText);
         if (path != null && token != ANY_TOKEN) {
             throw ProblemException.badRequest(PATH + " and " + TOKEN + " are mutually exclusive");
         }

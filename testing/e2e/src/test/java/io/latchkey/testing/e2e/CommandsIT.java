@@ -291,12 +291,18 @@ class CommandsIT {
                     .as("a fencing token other than the holder's")
                     .isEqualTo(3);
             assertThat(holder.running()).isTrue();
+            String printed;
+            try (LockClient client = LockClient.connect(cluster.server(1))) {
+                printed = client.lock("it/forced").inspect().holder().orElseThrow().token().toString();
+            }
             CommandResult forced = shell.run(
                     "locks",
                     "it/forced",
                     "--force-release",
                     "--reason",
                     "its host is gone",
+                    "--token",
+                    printed,
                     "--author",
                     "Ann",
                     "--yes");
