@@ -22,6 +22,7 @@ import io.latchkey.spring.internal.locked.LockedMethods;
 import io.latchkey.spring.internal.locked.LockedPointcut;
 import io.latchkey.spring.internal.locked.LockedPostProcessor;
 import io.latchkey.spring.internal.locked.LockedValidator;
+import io.latchkey.spring.internal.locked.RunningCalls;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
@@ -69,10 +70,19 @@ class LockBeansConfiguration {
             ApplicationContext context,
             ElectionLifecycle.Handover handover,
             Environment environment) {
-        Duration stopTimeout = Binder.get(environment)
+        return new ElectionLifecycle(elections, clients, jobs, context, handover, stopTimeout(environment));
+    }
+
+    private static Duration stopTimeout(Environment environment) {
+        return Binder.get(environment)
                 .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                 .orElseGet(() -> Duration.ofSeconds(30));
-        return new ElectionLifecycle(elections, clients, jobs, context, handover, stopTimeout);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static RunningCalls latchkeyRunningCalls(Environment environment) {
+        return new RunningCalls(stopTimeout(environment));
     }
 
     @Bean
@@ -161,10 +171,11 @@ class LockBeansConfiguration {
             LockClientSource clients,
             LockWaits waits,
             HeldLocks current,
+            RunningCalls running,
             LockedMethods methods,
             LockedValidator validator,
             Environment environment) {
-        return new LockedInterceptor(clients, waits, current, methods, validator, requestTimeout(environment));
+        return new LockedInterceptor(clients, waits, current, running, methods, validator, requestTimeout(environment));
     }
 
     @Bean

@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.locked;
 
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockUnavailableException;
+import io.latchkey.client.Registration;
 import io.latchkey.spring.LockHeldException;
 import io.latchkey.spring.Locked;
 import io.latchkey.spring.internal.connection.LockClientSource;
@@ -31,6 +32,7 @@ public final class LockedInterceptor implements MethodInterceptor {
 
     private final LockAcquirer acquirer;
     private final HeldLocks current;
+    private final RunningCalls running;
     private final LockedMethods methods;
     private final LockedValidator validator;
     private final Duration releaseTimeout;
@@ -42,15 +44,17 @@ public final class LockedInterceptor implements MethodInterceptor {
             LockClientSource clients,
             LockWaits waits,
             HeldLocks current,
+            RunningCalls running,
             LockedMethods methods,
             LockedValidator validator,
             Duration releaseTimeout) {
         this.acquirer = new LockAcquirer(clients, waits);
         this.current = current;
+        this.running = running;
         this.methods = methods;
         this.validator = validator;
         this.releaseTimeout = releaseTimeout;
-        this.transactions = TRANSACTIONS_PRESENT ? new TransactionLocks(current) : null;
+        this.transactions = TRANSACTIONS_PRESENT ? new TransactionLocks(current, running) : null;
         this.reactive =
                 ResultKind.REACTOR_PRESENT ? new ReactiveLocking(clients, waits, current, releaseTimeout) : null;
     }
@@ -96,10 +100,13 @@ public final class LockedInterceptor implements MethodInterceptor {
         }
         // Advice in between moved the call to another thread, and may return before the body does.
         HeldLock share = held.share();
+        Registration body = running.begin(method);
         try {
             return call(share, call);
         } finally {
-            share.release();
+            try (body) {
+                share.release();
+            }
         }
     }
 
@@ -111,7 +118,10 @@ public final class LockedInterceptor implements MethodInterceptor {
             throw interrupted(call, method, e);
         }
         if (held.isPresent()) {
-            return callAndRelease(held.get(), call);
+            Registration work = running.begin(method);
+            try (work) {
+                return callAndRelease(held.get(), call);
+            }
         }
         return method.kind() == ResultKind.STAGE
                 ? CompletableFuture.completedFuture(method.skipValue())
@@ -134,6 +144,7 @@ public final class LockedInterceptor implements MethodInterceptor {
             if (result instanceof CompletionStage<?> stage
                     && held.method().returnType().isAssignableFrom(CompletableFuture.class)) {
                 CompletableFuture<?> released = releaseOnCompletion(held, stage);
+                running.track(held.method(), released);
                 deferred = true;
                 return released;
             }

@@ -17,6 +17,7 @@ final class TransactionLocks {
     private record Key(Thread thread, String name) {}
 
     private final HeldLocks current;
+    private final RunningCalls running;
     private final BeginListener listener = new BeginListener();
     /**
      * Keyed by thread instead of being a transaction resource, so that a lock stays reentrant while its transaction is
@@ -24,8 +25,9 @@ final class TransactionLocks {
      */
     private final Map<Key, HeldLock> held = new ConcurrentHashMap<>();
 
-    TransactionLocks(HeldLocks current) {
+    TransactionLocks(HeldLocks current, RunningCalls running) {
         this.current = current;
+        this.running = running;
     }
 
     /** Subscribes to the bean if it is a transaction manager. */
@@ -86,12 +88,14 @@ final class TransactionLocks {
         private final HeldLock share;
         private final HeldLock call;
         private final Registration attachment;
+        private final Registration work;
 
         Release(Key key, HeldLock share, HeldLock call) {
             this.key = key;
             this.share = share;
             this.call = call;
             this.attachment = share.attachToThread();
+            this.work = running.begin(share.method());
         }
 
         @Override
@@ -104,7 +108,9 @@ final class TransactionLocks {
                     share.checkNotLost();
                 }
             } finally {
-                share.release();
+                try (work) {
+                    share.release();
+                }
             }
         }
     }
