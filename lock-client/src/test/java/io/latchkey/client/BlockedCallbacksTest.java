@@ -17,6 +17,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +52,51 @@ class BlockedCallbacksTest extends ClientTestBase {
         for (CompletableFuture<Void> each : done) {
             get(each);
         }
+    }
+
+    @Test
+    void more_callbacks_than_threads_can_wait_for_operations_that_they_start() throws Exception {
+        CountDownLatch saturated = new CountDownLatch(1);
+        CompletableFuture<Void> done = saturate(bench.direct(), lease -> {
+            awaitUninterruptibly(saturated);
+            CompletableFuture.allOf(lease.verify().thenCompose(valid -> lease.releaseAsync()).toCompletableFuture())
+                    .join();
+        });
+        saturated.countDown();
+        get(done);
+    }
+
+    @Test
+    void more_callbacks_than_threads_can_wait_for_an_operation_of_another_thread() throws Exception {
+        LockClient client = bench.direct();
+        LockLease gate = bench.direct().lock("gate").acquire();
+        CompletableFuture<FencingToken> opened = client.lock("gate")
+                .acquireAsync(AcquireOptions.waitForever())
+                .thenApply(LockLease::token)
+                .toCompletableFuture();
+        CompletableFuture<Void> done = saturate(client, lease -> opened.join());
+        gate.close();
+        get(done);
+    }
+
+    /** Grants 400 locks to a blocking callback, and returns when it occupies all 256 threads of the pool. */
+    private CompletableFuture<Void> saturate(LockClient client, Consumer<LockLease> callback) throws Exception {
+        AtomicInteger running = new AtomicInteger();
+        CompletableFuture<?>[] done = new CompletableFuture<?>[400];
+        try (LockClient earlier = bench.direct()) { // so that no callback runs on the test thread
+            for (int i = 0; i < done.length; i++) {
+                earlier.lock("many-" + i).acquire();
+                done[i] = client.lock("many-" + i)
+                        .acquireAsync(AcquireOptions.waitForever())
+                        .thenAccept(lease -> {
+                            running.incrementAndGet();
+                            callback.accept(lease);
+                        })
+                        .toCompletableFuture();
+            }
+        }
+        until("all threads are blocked", () -> running.get() == 256);
+        return CompletableFuture.allOf(done);
     }
 
     private static void awaitBarrier(CyclicBarrier barrier) {

@@ -3,6 +3,7 @@ package io.latchkey.client.internal.lock;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockTracer;
+import io.latchkey.client.internal.net.ResultDelivery;
 import io.latchkey.client.session.MonotonicClock;
 import java.time.Duration;
 import java.util.List;
@@ -116,10 +117,11 @@ record AttemptRunner<L>(
     CompletableFuture<L> async(AcquireOptions options, Function<AcquireOptions, AcquireAttempt<L>> tries) {
         AcquireAttempt<L> attempt = attempt(options, tries);
         AttemptTrace trace = AttemptTrace.start(queues, subject);
-        CompletableFuture<L> outer = new CompletableFuture<>();
+        ResultDelivery<L> delivery = queues.core.callbacks().newDelivery();
+        CompletableFuture<L> outer = delivery.future();
         var unusedInner = attempt.result().whenComplete((granted, failure) -> {
             if (!outer.isCancelled()) {
-                queues.core.callbacks().execute(() -> {
+                delivery.executor().execute(() -> {
                     if (failure != null) {
                         trace.fail(failure);
                         outer.completeExceptionally(failure);
