@@ -59,6 +59,14 @@ public enum DocumentParser {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\.");
 
+    static {
+        // Build tools leave SnakeYAML on the class path unless the application's module requires it.
+        Module client = DocumentParser.class.getModule();
+        if (client.isNamed()) {
+            client.addReads(client.getClassLoader().getUnnamedModule());
+        }
+    }
+
     private final Pattern names;
 
     DocumentParser(Pattern names) {
