@@ -20,3 +20,12 @@ export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+U
 # Tools that '.ci/tools install' unpacks instead of installing system-wide.
 export PATH="$PATH:$home/target/tools/bin"
 export PYTHONPATH="$home/target/tools/python${PYTHONPATH:+:$PYTHONPATH}"
+
+# Debian keeps mariadbd and postgres out of a user's PATH.
+add_database_servers_to_path() {
+  local directory
+  for directory in /usr/sbin {/usr,/opt/latchkey-postgresql}/lib/postgresql/*/bin; do
+    if [ -d "$directory" ]; then PATH=$PATH:$directory; fi
+  done
+}
+add_database_servers_to_path

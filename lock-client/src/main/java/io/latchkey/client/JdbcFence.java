@@ -1,6 +1,7 @@
 package io.latchkey.client;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -23,9 +24,9 @@ import java.util.regex.Pattern;
  * <p>The token's row stays locked until the transaction ends, so writes under one lock are serialized. An admitted
  * transaction commits before those of any later holder, or not at all.
  *
- * <p>The database must compare lock names exactly. In MySQL and other case-insensitive databases, {@code lock_name}
- * requires a binary collation; otherwise {@code orders} and {@code Orders} reject each other's holders. Except for
- * {@link #createTable}, only standard SQL is used. Immutable and thread-safe.
+ * <p>The database must compare lock names exactly. In a case-insensitive database, {@code lock_name} requires a binary
+ * collation; otherwise {@code orders} and {@code Orders} reject each other's holders. {@link #admit} uses an upsert on
+ * MySQL, MariaDB and PostgreSQL, and standard SQL elsewhere. Immutable and thread-safe.
  */
 public final class JdbcFence {
     private static final String DEFAULT_TABLE = "latchkey_fence";
@@ -33,6 +34,26 @@ public final class JdbcFence {
             Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,62}(\\.[A-Za-z_][A-Za-z0-9_]{0,62})?");
 
     private final String table;
+
+    /**
+     * Standard SQL first updates a row that may be missing. That locks a range of the index, so the first holders of
+     * different locks deadlock in MySQL, and fail to serialize in PostgreSQL. An upsert locks only its row.
+     */
+    private enum Dialect {
+        MYSQL,
+        POSTGRESQL,
+        STANDARD;
+
+        static Dialect of(Connection connection) throws SQLException {
+            DatabaseMetaData database = connection.getMetaData();
+            return switch (database.getDatabaseProductName()) {
+                case "MySQL", "MariaDB" -> MYSQL;
+                // Several derived databases report version 8 or 9, and lack ON CONFLICT.
+                case "PostgreSQL" -> database.getDatabaseMajorVersion() >= 10 ? POSTGRESQL : STANDARD;
+                default -> STANDARD;
+            };
+        }
+    }
 
     /** Creates a fence that uses the table {@code latchkey_fence}. */
     public JdbcFence() {
@@ -55,12 +76,14 @@ public final class JdbcFence {
 
     /**
      * Creates the table if it does not exist: {@code lock_name VARCHAR(512) PRIMARY KEY, token BIGINT NOT NULL}.
-     * Intended for applications that do not use schema migrations.
+     * On MySQL and MariaDB, the name has a binary collation. Intended for applications that do not use schema
+     * migrations.
      */
     public void createTable(Connection connection) throws SQLException {
+        String collation = Dialect.of(connection) == Dialect.MYSQL ? " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin" : "";
         try (Statement create = connection.createStatement()) {
             create.execute("CREATE TABLE IF NOT EXISTS " + table
-                    + " (lock_name VARCHAR(512) NOT NULL PRIMARY KEY, token BIGINT NOT NULL)");
+                    + " (lock_name VARCHAR(512)" + collation + " NOT NULL PRIMARY KEY, token BIGINT NOT NULL)");
         }
     }
 
@@ -76,10 +99,49 @@ public final class JdbcFence {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("fencing requires a transaction; call setAutoCommit(false) first");
         }
-        if (!advance(connection, token) && !insertFirst(connection, token) && !advance(connection, token)) {
-            throw new StaleTokenException(
-                    token, "this resource has already seen fencing token " + highestToken(connection, token));
+        long highest = switch (Dialect.of(connection)) {
+            case MYSQL -> raiseInMySql(connection, token);
+            case POSTGRESQL -> raiseInPostgreSql(connection, token);
+            case STANDARD -> raiseInStandardSql(connection, token);
+        };
+        if (highest != token.zxid()) {
+            throw stale(token, highest);
         }
+    }
+
+    private static StaleTokenException stale(FencingToken token, long highest) {
+        return new StaleTokenException(
+                token, "this resource has already seen fencing token " + new FencingToken(token.lock(), highest));
+    }
+
+    private long raiseInMySql(Connection connection, FencingToken token) throws SQLException {
+        try (PreparedStatement upsert = connection.prepareStatement("INSERT INTO " + table
+                + " (lock_name, token) VALUES (?, ?) ON DUPLICATE KEY UPDATE token = GREATEST(token, ?)")) {
+            upsert.setString(1, token.lock());
+            upsert.setLong(2, token.zxid());
+            upsert.setLong(3, token.zxid());
+            upsert.executeUpdate();
+        }
+        // The update count depends on driver settings, and a plain read could return an earlier snapshot.
+        return highestToken(connection, token, " FOR UPDATE");
+    }
+
+    private long raiseInPostgreSql(Connection connection, FencingToken token) throws SQLException {
+        try (PreparedStatement upsert = connection.prepareStatement("INSERT INTO " + table
+                + " AS fence (lock_name, token) VALUES (?, ?) ON CONFLICT (lock_name)"
+                + " DO UPDATE SET token = GREATEST(fence.token, EXCLUDED.token) RETURNING token")) {
+            upsert.setString(1, token.lock());
+            upsert.setLong(2, token.zxid());
+            return storedToken(upsert, token);
+        }
+    }
+
+    private long raiseInStandardSql(Connection connection, FencingToken token) throws SQLException {
+        if (advance(connection, token) || insertFirst(connection, token) || advance(connection, token)) {
+            return token.zxid();
+        }
+        // This read may come from an earlier snapshot, so it must not decide the outcome.
+        throw stale(token, highestToken(connection, token, ""));
     }
 
     private boolean advance(Connection connection, FencingToken token) throws SQLException {
@@ -119,13 +181,23 @@ public final class JdbcFence {
         return e instanceof SQLIntegrityConstraintViolationException || (state != null && state.startsWith("23"));
     }
 
-    private String highestToken(Connection connection, FencingToken token) throws SQLException {
+    private long highestToken(Connection connection, FencingToken token, String lockClause) throws SQLException {
         try (PreparedStatement select =
-                connection.prepareStatement("SELECT token FROM " + table + " WHERE lock_name = ?")) {
+                connection.prepareStatement("SELECT token FROM " + table + " WHERE lock_name = ?" + lockClause)) {
             select.setString(1, token.lock());
-            try (ResultSet row = select.executeQuery()) {
-                return row.next() ? new FencingToken(token.lock(), row.getLong(1)).toString() : "unknown";
+            return storedToken(select, token);
+        }
+    }
+
+    private long storedToken(PreparedStatement query, FencingToken token) throws SQLException {
+        try (ResultSet row = query.executeQuery()) {
+            if (!row.next()) {
+                throw new StaleTokenException(
+                        token,
+                        "this transaction cannot read the lock's row in " + table
+                                + "; another holder inserted it concurrently, or lock_name cannot store the name");
             }
+            return row.getLong(1);
         }
     }
 }
