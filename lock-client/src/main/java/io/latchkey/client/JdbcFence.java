@@ -82,8 +82,8 @@ public final class JdbcFence {
     public void createTable(Connection connection) throws SQLException {
         String collation = Dialect.of(connection) == Dialect.MYSQL ? " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin" : "";
         try (Statement create = connection.createStatement()) {
-            create.execute("CREATE TABLE IF NOT EXISTS " + table
-                    + " (lock_name VARCHAR(512)" + collation + " NOT NULL PRIMARY KEY, token BIGINT NOT NULL)");
+            create.execute("CREATE TABLE IF NOT EXISTS " + table + " (lock_name VARCHAR(512)" + collation
+                    + " NOT NULL PRIMARY KEY, token BIGINT NOT NULL)");
         }
     }
 

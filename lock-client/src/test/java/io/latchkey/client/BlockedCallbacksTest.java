@@ -59,7 +59,9 @@ class BlockedCallbacksTest extends ClientTestBase {
         CountDownLatch saturated = new CountDownLatch(1);
         CompletableFuture<Void> done = saturate(bench.direct(), lease -> {
             awaitUninterruptibly(saturated);
-            CompletableFuture.allOf(lease.verify().thenCompose(valid -> lease.releaseAsync()).toCompletableFuture())
+            CompletableFuture.allOf(lease.verify()
+                            .thenCompose(valid -> lease.releaseAsync())
+                            .toCompletableFuture())
                     .join();
         });
         saturated.countDown();

@@ -424,7 +424,8 @@ class LockApiTest {
             JsonObject waiter = election.getJsonArray("queue").getJsonObject(0);
             assertThat(onlyLock("token=" + token(waiter))).isEqualTo(election);
             assertProblem(forceRelease(path, leader, leader.getString("token")), 409, "conflict");
-            assertThat(held(forceRelease(path, waiter, waiter.getString("token"))).getBoolean("held"))
+            assertThat(held(forceRelease(path, waiter, waiter.getString("token")))
+                            .getBoolean("held"))
                     .isFalse();
         }
     }
@@ -433,12 +434,16 @@ class LockApiTest {
     void fencing_token_is_accepted_as_java_prints_it() {
         String lease = lease();
         String first = new FencingToken("printed", token(held(acquire("printed", withLease(lease))))).toString();
-        assertThat(onlyLock("token=" + first.replace(";", "%3B")).getString("name")).isEqualTo("printed");
-        assertThat(held(release("printed", lease, first)).getBoolean("released")).isTrue();
+        assertThat(onlyLock("token=" + first.replace(";", "%3B")).getString("name"))
+                .isEqualTo("printed");
+        assertThat(held(release("printed", lease, first)).getBoolean("released"))
+                .isTrue();
         JsonObject second = held(acquire("printed", withLease(lease)));
         held(forceRelease("/locks/printed", second, "0x" + Long.toHexString(token(second))));
         for (String invalid : List.of("0x", "0", "-1", "printed", "0xffffffffffffffff;printed")) {
-            assertThat(release("printed", lease, invalid).statusCode()).as(invalid).isEqualTo(400);
+            assertThat(release("printed", lease, invalid).statusCode())
+                    .as(invalid)
+                    .isEqualTo(400);
         }
     }
 
@@ -459,7 +464,12 @@ class LockApiTest {
                 .put("token", token)
                 .put("reason", "stuck");
         return server.post(
-                "/api/v1/locks/forced-releases", body, "Latchkey-Author", "ann", "Authorization", "Bearer " + ADMIN_KEY);
+                "/api/v1/locks/forced-releases",
+                body,
+                "Latchkey-Author",
+                "ann",
+                "Authorization",
+                "Bearer " + ADMIN_KEY);
     }
 
     @Test

@@ -179,8 +179,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
             if (node != null && tree.queue(queue).position(entry) != null) {
                 boolean held =
                         tree.queue(queue).isGranted(entry) && LeaderLatches.latchBefore(tree, queue, entry) == null;
-                (held ? holds : waits)
-                        .add(new JsonObject().put("path", queue).put("name", LockInspector.name(queue)));
+                (held ? holds : waits).add(new JsonObject().put("path", queue).put("name", LockInspector.name(queue)));
                 owner = LockInspector.entry(entry, node).owner();
             }
         }

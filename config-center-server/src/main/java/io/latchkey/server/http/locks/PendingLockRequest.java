@@ -194,8 +194,7 @@ public final class PendingLockRequest {
     }
 
     private Future<QueueEntry> enqueue(Session session, int round) {
-        Request acquire =
-                new Request.Acquire(List.of(newEntry), Acl.OPEN, wanted.waitMs() == 0, wanted.retried());
+        Request acquire = new Request.Acquire(List.of(newEntry), Acl.OPEN, wanted.waitMs() == 0, wanted.retried());
         return sessions.submit(session, acquire).compose(committed -> {
             if (committed.result() instanceof Result.Failed failed) {
                 if (failed.why() == ErrorCode.NO_NODE && round < ROUNDS_MAX) {
@@ -209,9 +208,7 @@ public final class PendingLockRequest {
                         new QueueEntry(entry.path(), entry.stat().version()));
             }
             String name = newEntry.findEntry(committed.tree(), session.id());
-            return name == null
-                    ? again(session, round)
-                    : takeOver(session, ZPath.child(newEntry.queue(), name), round);
+            return name == null ? again(session, round) : takeOver(session, ZPath.child(newEntry.queue(), name), round);
         });
     }
 

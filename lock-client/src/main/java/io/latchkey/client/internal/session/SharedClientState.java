@@ -388,7 +388,8 @@ public final class SharedClientState {
         public <T> ResultDelivery<T> newDelivery() {
             if (executor instanceof CallbackThreads threads) {
                 ResultDelivery<T> delivery = threads.newDelivery();
-                return new ResultDelivery<>(delivery.future(), task -> delivery.executor().execute(guarded(task)));
+                return new ResultDelivery<>(
+                        delivery.future(), task -> delivery.executor().execute(guarded(task)));
             }
             return new ResultDelivery<>(new CompletableFuture<>(), this);
         }
@@ -397,13 +398,14 @@ public final class SharedClientState {
         public <T> CompletionStage<T> publish(CompletableFuture<T> inner) {
             ResultDelivery<T> delivery = newDelivery();
             CompletableFuture<T> outer = delivery.future();
-            var unused = inner.whenComplete((value, failure) -> delivery.executor().execute(() -> {
-                if (failure == null) {
-                    outer.complete(value);
-                } else {
-                    outer.completeExceptionally(failure);
-                }
-            }));
+            var unused =
+                    inner.whenComplete((value, failure) -> delivery.executor().execute(() -> {
+                        if (failure == null) {
+                            outer.complete(value);
+                        } else {
+                            outer.completeExceptionally(failure);
+                        }
+                    }));
             return outer;
         }
     }

@@ -293,7 +293,12 @@ class CommandsIT {
             assertThat(holder.running()).isTrue();
             String printed;
             try (LockClient client = LockClient.connect(cluster.server(1))) {
-                printed = client.lock("it/forced").inspect().holder().orElseThrow().token().toString();
+                printed = client.lock("it/forced")
+                        .inspect()
+                        .holder()
+                        .orElseThrow()
+                        .token()
+                        .toString();
             }
             CommandResult forced = shell.run(
                     "locks",

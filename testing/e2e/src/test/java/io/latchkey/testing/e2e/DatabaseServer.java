@@ -29,8 +29,16 @@ record DatabaseServer(Program process, String url) implements AutoCloseable {
         }
         int port = Ports.free();
         Program server = startUnprivileged(
-                dir, postgres, "-D", data, "--listen-addresses=127.0.0.1", "--port=" + port, "--unix-socket-directories=", "--fsync=off");
-        return ready(server, "ready to accept connections", "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test");
+                dir,
+                postgres,
+                "-D",
+                data,
+                "--listen-addresses=127.0.0.1",
+                "--port=" + port,
+                "--unix-socket-directories=",
+                "--fsync=off");
+        return ready(
+                server, "ready to accept connections", "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test");
     }
 
     /** Neither server runs as root. */
@@ -49,7 +57,9 @@ record DatabaseServer(Program process, String url) implements AutoCloseable {
     /** Starts without system tables, and therefore without accounts. */
     static DatabaseServer mariaDb(Path dir) throws IOException {
         int port = Ports.free();
-        Program server = startUnprivileged(dir, Tools.require("mariadbd"),
+        Program server = startUnprivileged(
+                dir,
+                Tools.require("mariadbd"),
                 "--no-defaults",
                 "--datadir=" + dir,
                 "--socket=" + dir.resolve("socket"),
@@ -57,7 +67,10 @@ record DatabaseServer(Program process, String url) implements AutoCloseable {
                 "--port=" + port,
                 "--skip-grant-tables",
                 "--innodb-flush-log-at-trx-commit=0");
-        return ready(server, "ready for connections", "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true");
+        return ready(
+                server,
+                "ready for connections",
+                "jdbc:mariadb://127.0.0.1:" + port + "/shop?createDatabaseIfNotExist=true");
     }
 
     private static DatabaseServer ready(Program server, String message, String url) {

@@ -53,7 +53,8 @@ abstract class JdbcFenceContract {
 
     Stream<Mode> modes() {
         return driverSettings()
-                .flatMap(settings -> Stream.of(TRANSACTION_READ_COMMITTED, TRANSACTION_REPEATABLE_READ, TRANSACTION_SERIALIZABLE)
+                .flatMap(settings -> Stream.of(
+                                TRANSACTION_READ_COMMITTED, TRANSACTION_REPEATABLE_READ, TRANSACTION_SERIALIZABLE)
                         .map(isolation -> new Mode(isolation, settings)));
     }
 
@@ -154,7 +155,8 @@ abstract class JdbcFenceContract {
             for (String lock : List.of("known", "new")) {
                 fence.admit(later, new FencingToken(lock, 9));
                 Future<Boolean> admitted = inBackground(() -> admits(former, lock, 5));
-                Waiting.until("the stale holder waits", () -> admitted.isDone() || execute(observer, countWaiting()) > 0);
+                Waiting.until(
+                        "the stale holder waits", () -> admitted.isDone() || execute(observer, countWaiting()) > 0);
                 assertThat(admitted).isNotDone();
                 execute(later, commits ? "COMMIT" : "ROLLBACK");
                 assertThat(admitted.get()).as(lock).isEqualTo(!commits);
@@ -188,7 +190,9 @@ abstract class JdbcFenceContract {
     void table_is_shared_with_the_statements_of_the_released_class() throws Exception {
         try (Connection db = open()) {
             execute(db, "DROP TABLE latchkey_fence");
-            execute(db, "CREATE TABLE latchkey_fence (lock_name VARCHAR(512) NOT NULL PRIMARY KEY, token BIGINT NOT NULL)");
+            execute(
+                    db,
+                    "CREATE TABLE latchkey_fence (lock_name VARCHAR(512) NOT NULL PRIMARY KEY, token BIGINT NOT NULL)");
             execute(db, "INSERT INTO latchkey_fence (lock_name, token) VALUES ('job', 7)");
             fence.createTable(db);
             db.commit();
@@ -204,7 +208,8 @@ abstract class JdbcFenceContract {
     void guide_sql_and_the_class_fence_each_other() throws Exception {
         String guide = Files.readString(Repository.ROOT.resolve("docs/use/fencing-tokens.md"));
         int start = guide.indexOf(guideComment());
-        List<String> sql = List.of(guide.substring(start, guide.indexOf("```", start)).strip().split(";"));
+        List<String> sql = List.of(
+                guide.substring(start, guide.indexOf("```", start)).strip().split(";"));
         List<String> check = sql.subList(1, sql.size());
         try (Connection db = open()) {
             execute(db, "DROP TABLE latchkey_fence");

@@ -24,6 +24,6 @@ class MariaDbFenceIT extends JdbcFenceContract {
     @Override
     String countWaiting() {
         return "SELECT variable_value FROM information_schema.global_status"
- + " WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'";
+                + " WHERE variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS'";
     }
 }

@@ -28,7 +28,8 @@ class ModulePathIT {
 
     @Test
     void application_requires_only_the_client() throws Exception {
-        Path descriptor = Files.writeString(dir.resolve("module-info.java"), "module shop { requires io.latchkey.client; }");
+        Path descriptor =
+                Files.writeString(dir.resolve("module-info.java"), "module shop { requires io.latchkey.client; }");
         Path main = Files.writeString(dir.resolve("Main.java"), """
                 package shop;
 
@@ -48,7 +49,8 @@ class ModulePathIT {
         String modules = jars("lock-client|protocol|certificates|slf4j-api");
         String classes = dir.resolve("classes").toString();
         String[] compile = {"-proc:none", "-p", modules, "-d", classes, descriptor.toString(), main.toString()};
-        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, compile)).isZero();
+        assertThat(ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, compile))
+                .isZero();
         try (Cluster cluster = Cluster.started(dir, 1)) {
             List<String> command = List.of(
                     Program.java(),

@@ -50,10 +50,11 @@ class LockedShutdownTest {
 
     private FutureTask<String> startJob(ConfigurableApplicationContext context) throws Exception {
         CompletableFuture<Boolean> started = new CompletableFuture<>();
-        FutureTask<String> job = new FutureTask<>(() -> context.getBean(Jobs.class).blocking(() -> {
-            started.complete(true);
-            return work.get();
-        }));
+        FutureTask<String> job =
+                new FutureTask<>(() -> context.getBean(Jobs.class).blocking(() -> {
+                    started.complete(true);
+                    return work.get();
+                }));
         context.getBean(SimpleAsyncTaskScheduler.class).schedule(job, Instant.EPOCH);
         LockFixture.get(started);
         return job;
