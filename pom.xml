@@ -429,6 +429,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.11.2</version>
+          <configuration>
+            <!-- The client's module descriptor is only in its jar. -->
+            <legacyMode>true</legacyMode>
+          </configuration>
           <executions>
             <execution>
               <!-- The public packages of all libraries, for the documentation site. Run by bin/docs. -->

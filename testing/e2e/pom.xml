@@ -107,6 +107,13 @@
       <version>3.5.6</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- An optional dependency of the client, for ModulePathIT. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>2.4</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
