@@ -53,6 +53,11 @@ public final class CuratorLatches {
         return child.contains(MARK) && LATCH.matcher(child).find();
     }
 
+    /** Returns whether a name or path is that of a candidate with the first rank. */
+    public static boolean hasFirstRank(String entry) {
+        return entry.contains(MARK + FIRST_RANK + "-" + EntryName.CANDIDATE);
+    }
+
     /** Returns an entry's name prefix, which ends with its kind, as that of a candidate with the first rank. */
     public static String withFirstRank(String prefix) {
         EntryKind kind = Objects.requireNonNull(EntryKind.endingAt(prefix, prefix.length()));

@@ -5,6 +5,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ public final class LeaderLatches {
         if (parent == null || !hasLatch(tree, path)) {
             return null;
         }
-        List<String> names = new CuratorLatches(parent.childNames()).names();
+        List<String> names = listing(tree, path, parent).names();
         List<LockQueueEntry> entries = names.stream()
                 .limit(entriesMax + 1L)
                 .map(name -> LockInspector.entry(name, Objects.requireNonNull(parent.child(name))))
@@ -33,6 +34,12 @@ public final class LeaderLatches {
                 1,
                 entries.subList(1, entries.size()),
                 names.size() - 1);
+    }
+
+    private static CuratorLatches listing(DataTree tree, String path, ZNode parent) {
+        Stream<String> latches = parent.childNames().stream().filter(CuratorLatches::isLatch);
+        return new CuratorLatches(
+                Stream.concat(tree.queue(path).names().stream(), latches).toList());
     }
 
     /** Returns whether a Curator latch is a candidate. Scans the children only if some are not queue entries. */
@@ -54,7 +61,7 @@ public final class LeaderLatches {
     public static @Nullable String latchBefore(DataTree tree, String path, String entry) {
         ZNode parent = tree.node(path);
         return parent != null && parent.child(entry) != null && isShared(tree, path)
-                ? new CuratorLatches(parent.childNames()).latchBefore(entry)
+                ? listing(tree, path, parent).latchBefore(entry)
                 : null;
     }
 }

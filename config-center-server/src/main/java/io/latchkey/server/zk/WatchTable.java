@@ -1,5 +1,6 @@
 package io.latchkey.server.zk;
 
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.BufferCharge;
@@ -17,6 +18,7 @@ import io.latchkey.zab.tree.HiddenDefaultNodes;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -177,6 +179,15 @@ final class WatchTable {
         publish();
     }
 
+    /**
+     * Returns whether an HTTP campaign has only raised the version of its entry. A Curator latch that waits for the
+     * entry does not renew its watch after a data event, so it would miss the deletion and never lead.
+     */
+    private static boolean isCampaignRewrite(Change.DataChanged change, DataTree before) {
+        ZNode was = CuratorLatches.hasFirstRank(change.path()) ? before.node(change.path()) : null;
+        return was != null && Arrays.equals(was.data(), change.node().data());
+    }
+
     /** Notifies the watchers of the transaction's changes. {@code before} is the tree before the transaction. */
     void fire(Committed committed, DataTree before) {
         if (isEmpty()) {
@@ -185,7 +196,7 @@ final class WatchTable {
         List<Change> changes = committed.changes();
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
-            if (change instanceof Change.DataChanged c) {
+            if (change instanceof Change.DataChanged c && !isCampaignRewrite(c, before)) {
                 notifyWatchers(
                         node(c.path(), EventType.DATA),
                         EventType.DATA,
