@@ -3695,7 +3695,8 @@ components:
           description: Null unless a previous secret is still valid
           required: [untilMs]
           properties:
-            untilMs: {type: integer, format: int64, description: Expiry time of the last previous secret}
+            untilMs: {type: integer, format: int64, description: "Expiry time of the oldest previous secret, by which all clients must have switched"}
+            lastUntilMs: {type: integer, format: int64, description: Expiry time of the newest previous secret}
             inUse: {type: boolean, description: "True if `sessions` is not 0 or `lastUsedMs` is within 15 seconds, and for 2 seconds after a rotation. Only in lists"}
             sessions: {type: integer, description: Number of sessions and leases that have not presented the current secret. Only in lists}
             lastUsedMs: {type: [integer, "null"], format: int64, description: "When any server last had a request or an open connection with a previous secret, to within 6 seconds. Only in lists"}

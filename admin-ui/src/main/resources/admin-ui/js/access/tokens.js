@@ -36,6 +36,7 @@ export function TokensPanel({ roles }) {
     token.name, html`<span class="mono">${token.id}</span>`, roleBadges(token.roles),
     html`${token.madeBy}${token.makerGone && html` <span class="badge warn">${t('tokens.gone')}</span>`}`, formatDateTime(token.madeMs),
     html`${token.expiresMs ? formatDateTime(token.expiresMs) : html`<span class="badge warn">${t('tokens.forever')}</span>`}
+      ${token.expired && html` <span class="badge warn">${t('tokens.expired')}</span>`}
       ${token.overlap && html`<${OverlapStatus} overlap=${token.overlap} />`}`,
     token.lastUsedMs ? new Date(token.lastUsedMs).toISOString().slice(0, 10) : '–',
     html`<div class="row-actions">

@@ -4,6 +4,7 @@ import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.http.support.AdminKey;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -78,7 +79,7 @@ final class AdminKeyFile {
             lastRead = text;
             alerts.clear(ALERT);
         } catch (IOException e) {
-            String warning = "cannot reload the admin key, so the previous key stays valid: " + e;
+            String warning = "cannot reload the admin key, so the previous key stays valid: " + (e instanceof FileSystemException ? e : e.getMessage());
             if (alerts.raise(ALERT, warning)) {
                 log.warn("{}", warning);
             }

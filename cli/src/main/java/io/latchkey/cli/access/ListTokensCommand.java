@@ -65,7 +65,7 @@ final class ListTokensCommand extends AdminCommand {
         if (!overlap.isObject()) {
             return "";
         }
-        String until = ", valid until " + Table.time(overlap.path("untilMs"));
+        String until = ", " + validity(overlap);
         long sessions = overlap.path("sessions").asLong();
         if (sessions > 0) {
             return "in use by " + sessions + (sessions == 1 ? " session" : " sessions") + until;
@@ -74,6 +74,13 @@ final class ListTokensCommand extends AdminCommand {
         }
         return (overlap.hasNonNull("lastUsedMs") ? "unused since " + Table.time(overlap.path("lastUsedMs")) : "unused")
                 + until;
+    }
+
+    /** Repeated rotations leave several previous secrets, and clients may still use the oldest. */
+    static String validity(JsonNode overlap) {
+        String first = Table.time(overlap.path("untilMs"));
+        String last = Table.time(overlap.path("lastUntilMs"));
+        return "valid until " + first + (first.equals(last) ? "" : " (secrets from later rotations until " + last + ")");
     }
 
     private static String creator(JsonNode token) {
@@ -101,6 +108,6 @@ final class ListTokensCommand extends AdminCommand {
 
     static String expiry(JsonNode token) {
         String time = Table.time(token.path("expiresMs"));
-        return time.isEmpty() ? "never" : time;
+        return time.isEmpty() ? "never" : time + (token.path("expired").asBoolean() ? " (expired)" : "");
     }
 }

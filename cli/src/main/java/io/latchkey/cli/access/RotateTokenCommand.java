@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.DurationConverter;
-import io.latchkey.cli.support.Table;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -54,7 +53,7 @@ final class RotateTokenCommand extends AdminCommand {
             }
             printNote(
                     token.hasNonNull("overlap")
-                            ? "the previous secret is valid until " + Table.time(token.at("/overlap/untilMs"))
+                            ? "the previous secret is " + ListTokensCommand.validity(token.path("overlap"))
                                     + "; 'latchkey tokens list' shows whether it is in use"
                             : "the previous secret is no longer valid");
         }

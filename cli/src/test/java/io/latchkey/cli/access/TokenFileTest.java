@@ -1,6 +1,7 @@
 package io.latchkey.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.BackgroundCommand;
@@ -111,7 +112,9 @@ class TokenFileTest {
         Waiting.until("the lock is held", () -> query("locks").findValue("token") != null);
         JsonNode fencingToken = query("locks").findValue("token");
         for (String newKey : List.of("second", "third")) {
-            replace(admin("tokens rotate shop"));
+            String secret = admin("tokens rotate shop");
+            assertThatThrownBy(() -> admin("tokens end-overlap shop")).hasMessageContaining("--yes");
+            replace(secret);
             Waiting.until(
                     "the session moves",
                     () -> query("tokens list").findPath("sessions").asInt() == 0);

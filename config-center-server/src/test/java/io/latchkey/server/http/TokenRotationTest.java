@@ -99,7 +99,8 @@ class TokenRotationTest extends AuthenticatedServerTestBase {
         assertThat(ok(rotate(admin, first, hours(48))).getJsonObject("overlap").getLong("untilMs"))
                 .isEqualTo(first.getLong("expiresMs"));
         for (int i = 1; i < AccessChange.PREVIOUS_SECRETS_MAX; i++) {
-            ok(rotate(admin, first));
+            assertThat(ok(rotate(admin, first)).getJsonObject("overlap").getLong("untilMs"))
+                    .isEqualTo(first.getLong("expiresMs"));
         }
         assertThat(rotate(admin, first).statusCode()).isEqualTo(409);
         assertThat(works(first)).isTrue();

@@ -76,7 +76,7 @@ record RequestedLifetime(long ms) {
             // A short-lived caller must not shorten the life of an application's token by accident.
             throw ProblemException.conflict("the rotation would shorten the life of token " + token.id()
                     + ", which must not outlive its parent or your own token (" + Instant.ofEpochMilli(limitMs)
-                    + "); authenticate as a user, or request a shorter lifetime explicitly");
+                    + "); rotate the parent first, authenticate as a user, or request a shorter lifetime explicitly");
         }
         return untilMs;
     }

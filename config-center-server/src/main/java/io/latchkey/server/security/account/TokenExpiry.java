@@ -50,11 +50,12 @@ public record TokenExpiry(Token token, boolean previousSecret, long atMs, boolea
                 continue;
             }
             ofPreviousSecret(token, previousUses, nowMs).ifPresent(found::add);
-            long lifetimeMs = token.expiresMs() - token.issuedMs();
+            long expiresMs = token.inheritedExpiryMs(policy);
+            long lifetimeMs = Math.max(expiresMs, token.expiresMs()) - token.issuedMs();
             long idleDays = today - Math.max(usage.days().getOrDefault(token.id(), 0L), local.lastUseDay(token.id()));
             if (lifetimeMs > SHORT_LIVED_MS && idleDays <= idleDaysMax(lifetimeMs)) {
                 long noticeMs = Math.max(noticeMs(lifetimeMs), token.rotatedMs() == 0 ? FIRST_NOTICE_MIN_MS : 0);
-                found.add(new TokenExpiry(token, false, token.expiresMs(), token.expiresMs() - nowMs <= noticeMs));
+                found.add(new TokenExpiry(token, false, expiresMs, expiresMs - nowMs <= noticeMs));
             }
         }
         found.sort(Comparator.comparing(TokenExpiry::imminent).reversed().thenComparingLong(TokenExpiry::atMs));

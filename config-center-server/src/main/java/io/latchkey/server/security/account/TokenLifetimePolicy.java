@@ -32,11 +32,12 @@ public record TokenLifetimePolicy(int days, int daysMax, int unseenDays) {
     public long effectiveExpiryMs(Token token, AccessPolicy policy) {
         User user = policy.user(token.user());
         OidcUser person = user == null ? null : user.person();
+        long expiresMs = token.ended() ? token.expiresMs() : token.inheritedExpiryMs(policy);
         if (token.ended() || person == null || person.seenDay() == 0 || unseenDays == 0) {
-            return token.expiresMs();
+            return expiresMs;
         }
         long unseenMs = TimeUnit.DAYS.toMillis(person.seenDay() + unseenDays + 1);
-        return token.expiresMs() == 0 ? unseenMs : Math.min(unseenMs, token.expiresMs());
+        return Math.min(unseenMs, Token.deadline(expiresMs));
     }
 
     /** Returns the maximum lifetime, or {@link Long#MAX_VALUE} if non-expiring tokens are allowed. */

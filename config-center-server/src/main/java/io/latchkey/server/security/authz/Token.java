@@ -1,6 +1,8 @@
 package io.latchkey.server.security.authz;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -109,6 +111,16 @@ public record Token(
                 .toList();
         long version = Math.max(nowMs, rotatedMs + 1);
         return new Token(id, name, user, newHash, roles, madeBy, source, madeMs, newExpiresMs, false, version, kept);
+    }
+
+    /** Returns the earliest expiry of this token and its ancestors, whose lives a rotation may have shortened. */
+    public long inheritedExpiryMs(AccessPolicy policy) {
+        long earliest = deadline(expiresMs);
+        Set<String> seen = new HashSet<>();
+        for (Token above = policy.token(source); above != null && seen.add(above.id); above = policy.token(above.source)) {
+            earliest = Math.min(earliest, deadline(above.expiresMs));
+        }
+        return earliest == Long.MAX_VALUE ? 0 : earliest;
     }
 
     /** Converts an expiry time, which is 0 for none, to a time that can be compared. */

@@ -70,6 +70,7 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
       </div>
     </form>
   </${f}>`}const $s=15,ds={neverExpires:"true",unusedDays:"90",makerGone:"true"};function us(e,t,n){const{[t]:l,...o}=e;return l?o:{...e,[t]:n}}function ae({roles:e}){const[t,n]=h({}),{answer:l,error:o,refresh:r}=O(()=>L(t),$s,[t]),[i,m]=h(null),$=()=>m(null),b=()=>{$(),r()},v=c=>{m({kind:"made",token:c}),r()},d=async c=>{await De(i?.token.id,c.target.elements.withTokens?.checked),k(s("tokens.revoked",{name:i?.token.name}))},p=c=>({key:c.id,cells:[c.name,a`<span class="mono">${c.id}</span>`,Q(c.roles),a`${c.madeBy}${c.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y(c.madeMs),a`${c.expiresMs?y(c.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
+      ${c.expired&&a` <span class="badge warn">${s("tokens.expired")}</span>`}
       ${c.overlap&&a`<${ps} overlap=${c.overlap} />`}`,c.lastUsedMs?new Date(c.lastUsedMs).toISOString().slice(0,10):"–",a`<div class="row-actions">
       ${c.overlap&&a`<${w} name="endOverlap" of=${c.name} onClick=${()=>m({kind:"endOverlap",token:c})} />`}
       <${w} name="rotate" of=${c.name} onClick=${()=>m({kind:"rotate",token:c})} />
