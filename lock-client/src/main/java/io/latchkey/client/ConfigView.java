@@ -315,6 +315,31 @@ public interface ConfigView extends AutoCloseable {
         // Only views with delivery reporting have a status.
     }
 
+    /**
+     * Reports that the instance is out of service, for example since an earlier rollout. Until {@link #reportReady}, its
+     * gray values are {@code unconfirmed}, so it neither passes nor fails a step of a rollout. Non-blocking.
+     *
+     * @param reason shown to publishers, so it must not contain a value
+     */
+    default void reportNotReady(String reason) {
+        // Only views with delivery reporting have a status.
+    }
+
+    /** Withdraws a report made with {@link #reportNotReady}. Non-blocking and idempotent. */
+    default void reportReady() {
+        // Only views with delivery reporting have a status.
+    }
+
+    /**
+     * Reads from a server the value that instances outside a gray release have. Placeholders are not resolved.
+     *
+     * @return a CompletionStage with the text, which is empty if the key does not exist or is not text. It fails with
+     *     {@link ServiceUnavailableException} if the read is denied or exceeds the request timeout
+     */
+    default CompletionStage<Optional<String>> readPublished(String key) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support gray releases");
+    }
+
     /** Returns the keys reported with {@link #markUnconfirmed}, with the reasons. */
     default Map<String, String> unconfirmed() {
         return Map.of();

@@ -26,6 +26,7 @@ public final class PropertyTree {
     private @Nullable String text;
     private @Nullable String fault;
     private boolean secret;
+    private volatile boolean read;
 
     /** @param location the location for error messages */
     public PropertyTree(String location) {
@@ -113,10 +114,16 @@ public final class PropertyTree {
 
     /** Returns the text, or null if this node has none. Descendants may still have one. */
     public @Nullable String text() throws ValueConversionException {
+        read = true;
         if (fault != null) {
             throw new ValueConversionException(location, fault);
         }
         return text;
+    }
+
+    /** Returns whether {@link #text} has been called. */
+    public boolean wasRead() {
+        return read;
     }
 
     String textOrNothing() {

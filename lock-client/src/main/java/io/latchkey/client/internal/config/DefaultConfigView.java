@@ -17,9 +17,11 @@ import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
 import io.latchkey.client.internal.binding.ListParser;
 import io.latchkey.client.internal.binding.ScalarConverter;
+import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.client.internal.session.SerialExecutor;
 import io.latchkey.client.internal.session.SharedClientState;
 import io.latchkey.client.internal.session.SubscribeRequest;
+import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.FailoverFile;
 import io.latchkey.client.internal.watch.TreeWatches;
@@ -83,6 +85,10 @@ public final class DefaultConfigView implements ConfigView {
     private record Unhealthy(Map<String, Integer> versions, String reason) {}
 
     private final KeyTypeRegistry keyTypes = new KeyTypeRegistry(rejections);
+    final KeyReads reads = new KeyReads(this::rejectionsChanged);
+
+    /** Why the instance is not ready, or null if it is. */
+    private volatile @Nullable String notReady;
 
     /** The bound records, which stay live as long as the view. */
     private final Map<Binding, LiveRecord<?>> records = new ConcurrentHashMap<>();
@@ -165,6 +171,9 @@ public final class DefaultConfigView implements ConfigView {
         String reason = WhyUnused.OVERRIDDEN.because("the application's failover file");
         overrides.keySet().forEach(key -> refuse(overrides, key, reason));
         store.entries.forEach(keyTypes::changed);
+        store.entries.entrySet().stream()
+                .sorted(Comparator.comparingLong(entry -> entry.getValue().zxid))
+                .forEach(entry -> reads.changed(entry.getKey(), entry.getValue()));
     }
 
     private void start() {
@@ -264,7 +273,7 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public Optional<String> get(String key) {
-        StoredValue value = currentValue(key);
+        StoredValue value = lookUp(key, KeyReads.Kind.WITHOUT_FALLBACK);
         if (value != null && options.lastGood() && value.text == null) {
             String before = convertOrLastGood(key, value, String.class, "");
             return value.lastGood() == null ? Optional.empty() : Optional.of(before);
@@ -274,12 +283,38 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public Optional<ConfigEntry> entry(String key) {
-        return Optional.ofNullable(currentValue(key)).map(value -> value.entry(prefix() + "/" + key));
+        return Optional.ofNullable(lookUp(key, KeyReads.Kind.PLAIN)).map(value -> value.entry(prefix() + "/" + key));
     }
 
     @Override
     public Optional<byte[]> getBytes(String key) {
-        return Optional.ofNullable(currentValue(key)).map(StoredValue::toBytes);
+        return Optional.ofNullable(lookUp(key, KeyReads.Kind.PLAIN)).map(StoredValue::toBytes);
+    }
+
+    /** Returns the current value on behalf of the application. */
+    private @Nullable StoredValue lookUp(String key, KeyReads.Kind kind) {
+        StoredValue value = currentValue(key);
+        reads.add(key, value, value == null && store.ready.isDone() ? KeyReads.Kind.WHILE_ABSENT : kind);
+        return value;
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> readPublished(String key) {
+        String path = prefix.pathOf(key);
+        ZPath.require(path);
+        CompletableFuture<Optional<String>> result = new CompletableFuture<>();
+        core.onLoop(() -> core.session().submit(ZkRequest.readNode(path, null), null, read -> {
+            if (read.ok() || read.code() == ResultCode.NO_NODE) {
+                result.complete(Optional.ofNullable(read.ok() ? read.get().data() : null)
+                        .map(data -> new LocalKeyTable.Update(key, StoredValue.of(data, 0, 0), 0))
+                        .map(update -> layers.decrypt(update).value())
+                        .map(value -> value.text));
+            } else {
+                result.completeExceptionally(
+                        new ServiceUnavailableException("cannot read " + path + ": " + read.code()));
+            }
+        }));
+        return core.callbacks().publish(result);
     }
 
     @Nullable
@@ -289,6 +324,7 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public Map<String, String> snapshot() {
+        reads.readsAll();
         Map<String, StoredValue> all = store.readConsistently(stamp -> new TreeMap<>(store.entries));
         Map<String, String> values = new TreeMap<>();
         all.forEach((key, value) -> {
@@ -321,8 +357,9 @@ public final class DefaultConfigView implements ConfigView {
     /** @param type the type of the fallback */
     @SuppressWarnings("unchecked")
     private <T extends @Nullable Object> T read(String key, Type type, T fallback) {
-        StoredValue value = currentValue(key);
+        StoredValue value = lookUp(key, KeyReads.Kind.PLAIN);
         if (value == null) {
+            keyTypes.registerAbsent(key, type);
             return fallback;
         }
         Object known = value.cachedConversion(type); // Fast path for most reads, without allocation.
@@ -377,6 +414,7 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public <T extends @Nullable Object> ConfigValue<T> value(String key, Class<T> type, T fallback) {
         keyTypes.register(key, type); // From now on, values that cannot be converted to this type are rejected.
+        reads.add(key, currentValue(key), KeyReads.Kind.PLAIN);
         LiveValue<T> value = new LiveValue<>(this, key, type, fallback);
         value.get();
         return value;
@@ -384,6 +422,7 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public ConfigDocument value(String key) {
+        reads.add(key, currentValue(key), KeyReads.Kind.PLAIN);
         return documents.computeIfAbsent(key, name -> new LiveDocument(this, name, cipher));
     }
 
@@ -595,6 +634,22 @@ public final class DefaultConfigView implements ConfigView {
         }
     }
 
+    @Override
+    public void reportNotReady(String reason) {
+        if (!reason.equals(notReady)) {
+            notReady = reason;
+            rejectionsChanged();
+        }
+    }
+
+    @Override
+    public void reportReady() {
+        if (notReady != null) {
+            notReady = null;
+            rejectionsChanged();
+        }
+    }
+
     /** Records that a part of the application rejects the current value of a key. */
     void refuse(Object consumer, String key, String reason) {
         rejections.reject(consumer, key, currentValue(key), reason);
@@ -608,18 +663,40 @@ public final class DefaultConfigView implements ConfigView {
         Comparator<SubscribeRequest.RejectedValue> newestFirst =
                 Comparator.comparingLong(entry -> -zxidOf(entry.key()));
         List<SubscribeRequest.RejectedValue> entries = new ArrayList<>();
-        refused()
-                .forEach((key, reason) -> entries.add(new SubscribeRequest.RejectedValue(key, versionOf(key), reason)));
-        entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmed));
+        Map<String, String> refused = refused();
+        refused.forEach((key, reason) -> entries.add(new SubscribeRequest.RejectedValue(key, versionOf(key), reason)));
+        entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmedReasons()));
         entries.sort(newestFirst);
-        notes(DeliveryRemark.UNREAD, unread).stream().sorted(newestFirst).forEach(entries::add);
+        notes(DeliveryRemark.UNREAD, unreadReasons(refused.keySet())).stream().sorted(newestFirst).forEach(entries::add);
         return entries.stream().limit(REFUSED_MAX).toList();
     }
 
-    private List<SubscribeRequest.RejectedValue> notes(DeliveryRemark kind, RejectedValues source) {
+    private Map<String, String> unconfirmedReasons() {
+        Map<String, String> reasons = unconfirmed.reasons();
+        String cause = notReady;
+        for (String key : store.grayVersions.keySet()) {
+            if (cause != null) {
+                reasons.put(key, HealthReport.NOT_READY + cause);
+            } else if (currentValue(key) == null && reads.mayRequire(key)) {
+                reasons.putIfAbsent(key, "it was read without a fallback, and not again since its deletion");
+            }
+        }
+        return reasons;
+    }
+
+    private Map<String, String> unreadReasons(Set<String> refused) {
+        Map<String, String> reasons = unread.reasons();
+        Set<String> except = layers.referenced();
+        except.addAll(refused);
+        except.addAll(unconfirmed.reasons().keySet());
+        reads.unread(except::contains)
+                .forEach(key -> reasons.putIfAbsent(key, "nothing has read '" + key + "' by name; check the spelling"));
+        return reasons;
+    }
+
+    private List<SubscribeRequest.RejectedValue> notes(DeliveryRemark kind, Map<String, String> reasons) {
         List<SubscribeRequest.RejectedValue> notes = new ArrayList<>();
-        source.reasons()
-                .forEach((key, text) -> notes.add(new SubscribeRequest.RejectedValue(
+        reasons.forEach((key, text) -> notes.add(new SubscribeRequest.RejectedValue(
                         key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
         return notes;
     }
@@ -655,6 +732,7 @@ public final class DefaultConfigView implements ConfigView {
     private void notifyListeners(List<ConfigChange> changes) {
         for (ConfigChange change : changes) {
             keyTypes.changed(change.key(), currentValue(change.key()));
+            reads.changed(change.key(), currentValue(change.key()));
         }
         for (ConfigChange change : changes) {
             listeners.forEach(listener -> listener.add(change));

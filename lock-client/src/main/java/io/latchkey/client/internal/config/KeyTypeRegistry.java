@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.config;
 
+import io.latchkey.client.internal.binding.ListParser;
 import io.latchkey.client.internal.binding.ScalarConverter;
 import java.lang.reflect.Type;
 import java.util.List;
@@ -29,6 +30,15 @@ final class KeyTypeRegistry {
     /** Registers a type. Values that cannot be converted to it are rejected from now on. */
     void register(String key, Type type) {
         goodOf(key).putIfAbsent(type, NONE);
+    }
+
+    /** Registers the type of a read that returned its fallback, unless too many keys are known. */
+    void registerAbsent(String key, Type type) {
+        Map<Type, Object> known = byKey.get(key);
+        if ((known == null ? byKey.size() < KeyReads.KEYS_MAX : !known.containsKey(type))
+                && ScalarConverter.supports(type instanceof ListParser list ? list.element() : (Class<?>) type)) {
+            register(key, type);
+        }
     }
 
     private Map<Type, Object> goodOf(String key) {
@@ -70,6 +80,9 @@ final class KeyTypeRegistry {
                 uses.put(type, converted == null ? NONE : converted);
             }
             good &= converted != null;
+        }
+        if (value == null && byKey.size() > KeyReads.KEYS_MAX) {
+            byKey.remove(key);
         }
         String fault = value == null ? null : value.fault;
         if (value != null && fault != null) {

@@ -150,9 +150,11 @@ final class LiveRecord<T> implements ConfigValue<T> {
 
     private T bindRecord(Map<String, StoredValue> keys) throws ValueConversionException {
         PropertyTree tree = new PropertyTree(prefix);
+        Map<String, PropertyTree> places = new TreeMap<>();
         keys.forEach((key, value) -> {
             List<String> all = PropertyTree.levels(key);
             PropertyTree place = tree.getOrCreate(all.subList(levels.size(), all.size()), key);
+            places.put(key, place);
             if (value.secret) {
                 place.markSecret();
             }
@@ -162,7 +164,14 @@ final class LiveRecord<T> implements ConfigValue<T> {
                 place.markInvalid(value.fault == null ? "is not text in UTF-8" : value.fault);
             }
         });
-        return type.cast(RecordBinder.bind(type, tree, prefix));
+        T bound = type.cast(RecordBinder.bind(type, tree, prefix));
+        places.forEach((key, place) -> {
+            if (place.wasRead()) {
+                view.reads.add(key, keys.get(key), KeyReads.Kind.PLAIN);
+            }
+        });
+        view.reads.readsByName();
+        return bound;
     }
 
     @Override

@@ -38,6 +38,7 @@ final class LiveValue<T extends @Nullable Object> implements ConfigValue<T> {
         if (seen.stored() == stored) {
             return seen.value();
         }
+        view.reads.add(key, stored, KeyReads.Kind.PLAIN);
         Conversion<T> now = new Conversion<>(
                 stored, stored == null ? fallback : view.convertOrLastGood(key, stored, type, fallback));
         last = now;

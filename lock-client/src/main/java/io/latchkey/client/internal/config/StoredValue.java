@@ -37,6 +37,9 @@ final class StoredValue {
     /** Races are benign and only repeat a conversion. */
     private @Nullable Converted last;
 
+    /** Spares repeated reads a lookup in {@link KeyReads}. Races only repeat that lookup. */
+    KeyReads.@Nullable Kind readAs;
+
     private volatile boolean reported;
     private volatile @Nullable StoredValue lastGood;
 

@@ -60,7 +60,7 @@ final class ValueResolver {
         return placeholders ? resolvePlaceholders(clear, shown) : clear;
     }
 
-    private LocalKeyTable.Update decrypt(LocalKeyTable.Update update) {
+    LocalKeyTable.Update decrypt(LocalKeyTable.Update update) {
         StoredValue value = update.value();
         String text = value == null ? null : value.text;
         if (value == null || text == null || cipher == null || !EncryptedValues.isEncrypted(text)) {
@@ -136,6 +136,14 @@ final class ValueResolver {
             all.add(update(key, filled, newest, shown.get(key)));
         }
         return all;
+    }
+
+    /** Returns the keys that the placeholders of other keys refer to. */
+    Set<String> referenced() {
+        Set<String> found = new HashSet<>();
+        dependencies.forEach(
+                (key, used) -> used.stream().filter(each -> !each.equals(key)).forEach(found::add));
+        return found;
     }
 
     private Set<String> dependentsOf(Set<String> changed) {
