@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aot.AotDetector;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -78,7 +79,7 @@ final class InjectedValueTarget implements RefreshTarget {
         ReflectionUtils.doWithMethods(
                 type,
                 method -> addParameters(record, method, textOf(MergedAnnotations.from(method)), targets),
-                method -> method.isAnnotationPresent(Value.class) && !Modifier.isStatic(method.getModifiers()));
+                method -> (method.isAnnotationPresent(Value.class) || method.isAnnotationPresent(Autowired.class)) && !Modifier.isStatic(method.getModifiers()));
         if (creator != null) {
             addParameters(record, creator, null, targets);
         }

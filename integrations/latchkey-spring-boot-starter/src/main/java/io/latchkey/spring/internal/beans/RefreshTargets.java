@@ -17,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -190,12 +191,22 @@ public final class RefreshTargets {
             Constructor<?>[] constructors = type.getDeclaredConstructors();
             Executable creator = definition.getFactoryMethodName() != null
                     ? definition.getResolvedFactoryMethod()
-                    : constructors.length == 1 ? constructors[0] : null;
+                    : constructors.length == 1 ? constructors[0] : autowired(constructors);
             return InjectedValueTarget.of(record, type, creator, round);
         } catch (LinkageError | IllegalStateException e) {
             // Its reads then remain one-time reads, so a change is reported as requiring a restart.
             LOG.debug("Cannot introspect bean '{}', because a class that it refers to is missing", record.name, e);
             return List.of();
         }
+    }
+
+    private static @Nullable Constructor<?> autowired(Constructor<?>[] constructors) {
+        for (Constructor<?> each : constructors) {
+            Autowired annotation = each.getAnnotation(Autowired.class);
+            if (annotation != null && annotation.required()) {
+                return each;
+            }
+        }
+        return null;
     }
 }

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -40,6 +41,9 @@ public final class ImportedNamespace {
     private final Map<String, NamespaceSource> sources = new LinkedHashMap<>();
     private final Map<String, KeyContent> accepted = new TreeMap<>();
     private final Map<String, PendingChange> pending = new TreeMap<>();
+
+    /** For the files that were gray at startup, the properties that differ from the published file. */
+    private final Map<ImportedKey, Set<String>> grayAtStartup = new HashMap<>();
 
     /** Keys whose published value is not text or is malformed, with the reason. */
     private Map<String, String> unreadable = Map.of();
@@ -68,11 +72,43 @@ public final class ImportedNamespace {
             throw new UnreadableKeysException(malformed);
         }
         accept(pending());
+        if (view != null) {
+            view.grayKeys().stream().filter(reader::isFile).forEach(key -> compareWithPublished(view, key, log));
+        }
         for (PropertyDocument document : reader.documents(accepted)) {
             sources.put(document.name(), new NamespaceSource(this, document.name(), document));
         }
         committed = List.copyOf(sources.values());
         return committed;
+    }
+
+    private void compareWithPublished(ConfigView view, String key, Consumer<String> log) {
+        try {
+            String text = view.readPublished(key).toCompletableFuture().join().orElse(null);
+            Map<String, List<Object>> before = valuesOf(parse(key, text));
+            Map<String, List<Object>> after = valuesOf(accepted.get(key));
+            Set<String> changed = PropertyChanges.union(before, after);
+            changed.removeIf(name -> Objects.equals(before.get(name), after.get(name)));
+            grayAtStartup.put(new ImportedKey(this, key), changed);
+        } catch (CompletionException | UnreadableKeysException e) {
+            log.accept("Cannot compare the gray value of " + new ImportedKey(this, key)
+                    + " with the published one, so all its properties count as changed: " + e.getMessage());
+        }
+    }
+
+    /** Returns the values of each property in all sections of a file. */
+    private static Map<String, List<Object>> valuesOf(@Nullable KeyContent file) {
+        Map<String, List<Object>> values = new HashMap<>();
+        for (PropertyDocument section : file == null ? List.<PropertyDocument>of() : file.documents()) {
+            section.properties().forEach((name, value) -> values.computeIfAbsent(name, same -> new ArrayList<>())
+                    .add(List.of(section.name(), String.valueOf(value))));
+        }
+        return values;
+    }
+
+    /** Returns the properties that a gray release had changed in each file when the application started. */
+    public Map<ImportedKey, Set<String>> grayAtStartup() {
+        return Map.copyOf(grayAtStartup);
     }
 
     /**
@@ -87,7 +123,7 @@ public final class ImportedNamespace {
         for (String key : view.keys()) {
             try {
                 if (!texts.containsKey(key)) {
-                    view.get(key); // Throws unless the key was created after the snapshot.
+                    view.entry(key); // Throws unless the key was created after the snapshot.
                 }
             } catch (ConfigFormatException e) {
                 problems.put(key, String.valueOf(e.getMessage()));
@@ -144,7 +180,7 @@ public final class ImportedNamespace {
     public boolean isSettled(ConfigView view, String key) {
         PendingChange rejected = pending.get(key);
         try {
-            return view.get(key).equals(Optional.ofNullable(published.get(key)))
+            return view.entry(key).map(ConfigEntry::value).equals(Optional.ofNullable(published.get(key)))
                     && (published.containsKey(key) || !unreadable.containsKey(key))
                     && (rejected == null || rejected.content() == null || rejected.release() == releaseOf(view, key));
         } catch (ConfigFormatException e) {

@@ -46,6 +46,7 @@ public final class ReadTracker {
     /** Names read after startup and outside bean creation; such a reader sees the current value each time. */
     public final Lookups readLive = new Lookups();
 
+    public final TypedReads typed = new TypedReads();
     public final LoggerDefaults loggerDefaults = new LoggerDefaults();
 
     private final Set<String> readLiveFastPath = ConcurrentHashMap.newKeySet();
@@ -237,6 +238,7 @@ public final class ReadTracker {
             return;
         }
         Frame frame = currentFrame();
+        typed.onLookup(frame == null || (frame.countsAsRead() && frame.trace() == null) ? name : null);
         if (frame != null && frame.trace() != null) {
             frame.trace().add(name);
             if (frame.countsAsRead()) {

@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.health;
 
 import io.latchkey.client.ConfigView;
 import io.latchkey.spring.internal.connection.LogRedaction;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,11 +26,14 @@ import org.springframework.boot.availability.ReadinessState;
 
 /**
  * Reports the instance as unhealthy if a health indicator or an availability state is worse than before it applied its
- * gray values, which rolls back their rollout. It evaluates no indicator at other times. Thread-safe.
+ * gray values, which rolls back their rollout. An instance that was already out of service is reported as not ready,
+ * because it cannot get worse. No indicator is evaluated without gray values. Thread-safe.
  */
 public final class CanaryHealthMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CanaryHealthMonitor.class);
     private static final long INTERVAL_MS = 2_000;
+    private static final String LIVENESS = "the liveness state";
+    private static final String READINESS = "the readiness state";
 
     /** The longest that the baseline delays a change: the probe's timeout, and time to find the indicators. */
     private static final long BASELINE_MS = HealthProbe.TIMEOUT_MS + INTERVAL_MS;
@@ -41,6 +45,13 @@ public final class CanaryHealthMonitor implements AutoCloseable {
     private final ExecutorService indicatorThreads = Executors.newCachedThreadPool(CanaryHealthMonitor::newThread);
     private final HealthProbe probe;
     private final LogRedaction redaction;
+
+    /**
+     * The statuses that a ready instance has. An indicator is added once gray values have made it worse, so that one
+     * that is always down does not block rollouts. Confined to the monitor's thread.
+     */
+    private final Map<String, String> whenReady = new HashMap<>(
+            Map.of(LIVENESS, LivenessState.CORRECT.name(), READINESS, ReadinessState.ACCEPTING_TRAFFIC.name()));
 
     /** @param availability null if the application does not track its availability */
     public CanaryHealthMonitor(
@@ -71,6 +82,7 @@ public final class CanaryHealthMonitor implements AutoCloseable {
                         .completeOnTimeout(Map.of(), BASELINE_MS, TimeUnit.MILLISECONDS)
                         .join());
             }
+            view.reportReady(); // The first check precedes the acknowledgment.
             watches.put(view, watch);
             watch.schedule();
         }
@@ -106,9 +118,9 @@ public final class CanaryHealthMonitor implements AutoCloseable {
         }
         if (availability != null) {
             Optional.ofNullable(availability.getState(LivenessState.class))
-                    .ifPresent(state -> statuses.put("the liveness state", state.name()));
+                    .ifPresent(state -> statuses.put(LIVENESS, state.name()));
             Optional.ofNullable(availability.getState(ReadinessState.class))
-                    .ifPresent(state -> statuses.put("the readiness state", state.name()));
+                    .ifPresent(state -> statuses.put(READINESS, state.name()));
         }
         return statuses;
     }
@@ -161,16 +173,27 @@ public final class CanaryHealthMonitor implements AutoCloseable {
                 return;
             }
             CompletableFuture<Void> waiting = requested.getAndSet(null);
-            Optional<String> regression = baseline.regression(statuses());
+            Map<String, String> statuses = statuses();
+            Optional<String> regression = baseline.regression(statuses);
             if (isStopping()) {
                 return;
             }
             if (equals(watches.get(view))) {
                 regression.ifPresent(this::report);
+                reportReadiness(statuses);
             }
             if (waiting != null) {
                 waiting.complete(null);
             }
+        }
+
+        private void reportReadiness(Map<String, String> statuses) {
+            baseline.lost(statuses).forEach(whenReady::putIfAbsent);
+            statuses.entrySet().stream()
+                    .filter(each -> HealthBaseline.isWorse(each.getValue(), whenReady.getOrDefault(each.getKey(), each.getValue())))
+                    .findFirst()
+                    .map(each -> each.getKey() + " is " + each.getValue())
+                    .ifPresentOrElse(view::reportNotReady, view::reportReady);
         }
 
         private void report(String reason) {

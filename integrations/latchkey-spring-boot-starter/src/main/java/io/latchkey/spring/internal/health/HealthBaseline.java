@@ -33,6 +33,22 @@ final class HealthBaseline {
         return found;
     }
 
+    /** Returns the best status of each indicator that is now worse. */
+    Map<String, String> lost(Map<String, String> statuses) {
+        Map<String, String> lost = new HashMap<>();
+        statuses.forEach((name, now) -> {
+            String before = best.getOrDefault(name, UNKNOWN);
+            if (isWorse(now, before)) {
+                lost.put(name, before);
+            }
+        });
+        return lost;
+    }
+
+    static boolean isWorse(String status, String other) {
+        return severity(status) > severity(other);
+    }
+
     static String worse(String one, String other) {
         return severity(one) >= severity(other) ? one : other;
     }

@@ -118,6 +118,7 @@ public final class LiveConfigurationInitializer
         BeanObserver observer = new BeanObserver(beans, reads);
         reads.contextCreated(new PropertySnapshot(environment, namespaces), observer::scopedInCreation);
         observer.install(context);
+        reads.typed.install(environment, reads);
         ChildContexts children = new ChildContexts(context, reads);
         context.addApplicationListener(children);
         beans.registerSingleton(LiveRecordRegistrar.TRACKER, reads);

@@ -2,9 +2,18 @@ package io.latchkey.spring.internal.status;
 
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.WhyUnused;
+import org.jspecify.annotations.Nullable;
 
-/** The delivery status of a key that is not plainly applied. The reason never contains a value. */
-public record KeyStatus(Kind kind, String reason) {
+/**
+ * The delivery status of a key that is not plainly applied. The reason never contains a value.
+ *
+ * @param unconfirmed why a property of the key is unconfirmed, even if another has a more severe status, or null
+ */
+public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) {
+    KeyStatus(Kind kind, String reason) {
+        this(kind, reason, kind == Kind.UNCONFIRMED ? reason : null);
+    }
+
     /** Most severe first. */
     public enum Kind {
         REFUSED,
@@ -22,10 +31,16 @@ public record KeyStatus(Kind kind, String reason) {
 
     /** Returns the more severe status, or this one if both are equally severe. */
     KeyStatus worse(KeyStatus other) {
-        return other.kind.compareTo(kind) < 0 ? other : this;
+        KeyStatus worse = other.kind.compareTo(kind) < 0 ? other : this;
+        return new KeyStatus(worse.kind, worse.reason, unconfirmed == null ? other.unconfirmed : unconfirmed);
     }
 
     public void reportTo(ConfigView view, String key) {
+        // A rollout can accept an override, which therefore must not hide a value that may not be in use.
+        if (kind == Kind.OVERRIDDEN && unconfirmed != null && view.grayKeys().contains(key)) {
+            view.markUnconfirmed(key, unconfirmed);
+            return;
+        }
         switch (kind) {
             case UNCONFIRMED -> view.markUnconfirmed(key, reason);
             case UNREAD -> view.markUnread(key, reason);

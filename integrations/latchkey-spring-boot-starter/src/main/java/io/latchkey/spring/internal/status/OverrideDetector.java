@@ -28,7 +28,7 @@ final class OverrideDetector {
     private final ReconciliationRound round;
     private final Map<ImportedKey, Set<String>> lastChanged;
 
-    /** @param lastChanged for keys that have changed since startup, the properties that their last change affected */
+    /** @param lastChanged the properties that the last change of each key affected, if it is known */
     OverrideDetector(ReconciliationRound round, Map<ImportedKey, Set<String>> lastChanged) {
         this.round = round;
         this.lastChanged = lastChanged;
@@ -73,7 +73,8 @@ final class OverrideDetector {
 
     /**
      * A file usually has some properties that are overridden on purpose, so only those of its last change count. After
-     * a start, when the last change is unknown, all count except those that a profile-specific file overrides.
+     * a start without a gray value, the last change is unknown, and all count except those that a profile-specific file
+     * overrides.
      */
     private @Nullable String whyOverridden(Definition definition, boolean file) {
         Set<String> changed = lastChanged.get(definition.key());

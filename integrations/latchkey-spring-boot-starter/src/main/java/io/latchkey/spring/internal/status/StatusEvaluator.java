@@ -20,6 +20,7 @@ import io.latchkey.spring.internal.environment.PropertySnapshot;
 import io.latchkey.spring.internal.environment.PropertySnapshot.Definition;
 import io.latchkey.spring.internal.environment.ReadTracker;
 import io.latchkey.spring.internal.environment.StartupReader;
+import io.latchkey.spring.internal.environment.TypedReads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,7 +51,7 @@ public final class StatusEvaluator {
     private final CopyDetector copies;
     private final ConditionReplay conditions = new ConditionReplay();
 
-    /** For keys that have changed since startup, oldest first, the properties that their last change affected. */
+    /** The properties that the last change of each key affected, if it is known. Oldest first. */
     private final Map<ImportedKey, Set<String>> lastChanged = new LinkedHashMap<>();
 
     /** The names that listeners have confirmed, each with the snapshot whose value they applied. */
@@ -63,6 +64,7 @@ public final class StatusEvaluator {
         this.graph = graph;
         this.reads = reads;
         this.copies = new CopyDetector(graph);
+        namespaces.forEach(namespace -> lastChanged.putAll(namespace.grayAtStartup()));
     }
 
     /** Returns the properties that await a restart although a later change of their file is applied. Thread-safe. */
@@ -104,6 +106,7 @@ public final class StatusEvaluator {
         reads.startupReads()
                 .forEach((read, lookups) -> evaluation.startupReads(read.reader(), read.snapshot(), lookups));
         evaluation.outdatedConfirmations();
+        reads.typed.all().forEach(evaluation::typedRead);
         OverrideDetector overrides = new OverrideDetector(round, lastChanged);
         for (ImportedNamespace namespace : namespaces) {
             overrides.detect(namespace).forEach((key, reason) -> evaluation.add(key, KeyStatus.notInUse(reason)));
@@ -244,6 +247,19 @@ public final class StatusEvaluator {
                                 restart(read, properties, "it decides during startup whether " + source + " exists"));
             }
             opaqueReads(read, lookups, changed, "it was read once, during startup");
+        }
+
+        /** The value stays in the environment, because the reader may catch the exception and try another type. */
+        void typedRead(TypedReads.Read read) {
+            if (!read.converts(round.context.getEnvironment())) {
+                Lookups inputs = referencesOf(read.name());
+                Set<ConfigurationPropertyName> properties = current().bySpelling().values().stream()
+                        .filter(each -> inputs.containsCanonical(each.property()) || inputs.containsLiteral(each.spelling()))
+                        .map(Definition::property)
+                        .collect(Collectors.toSet());
+                String reason = "'" + read.name() + "' cannot be converted to " + read.type().getSimpleName();
+                blame(current(), properties, new KeyStatus(KeyStatus.Kind.REFUSED, reason));
+            }
         }
 
         /** Reports the reads of code that cannot be run again. */

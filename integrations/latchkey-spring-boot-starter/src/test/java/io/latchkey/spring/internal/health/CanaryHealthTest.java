@@ -177,6 +177,26 @@ class CanaryHealthTest {
     }
 
     @Test
+    void instance_that_is_already_out_of_service_is_not_ready_until_it_recovers() {
+        publish("retried");
+        try (ConfigurableApplicationContext context = run("retried")) {
+            settled("retried/delivery");
+            AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+            startGray("retried", "{'key': 'topic', 'value': 'other'}");
+            assertThat(settled("retried/gray/1")).contains("not ready: the readiness state").doesNotContain("unhealthy");
+            AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+            assertThat(redeliver("retried/gray/1", 1)).doesNotContain("not ready");
+
+            context.getBean(Shop.class).fault = "throw";
+            assertThat(redeliver("retried/gray/1", 2)).contains("unhealthy");
+            send("DELETE", "retried/gray/1", "");
+            await("retried/delivery", report -> !context.getEnvironment().containsProperty("topic"));
+            startGray("retried", "{'key': 'topic', 'value': 'other'}");
+            assertThat(settled("retried/gray/2")).contains("not ready: health indicator 'checkout' is DOWN");
+        }
+    }
+
+    @Test
     void gray_deletion_that_breaks_health_is_reported() {
         publish("deleted");
         try (ConfigurableApplicationContext context = run("deleted")) {
