@@ -1,9 +1,7 @@
 package io.latchkey.microprofile;
 
-import io.latchkey.client.AesCipher;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigChange;
-import io.latchkey.client.ConfigCipher;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigListener;
 import io.latchkey.client.ConfigView;
@@ -11,21 +9,17 @@ import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.client.ViewOptions;
 import io.latchkey.client.WhyUnused;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +48,12 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private volatile Map<String, String> properties = Map.of();
     /** The keys whose values are not in use. Guarded by the lock. */
     private Set<String> refused = Set.of();
+
+    private final PropertyReads reads = new PropertyReads();
+    /** The keys as last read. Guarded by the lock. */
+    private Map<String, String> texts = Map.of();
+    /** The keys whose last change is unconfirmed, with the reason. Guarded by the lock. */
+    private final Map<String, String> doubts = new HashMap<>();
 
     private volatile @Nullable ConfigClient client;
     private volatile boolean closed;
@@ -108,6 +108,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         ConfigView view = follow(ConfigClient.connect(options));
         try {
             read(view.ready(options.requestTimeout()));
+            view.grayKeys().stream().filter(key -> key.endsWith(KeyProperties.FILE)).forEach(key -> compareWithPublished(view, key));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ServiceUnavailableException("interrupted while reading " + this);
@@ -167,7 +168,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private void read(ConfigView view) {
         turn.lock();
         try {
-            properties = reader.read(view.snapshot());
+            update(view);
             Map<String, String> reasons = new HashMap<>(reader.faulty());
             reader.changed()
                     .forEach((key, names) -> names.stream()
@@ -176,11 +177,52 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
                                     .map(other -> WhyUnused.OVERRIDDEN.because(nameOf(other, name))))
                             .findFirst()
                             .ifPresent(reason -> reasons.putIfAbsent(key, reason)));
+            reasons.putAll(doubts); // A rollout can accept an override, which therefore must not hide a doubt.
             refused.stream().filter(key -> !reasons.containsKey(key)).forEach(view::accept);
             refused = Set.copyOf(reasons.keySet());
+            reasons.keySet().removeAll(doubts.keySet());
             reasons.forEach(view::refuse);
+            doubts.forEach(view::markUnconfirmed);
         } finally {
             turn.unlock();
+        }
+    }
+
+    private void update(ConfigView view) {
+        Map<String, String> before = properties;
+        Map<String, Set<String>> defined = reader.defined();
+        Map<String, String> now = view.snapshot();
+        properties = reader.read(now);
+        doubts.keySet().removeIf(key -> !view.hasGrayChanges() || !Objects.equals(texts.get(key), now.get(key)));
+        Set<String> keys = new HashSet<>(view.grayKeys());
+        if (view.hasGrayChanges()) {
+            texts.keySet().stream().filter(key -> !now.containsKey(key)).forEach(keys::add);
+        }
+        for (String key : keys) {
+            Stream.of(defined, reader.defined())
+                    .flatMap(names -> names.getOrDefault(key, Set.of()).stream())
+                    .flatMap(name -> reads.doubt(name, before.get(name), properties.get(name)).stream())
+                    .findFirst()
+                    .ifPresent(reason -> doubts.put(key, reason));
+        }
+        texts = now;
+    }
+
+    /** After a start with a gray file, only the properties that differ from the published file count as changed. */
+    private void compareWithPublished(ConfigView view, String key) {
+        try {
+            String published = view.readPublished(key).toCompletableFuture().join().orElse("");
+            turn.lock();
+            try {
+                reader.compare(key, published);
+                read(view);
+            } finally {
+                turn.unlock();
+            }
+        } catch (CompletionException | IOException | IllegalArgumentException e) {
+            LOG.warn(
+                    "Cannot compare the gray value of {}/{} with the published one, so all its properties count as changed: {}",
+                    namespace, key, e.getMessage());
         }
     }
 
@@ -209,7 +251,11 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
 
     @Override
     public @Nullable String getValue(String name) {
-        return properties.get(name);
+        String value = properties.get(name);
+        if (value != null) {
+            reads.add(name);
+        }
+        return value;
     }
 
     @Override
@@ -247,143 +293,5 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     @Override
     public String toString() {
         return getName();
-    }
-
-    /**
-     * Converts keys to properties. The key {@code pool/max} is the property {@code pool.max}. A key that ends in {@code
-     * .properties} is a file whose properties are nested under the key's directory. Not thread-safe.
-     */
-    private static final class KeyProperties {
-        private static final Logger LOG = LoggerFactory.getLogger(KeyProperties.class);
-        private static final String FILE = ".properties";
-        private static final Pattern ONE_LINE = Pattern.compile("([^\\r\\n]*)[\\r\\n]+");
-        /** As in {@code C:\\users}. */
-        private static final Pattern BAD_ESCAPE =
-                Pattern.compile("(?m)^(?!\\s*[#!])(?:[^\\\\\\n]|\\\\[^u\\n])*\\\\u(?![0-9a-fA-F]{4})");
-
-        private final String namespace;
-        private final @Nullable ConfigCipher cipher;
-        private final Map<String, File> files = new HashMap<>();
-
-        /** The files that are currently malformed, with the reason. */
-        private final Map<String, String> faulty = new HashMap<>();
-
-        /** The properties affected by each key's last change. */
-        private Map<String, Set<String>> changed = Map.of();
-
-        private boolean begun;
-
-        /**
-         * A parsed file.
-         *
-         * @param content its last valid content
-         * @param changed the properties affected by its last change, or all if that is unknown
-         */
-        private record File(String text, Properties content, Set<String> changed) {}
-
-        /** @param cipher decrypts values in files, or null to leave them encrypted */
-        KeyProperties(String namespace, @Nullable ConfigCipher cipher) {
-            this.cipher = cipher;
-            this.namespace = namespace;
-        }
-
-        /** Converts all keys. A malformed file is logged and keeps its last valid content. */
-        Map<String, String> read(Map<String, String> values) {
-            Map<String, String> properties = new HashMap<>();
-            Map<String, String> plain = new HashMap<>();
-            Map<String, Set<String>> byKey = new HashMap<>();
-            new TreeMap<>(values).forEach((key, text) -> {
-                if (key.endsWith(FILE)) {
-                    String folder = key.substring(0, key.lastIndexOf('/') + 1).replace('/', '.');
-                    File file = file(key, text);
-                    file.content()
-                            .stringPropertyNames()
-                            .forEach(name ->
-                                    properties.put(folder + name, file.content().getProperty(name)));
-                    byKey.put(key, file.changed().stream().map(folder::concat).collect(Collectors.toSet()));
-                } else {
-                    String name = key.replace('/', '.');
-                    plain.put(name, inOneLine(text));
-                    byKey.put(key, Set.of(name));
-                }
-            });
-            changed = byKey;
-            begun = true;
-            files.keySet().retainAll(values.keySet());
-            faulty.keySet().retainAll(values.keySet());
-            properties.putAll(plain); // A dedicated key takes precedence over the same property in a file.
-            return Map.copyOf(properties);
-        }
-
-        /** Returns the files that are currently malformed, with the reason. */
-        Map<String, String> faulty() {
-            return Map.copyOf(faulty);
-        }
-
-        /**
-         * Returns the properties affected by each key's last change. Other properties of a file may be overridden on
-         * purpose. After a start the last change is unknown, so all are returned.
-         */
-        Map<String, Set<String>> changed() {
-            return changed;
-        }
-
-        /**
-         * Strips the newline that {@code echo 5s | latchkey put} leaves, which would make {@code 5s} an invalid
-         * duration. Multi-line values are unchanged.
-         */
-        private static String inOneLine(String text) {
-            Matcher line = ONE_LINE.matcher(text);
-            return line.matches() ? line.group(1) : text;
-        }
-
-        private File file(String key, String text) {
-            File known = files.get(key);
-            if (known != null && known.text().equals(text)) {
-                return known;
-            }
-            Properties before = known == null ? new Properties() : known.content();
-            File file;
-            try {
-                Properties now = new Properties();
-                now.load(new StringReader(text));
-                if (cipher != null) {
-                    now.replaceAll((name, value) -> decrypted(name, value, cipher));
-                }
-                file = new File(text, now, begun ? difference(before, now) : now.stringPropertyNames());
-                faulty.remove(key);
-            } catch (IOException | IllegalArgumentException e) {
-                String instead = before.isEmpty() ? "the file is ignored" : "its last valid content stays in use";
-                LOG.warn("{}/{}{}: {}; {}", namespace, key, place(text), e.getMessage(), instead);
-                faulty.put(key, "cannot be parsed" + place(text));
-                file = new File(text, before, Set.of());
-            }
-            files.put(key, file);
-            return file;
-        }
-
-        private static Set<String> difference(Properties before, Properties now) {
-            Set<String> names = new HashSet<>(now.stringPropertyNames());
-            names.addAll(before.stringPropertyNames());
-            names.removeIf(name -> Objects.equals(before.getProperty(name), now.getProperty(name)));
-            return names;
-        }
-
-        private static Object decrypted(Object name, Object value, ConfigCipher cipher) {
-            if (!value.toString().startsWith(AesCipher.PREFIX)) {
-                return value;
-            }
-            try {
-                return cipher.decrypt(value.toString().substring(AesCipher.PREFIX.length()));
-            } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException(name + " cannot be decrypted: " + e.getMessage(), e);
-            }
-        }
-
-        /** Locates the line with a bad escape, the only possible error in such a file. */
-        private static String place(String text) {
-            Matcher bad = BAD_ESCAPE.matcher(text);
-            return bad.find() ? ", line " + text.substring(0, bad.end()).lines().count() : "";
-        }
     }
 }

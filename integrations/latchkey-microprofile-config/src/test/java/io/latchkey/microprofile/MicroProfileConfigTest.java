@@ -197,6 +197,38 @@ class MicroProfileConfigTest {
         System.clearProperty("only.here");
     }
 
+    private static void startGray(String namespace, String change) throws Exception {
+        String body = "{'addresses': ['127.0.0.0/8', '::1'], 'changes': [" + change + "]}";
+        HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/gray"))
+                .header("Authorization", "Bearer " + server.addToken("gray", "admin"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
+                .build();
+        var response = HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+    }
+
+    @Test
+    void gray_value_of_another_type_or_a_gray_deletion_is_unconfirmed() throws Exception {
+        admin.release().put("typed/threads", "4").put("typed/a.properties", "url=x").publish().toCompletableFuture().join();
+        Config config = config("typed");
+        assertThat(config.getValue("threads", int.class)).isEqualTo(4);
+        assertThat(config.getValue("url", String.class)).isEqualTo("x");
+        startGray("typed", "{'key': 'threads', 'value': '8x'}, {'key': 'a.properties', 'delete': true}");
+        awaitDelivery("typed", "'threads' is no longer an integer");
+        awaitDelivery("typed", "'url' was read");
+        close(config);
+    }
+
+    @Test
+    void unchanged_property_of_a_gray_file_is_not_overridden_after_a_start() throws Exception {
+        publish("restarted/a.properties", "java.version=1\nthreads=2");
+        startGray("restarted", "{'key': 'a.properties', 'value': 'java.version=1\\nthreads=3'}");
+        Config config = config("restarted");
+        awaitDelivery("restarted", "\"state\":\"gray\"");
+        close(config);
+    }
+
     @Test
     void authenticates_with_a_password_or_an_access_token_over_tls() throws Exception {
         server.addUser("shop", "correct horse", "service");
