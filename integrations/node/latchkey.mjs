@@ -11,6 +11,7 @@
  * This module is deliberately one file, because applications vendor it by copying.
  */
 
+import processCluster from "node:cluster";
 import { createDecipheriv, createSecretKey, randomUUID } from "node:crypto";
 import dns from "node:dns";
 import { once } from "node:events";
@@ -39,6 +40,9 @@ const TOKEN_FILE_BYTES_MAX = 16_384;
 const QUIET_ROUNDS = 5; // how often a lock waiter tries each server before it logs the failure and slows down
 const HELD_MAX = 1_000; // keys per request
 const REJECTIONS_MAX = 100;
+const UNREAD_MAX = 20; // warnings per report
+const READS_MAX = 10_000; // beyond this many keys, a view remembers only the reads of keys that exist
+const REMARK = 1 << 30; // inverting this bit of its version turns a rejection into a remark
 const REASON_LENGTH_MAX = 200;
 const CIPHER_PREFIX = "{cipher}";
 const NONCE_BYTES = 12;
@@ -1205,6 +1209,38 @@ function parseDuration(text) {
   return Number(amount) * { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[unit];
 }
 
+/** How the application has read a key, which is how a new instance would read its next value. */
+class KeyUse {
+  parsers = new Map(); // by the description of the type
+  requiredAsText = false; // whether get() read it without a fallback
+  required = false; // whether a typed getter did
+  optional = false; // whether it was read while it did not exist
+  /** @type {Value | undefined} */
+  failed; // the last value for which a getter threw
+  probed = false; // whether another getter then converted that value, so that any one type suffices
+
+  /**
+   * Returns why a new value or a gray deletion is unusable, or "".
+   * @param {Partial<Value>} value
+   */
+  problem({ bytes, text }) {
+    if (!bytes) {
+      const missed = this.required && !this.optional;
+      return missed ? "the key must exist, because the application reads it without a fallback" : "";
+    }
+    const failed = [];
+    for (const [expected, parse] of this.parsers) {
+      try {
+        if (text === undefined) failed.push(expected);
+        else parse(text);
+      } catch {
+        failed.push(expected);
+      }
+    }
+    return !failed.length || (this.probed && failed.length < this.parsers.size) ? "" : `the value must be ${failed[0]}`;
+  }
+}
+
 /** Stands in for the error of a server that is too old to detect the loss. */
 const dataLost = () => new UnavailableError("the cluster has lost this namespace; restore a backup", 503, "data-lost");
 
@@ -1388,6 +1424,10 @@ const CLEAN_EXIT_CODES = [0, 130, 143]; // success, SIGINT and SIGTERM
 const TERMINATION_SIGNALS = process.pid === 1 ? [] : ["SIGINT", "SIGTERM"]; // PID 1 has no default action
 let uncaught = { time: -Infinity, failure: "" };
 let killObserved = false;
+let killedByPrimary = false;
+
+/** Whether this is a cluster worker that is stopped by worker.disconnect() or worker.kill(). */
+const isRecycled = () => killedByPrimary || Boolean(processCluster.worker?.exitedAfterDisconnect);
 
 const SEND_AND_NOTIFY = `
   const { requests, done } = require("node:worker_threads").workerData;
@@ -1443,6 +1483,7 @@ function onUncaught(error) {
  * @param {NodeJS.Signals} signal
  */
 function onTermination(signal) {
+  killedByPrimary = signal === "SIGTERM" && processCluster.isWorker && process.connected;
   process.off(signal, onTermination);
   if (process.listenerCount(signal)) setImmediate(listenForTermination).unref();
   else process.kill(process.pid, signal);
@@ -1501,6 +1542,10 @@ export class View {
   #rejected = new Map(); // the reason by full key
   #failures = new Map(); // the change number and reason of a listener failure, by full key
   #unhealthy = new Map(); // the gray version and reason of a health report, by full key
+  #uses = new Map(); // by full key
+  #unread = new Set(); // the other keys that exist, in the order of their last change
+  #readsAll = false;
+  #remarks = new Map(); // the reported warnings by full key
   #changeNumber = 0;
   #applying = new Set(); // promises of listeners that are still running
   #loaded = false;
@@ -1557,39 +1602,43 @@ export class View {
     throw new UnavailableError(`${this.prefix} could not be read within ${atMost} ms; last error: ${last}`);
   }
 
-  get(key, fallback) {
+  get(key, ...fallback) {
     return this.#convert(key, fallback, "text", String);
   }
 
-  getInt(key, fallback) {
+  getInt(key, ...fallback) {
     return this.#convert(key, fallback, "an integer", (text) => parseNumber(/^[+-]?\d+$/, Number.isSafeInteger, text));
   }
 
-  getNumber(key, fallback) {
+  getNumber(key, ...fallback) {
     const pattern = /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
     return this.#convert(key, fallback, "a number", (text) => parseNumber(pattern, Number.isFinite, text));
   }
 
-  getBoolean(key, fallback) {
+  getBoolean(key, ...fallback) {
     return this.#convert(key, fallback, "true or false", (text) => Boolean(match(/^(?:(true)|false)$/i, text)[1]));
   }
 
-  getDuration(key, fallback) {
+  getDuration(key, ...fallback) {
     return this.#convert(key, fallback, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S", parseDuration);
   }
 
-  getJson(key, fallback) {
+  getJson(key, ...fallback) {
     const cipher = this.#cipher;
     const parse = cipher ? (text) => parseJson(text, (each) => cipher.decrypt(each)) : JSON.parse;
     return this.#convert(key, fallback, "valid JSON", parse);
   }
 
   getBytes(key) {
-    return this.#find(key)?.bytes;
+    const value = this.#find(key);
+    this.#use(key, value);
+    return value?.bytes;
   }
 
   snapshot() {
     this.#ensureRunning();
+    if (!this.#readsAll && this.#remarks.size) this.#report();
+    this.#readsAll = true;
     return this.#texts;
   }
 
@@ -1632,16 +1681,37 @@ export class View {
     return value;
   }
 
+  /** Records a read. */
+  #use(name, value) {
+    const key = this.#folder + name;
+    this.#unread.delete(key);
+    if (this.#remarks.delete(key) || (this.#unread.size && !this.#uses.size)) this.#report();
+    const use = this.#uses.get(key) ?? new KeyUse();
+    // Reading a gray deletion does not show that a new instance can do without a typed value.
+    use.optional ||= !value && this.#loaded && !(this.#received.has(key) && use.required);
+    if (value || this.#uses.size < READS_MAX) this.#uses.set(key, use);
+    return use;
+  }
+
+  /** `fallback` is an array, which is empty if the caller passed none. */
   #convert(key, fallback, expected, parse) {
     const value = this.#find(key);
-    if (!value) return fallback;
+    const use = this.#use(key, value);
+    use.parsers.set(expected, parse);
+    if (!fallback.length) use[parse === String ? "requiredAsText" : "required"] = true;
+    if (!value) return fallback[0];
     if (value.fault) throw new InvalidValueError(`${this.#name.namespace}/${this.#folder}${key}: ${value.fault}`);
     let problem = "is not valid UTF-8; read it with getBytes";
     try {
-      if (value.text !== undefined) return parse(value.text);
+      if (value.text !== undefined) {
+        const result = parse(value.text);
+        use.probed ||= use.failed === value;
+        return result;
+      }
     } catch {
       problem = "must be " + expected; // omits the value, which can be a secret
     }
+    use.failed = value;
     this.#reject([[this.#folder + key, value]], "the value " + problem);
     throw new InvalidValueError(`${this.#name.namespace}/${this.#folder}${key}: the value ${problem}`);
   }
@@ -1692,7 +1762,12 @@ export class View {
   async #run(stop) {
     const subscription = new Subscription(this.#context, this.#name.path, this.#name.key, (failure) => {
       if (failure) this.#reportUnhealthy(`crashed: ${failure}`);
-      return this.#status().rejected;
+      const rejected = this.#rejections();
+      const [key] = this.#received.keys();
+      if (key && !failure && isRecycled()) {
+        rejected.push({ key, version: REMARK, reason: "recycled: its pool replaces the worker" });
+      }
+      return rejected.slice(-REJECTIONS_MAX);
     });
     trackSubscription(subscription);
     const { cluster } = this.#context;
@@ -1717,14 +1792,40 @@ export class View {
   }
 
   #status() {
+    const rejections = this.#rejections();
+    this.#remarks = this.#currentRemarks();
+    for (const { key } of rejections) this.#remarks.delete(key);
+    const remarks = [...this.#remarks].map(([key, reason]) => ({
+      key,
+      version: this.#received.get(key).version ^ REMARK,
+      reason,
+    }));
+    return { pending: this.#applying.size > 0, rejected: [...remarks, ...rejections].slice(-REJECTIONS_MAX) };
+  }
+
+  /** Returns warnings, which do not reject a value. */
+  #currentRemarks() {
+    const remarks = new Map();
+    for (const key of this.#uses.size && !this.#readsAll ? [...this.#unread].slice(-UNREAD_MAX) : []) {
+      remarks.set(key, `unread: nothing has read '${key.slice(this.#folder.length)}' by name; check the spelling`);
+    }
+    for (const [key, { bytes }] of this.#received) {
+      const use = bytes ? undefined : this.#uses.get(key);
+      // The caller may or may not handle undefined.
+      if (use?.requiredAsText && !use.required && !use.optional) {
+        remarks.set(key, "unconfirmed: it was read without a fallback, and not again since its deletion");
+      }
+    }
+    return remarks;
+  }
+
+  #rejections() {
     const reasons = new Map([...this.#undecryptable, ...this.#rejected]);
     for (const [key, { reason }] of [...this.#failures, ...this.#unhealthy]) reasons.set(key, reason);
     for (const [key, { fault }] of this.#undecryptable) reasons.set(key, fault);
-    const rejected = [...reasons]
+    return [...reasons]
       .map(([key, reason]) => ({ key, version: this.#received.get(key)?.version ?? -1, reason }))
-      .sort((a, b) => Number(isGray(a)) - Number(isGray(b))) // rollouts depend on the gray ones
-      .slice(-REJECTIONS_MAX);
-    return { pending: this.#applying.size > 0, rejected };
+      .sort((a, b) => Number(isGray(a)) - Number(isGray(b))); // rollouts depend on the gray ones
   }
 
   async #failed(cause, failures, stop) {
@@ -1777,6 +1878,7 @@ export class View {
     for (const [key, value] of changed) {
       this.#rejected.delete(key);
       this.#failures.delete(key);
+      this.#checkChange(key, received.get(key));
       if (value && value.text === undefined && !value.fault) {
         const name = `${this.#name.namespace}/${key}`;
         this.#context.log("warn", `skipping ${name}: the value is not valid UTF-8; use getBytes`);
@@ -1802,6 +1904,20 @@ export class View {
           if (!this.#applying.size) this.#report();
         });
       this.#applying.add(applying);
+    }
+  }
+
+  /** Checks a change against earlier reads, because the application may read the key only when it starts. */
+  #checkChange(key, value) {
+    this.#unread.delete(key);
+    const use = this.#uses.get(key);
+    if (!value) {
+      if (this.#uses.size > READS_MAX) this.#uses.delete(key);
+    } else if (use) {
+      const problem = !value.fault && use.problem(value);
+      if (problem) this.#rejected.set(key, problem);
+    } else if (value.bytes && key !== this.#name.key) {
+      this.#unread.add(key);
     }
   }
 

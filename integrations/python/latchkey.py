@@ -71,6 +71,10 @@ _TOKEN_FILE_BYTES_MAX = 16_384
 _QUIET_ROUNDS = 5  # how often a lock waiter tries each server before it logs the failure and slows down
 _HELD_MAX = 1000  # keys per request
 _REJECTIONS_MAX = 100
+_UNREAD_MAX = 20  # warnings per report
+_READS_MAX = 10_000  # beyond this many keys, a view remembers only the reads of keys that exist
+_REMARK = 1 << 30  # inverting this bit of its version turns a rejection into a remark
+_NO_FALLBACK: Any = object()
 _REASON_LENGTH_MAX = 200
 _CIPHER_PREFIX = "{cipher}"
 _NONCE_BYTES = 12
@@ -666,6 +670,7 @@ def _redact(text: str, secrets: Iterable[str]) -> str:
 _open: Set[Union[Lease, _ViewBase]] = set()  # the leases and views of this process
 _restart_lock = threading.RLock()
 _parent_process = 0  # the ID of this process if it has forked
+_recycled = False  # whether a pool is replacing this worker process
 _exit_call: Tuple[Optional[FrameType], str] = (None, "")  # the outermost frame and the failure of the last sys.exit()
 
 
@@ -721,7 +726,7 @@ def _after_fork() -> None:
 
 def _status_failure(status: object) -> str:
     """Describes a failure status. Returns "" for success, and for the statuses that mean SIGINT and SIGTERM."""
-    if status in (None, 0, 130, 143):
+    if status in (None, 0, 130, 143, -241):  # the last one is SIGTERM in a Celery worker
         return ""
     return f"the process exited with status {status if isinstance(status, int) else 1}"
 
@@ -783,9 +788,35 @@ def _before_signal(number: int, pid: Optional[int] = None) -> None:
         _report_exit("")
 
 
+def _is_recycled(status: object) -> bool:
+    """Whether a pool, and not the application, is ending this worker. Pools have no common hook for that."""
+    stack = traceback.walk_stack(inspect.currentframe())
+    frames = {(frame.f_globals.get("__name__"), frame.f_code.co_name): frame for frame, _ in stack}
+    if status != 0:
+        return status == 155 and any(module == "billiard.pool" for module, _ in frames)  # Celery
+    arbiter = frames.get(("gunicorn.arbiter", "spawn_worker"))
+    if arbiter:
+        worker = getattr(arbiter.f_locals.get("worker"), "__dict__", {})
+        limit = worker.get("max_requests", sys.maxsize)
+        uncounted = worker.get("booted") and worker.get("alive") and not worker.get("nr")  # as in uvicorn's worker
+        return bool(limit < sys.maxsize and (uncounted or worker.get("nr", 0) >= limit))
+    processes = sys.modules.get("multiprocessing.process")
+    target = processes and getattr(processes.current_process(), "_target", None)
+    loop = (getattr(target, "__module__", None), getattr(target, "__name__", ""))
+    returned = _exit_call[0] is None and loop not in frames
+    return loop[0] in ("multiprocessing.pool", "concurrent.futures.process") and returned
+
+
+def _before_immediate_exit(status: object) -> None:
+    global _recycled
+    _recycled = threading.current_thread() is threading.main_thread() and _is_recycled(status)
+    _report_exit("" if _recycled else _status_failure(status))
+
+
 def _before_exit(status: object = None) -> None:
-    global _exit_call
+    global _exit_call, _recycled
     if threading.current_thread() is threading.main_thread():
+        _recycled = _is_recycled(status)
         frame = inspect.currentframe()
         while frame and frame.f_back:
             frame = frame.f_back
@@ -821,7 +852,7 @@ def _observe(owner: Any, name: str, before: Callable[..., None]) -> None:
 _observe(sys, "exit", _before_exit)
 if type(getattr(builtins, "exit", None)).__name__ == "Quitter":
     _observe(type(builtins.exit), "__call__", lambda _, code=None: _before_exit(code))
-_observe(os, "_exit", lambda status: _report_exit(_status_failure(status)))
+_observe(os, "_exit", _before_immediate_exit)
 _observe(os, "kill", lambda pid, number: _before_signal(number, pid))
 _observe(signal, "raise_signal", _before_signal)
 atexit.register(lambda: _close_all(list(_open), "", _exit_failure()))
@@ -1483,6 +1514,38 @@ def _parse_duration(text: str) -> float:
     return int(amount) * {"ms": 1, "s": 1000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}[unit] / 1000
 
 
+class _KeyUse:
+    """How the application has read a key, which is how a new instance would read its next value."""
+
+    def __init__(self) -> None:
+        self.parsers: Dict[str, Callable[[str], Any]] = {}  # by the description of the type
+        self.required: Set[str] = set()  # the types that were read without a fallback
+        self.optional = False  # whether it was read while it did not exist
+        self.failed: Optional[_Value] = None  # the last value for which a getter raised
+        self.probed = False  # whether another getter then converted that value, so that any one type suffices
+
+    def problem(self, value: _Value) -> str:
+        """Returns why a new value or a gray deletion is unusable, or ""."""
+        if value.deleted:
+            missed = self.required - {"text"} and not self.optional
+            return "the key must exist, because the application reads it without a fallback" if missed else ""
+        parsers = self.parsers.copy()
+        failed = [expected for expected, parse in parsers.items() if not self._converts(value, parse)]
+        if not failed or (self.probed and len(failed) < len(parsers)):
+            return ""
+        return "the value must be " + failed[0]
+
+    @staticmethod
+    def _converts(value: _Value, parse: Callable[[str], Any]) -> bool:
+        if value.text is None:
+            return False
+        try:
+            parse(value.text)
+        except (ValueError, RecursionError):
+            return False
+        return True
+
+
 def _data_lost() -> LatchkeyError:
     """Stands in for the error of a server that is too old to detect the loss."""
     return UnavailableError("the cluster has lost this namespace; restore a backup", 503, "data-lost")
@@ -1678,6 +1741,10 @@ class _ViewBase:
         self._undecryptable: Dict[str, Tuple[bytes, str]] = {}  # the received data and the reason, likewise
         self._failures: Dict[str, Tuple[int, str]] = {}  # the change number and reason of a listener failure, likewise
         self._unhealthy: Dict[str, Tuple[int, str]] = {}  # the gray version and reason of a health report, likewise
+        self._uses: Dict[str, _KeyUse] = {}  # by full key
+        self._unread: Dict[str, None] = {}  # the other keys that exist, in the order of their last change
+        self._reads_all = False
+        self._remarked: Set[str] = set()  # the keys whose next read changes the report
         self._report_changed: bool = False
         self._change_number = 0
         self._loaded = False
@@ -1709,7 +1776,7 @@ class _ViewBase:
     @overload
     def get(self, key: str, fallback: _D) -> Union[str, _D]: ...
 
-    def get(self, key: str, fallback: Any = None) -> Any:
+    def get(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
         """Returns a key's value, decoded as UTF-8 or as UTF-16 with a BOM, and decrypted if the client has a key.
 
         Raises InvalidValueError for binary data, and for a value that cannot be decrypted and has no previous one.
@@ -1722,7 +1789,7 @@ class _ViewBase:
     @overload
     def get_int(self, key: str, fallback: _D) -> Union[int, _D]: ...
 
-    def get_int(self, key: str, fallback: Any = None) -> Any:
+    def get_int(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
         """Returns an integer. Like all typed getters, it refuses an invalid value and raises InvalidValueError."""
         return self._convert(key, fallback, lambda text: int(_match(r"[+-]?\d+", text)[0]), "an integer")
 
@@ -1732,7 +1799,7 @@ class _ViewBase:
     @overload
     def get_float(self, key: str, fallback: _D) -> Union[float, _D]: ...
 
-    def get_float(self, key: str, fallback: Any = None) -> Any:
+    def get_float(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
         """Returns a finite number."""
         return self._convert(key, fallback, _parse_float, "a number")
 
@@ -1742,7 +1809,7 @@ class _ViewBase:
     @overload
     def get_bool(self, key: str, fallback: _D) -> Union[bool, _D]: ...
 
-    def get_bool(self, key: str, fallback: Any = None) -> Any:
+    def get_bool(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
         """Returns a value of true or false, ignoring case."""
         return self._convert(key, fallback, lambda text: bool(_match("(true)|false", text)[1]), "true or false")
 
@@ -1752,11 +1819,11 @@ class _ViewBase:
     @overload
     def get_duration(self, key: str, fallback: _D) -> Union[float, _D]: ...
 
-    def get_duration(self, key: str, fallback: Any = None) -> Any:
+    def get_duration(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
         """Returns a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S in seconds."""
         return self._convert(key, fallback, _parse_duration, "a duration such as 250ms, 2s, 5m, 1h, 7d or PT1M30S")
 
-    def get_json(self, key: str, fallback: Any = None) -> Any:
+    def get_json(self, key: str, fallback: Any = _NO_FALLBACK) -> Any:
         """Parses a JSON value, and decrypts its strings if the client has a key. Each call returns a new object."""
 
         def parse(text: str) -> Any:
@@ -1767,11 +1834,16 @@ class _ViewBase:
     def get_bytes(self, key: str) -> Optional[bytes]:
         """Returns a key's raw bytes, which are not decrypted."""
         value = self._find(key)
+        self._use(key, value)
         return None if value is None else value.data
 
     def snapshot(self) -> Dict[str, str]:
         """Returns a consistent copy of all text values, sorted by key."""
         self._ensure_running()
+        if not self._reads_all:
+            with self._lock:
+                self._reads_all = True
+                self._report_changed |= bool(self._remarked)
         return self._relative(self._values)
 
     def refuse(self, key: str, reason: str) -> None:
@@ -1813,8 +1885,29 @@ class _ViewBase:
             _check_segments(key, key)
         return value
 
+    def _use(self, key: str, value: Optional[_Value]) -> _KeyUse:
+        """Records a read. A repeated one needs no lock."""
+        key = self._folder + key
+        absent = value is None and self._loaded
+        use = self._uses.get(key)
+        if use is None or (absent and not use.optional):
+            with self._lock:
+                self._unread.pop(key, None)
+                self._report_changed |= key in self._remarked or bool(self._unread and not self._uses)
+                use = self._uses.get(key) or _KeyUse()
+                # Reading a gray deletion does not show that a new instance can do without a typed value.
+                use.optional |= absent and not (key in self._received and use.required - {"text"})
+                if value or len(self._uses) < _READS_MAX:
+                    self._uses[key] = use
+        return use
+
     def _convert(self, key: str, fallback: Any, parse: Callable[[str], Any], expected: str) -> Any:
         value = self._find(key)
+        use = self._use(key, value)
+        use.parsers[expected] = parse
+        if fallback is _NO_FALLBACK:
+            use.required.add(expected)
+            fallback = None
         if value is None:
             return fallback
         if value.fault:
@@ -1822,9 +1915,12 @@ class _ViewBase:
         problem = "is not valid UTF-8; read it with get_bytes"
         if value.text is not None:
             try:
-                return parse(value.text)
+                result = parse(value.text)
+                use.probed |= use.failed is value
+                return result
             except ValueError:
                 problem = "must be " + expected  # omits the value, which can be a secret
+        use.failed = value
         self._reject({self._folder + key: value}, "the value " + problem)
         raise InvalidValueError(f"{self._namespace}/{self._folder}{key}: the value {problem}")
 
@@ -1917,7 +2013,7 @@ class _ViewBase:
     def _leave(self) -> None:
         """Sends the last report of a closed view. Its thread does so too, but may be blocked in a listener."""
         if self._process == os.getpid() and self._subscription:
-            self._subscription.leave(self._rejections(), not self._crashed)
+            self._subscription.leave(self._last_report(), not self._crashed)
         _open.discard(self)
 
     def _join(self) -> None:
@@ -1945,7 +2041,7 @@ class _ViewBase:
             self._live_until = 0
             if self._closed:
                 self._exit_known.wait(_UNWIND_TIME)
-            subscription.leave(self._rejections(), not self._crashed)
+            subscription.leave(self._last_report(), not self._crashed)
             if self._closed:
                 _open.discard(self)
 
@@ -1961,6 +2057,29 @@ class _ViewBase:
             for key in keys[-_REJECTIONS_MAX:]
         ]
 
+    def _with_remarks(self, rejections: List[Dict[str, Any]]) -> List[Dict[str, Any]]:
+        """Prepends warnings, which do not reject a value. Requires the lock."""
+        remarks = {}
+        if self._uses and not self._reads_all:
+            for key in list(self._unread)[-_UNREAD_MAX:]:
+                remarks[key] = f"unread: nothing has read '{key[len(self._folder) :]}' by name; check the spelling"
+        for key in self._received.keys() - self._values.keys():
+            use = self._uses.get(key)
+            if use and use.required == {"text"} and not use.optional:  # the caller may or may not handle None
+                remarks[key] = "unconfirmed: it was read without a fallback, and not again since its deletion"
+        for each in rejections:
+            remarks.pop(each["key"], None)
+        self._remarked = set(remarks)
+        entries = [{"key": k, "version": self._received[k].version ^ _REMARK, "reason": r} for k, r in remarks.items()]
+        return (entries + rejections)[-_REJECTIONS_MAX:]
+
+    def _last_report(self) -> List[Dict[str, Any]]:
+        report = self._rejections()
+        key = next(iter(self._received), None)
+        if _recycled and key and not self._crashed:
+            report.append({"key": key, "version": _REMARK, "reason": "recycled: its pool replaces the worker"})
+        return report[-_REJECTIONS_MAX:]
+
     def _is_pending(self) -> bool:
         return bool(self._applying)
 
@@ -1970,7 +2089,7 @@ class _ViewBase:
     def _step(self, subscription: _Subscription, wait: float, timeout: float, stop: threading.Event) -> None:
         with self._lock:
             self._report_changed = False
-            report = {"pending": self._is_pending(), "rejected": self._rejections()}
+            report = {"pending": self._is_pending(), "rejected": self._with_remarks(self._rejections())}
 
         def interrupted() -> bool:
             return stop.is_set() or (wait > 0 and (self._report_changed or subscription.has_newer_token()))
@@ -2035,6 +2154,7 @@ class _ViewBase:
             for key in changed:
                 self._rejected.pop(key, None)
                 self._failures.pop(key, None)
+                self._check_change(key, received.get(key))
         self._mark_live()  # once the stale values are replaced, and before the listeners run
         for key, value in changed.items():
             if value and value.text is None and not value.fault:
@@ -2068,6 +2188,20 @@ class _ViewBase:
                     self._track(result, finished)
                 else:
                     finished(None)
+
+    def _check_change(self, key: str, value: Optional[_Value]) -> None:
+        """Checks a change against earlier reads, because the application may read the key only when it starts."""
+        self._unread.pop(key, None)
+        use = self._uses.get(key)
+        if value is None:
+            if len(self._uses) > _READS_MAX:
+                self._uses.pop(key, None)
+        elif use:
+            problem = "" if value.fault else use.problem(value)
+            if problem:
+                self._reject({key: self._values.get(key)}, problem)
+        elif not value.deleted and key != self._root:
+            self._unread[key] = None
 
     def _track(self, listener: concurrent.futures.Future[Any], finished: Callable[[Any], None]) -> None:
         """Delays the acknowledgment, but not further updates, until an asynchronous listener completes."""

@@ -329,6 +329,32 @@ scenario("a termination signal is a clean exit, also if a framework handles it",
   }
 });
 
+scenario("only a cluster worker that its pool ends is recycled", async ({ name, publish, proxy }) => {
+  await publish("key", "1");
+  const directory = mkdtempSync(join(tmpdir(), "latchkey-"));
+  const file = join(directory, "pool.mjs");
+  try {
+    for (const [stop, recycled] of [["kill()", true], ["disconnect()", true], ["send('exit')", false]]) {
+      const requests = [];
+      const url = await proxy((request) => void requests.push(request));
+      const program = `
+        import cluster from "node:cluster";
+        import { Client } from "${new URL("../latchkey.mjs", import.meta.url)}";
+        if (cluster.isPrimary) {
+          const worker = cluster.fork().on("message", () => worker.${stop});
+        } else {
+          await new Client("${url}").view("${name}").ready(${LONG});
+          process.on("message", () => process.exit(0)).on("disconnect", () => process.exit(0)).send("ready");
+        }`;
+      writeFileSync(file, program);
+      await once(spawn(process.execPath, [file], { stdio: "ignore" }), "exit");
+      assert.equal(requests.find((each) => each.includes('"closed":true')).includes("recycled: "), recycled, stop);
+    }
+  } finally {
+    rmSync(directory, { recursive: true });
+  }
+});
+
 scenario("an uncaught error or a failure status is a crash", async ({ name, publish, states }) => {
   await publish("key", "1");
   const programs = [
@@ -541,4 +567,58 @@ scenario("plaintext is not logged or reported", async ({ name, connect, publish,
   assert.throws(() => view.getJson("key"), { message: `${name}/key: the value must be valid JSON` });
   view.refuse("key", `cannot use ${view.get("key")}.`);
   await reported(name, "cannot use ***.");
+});
+
+scenario("a change is checked against earlier reads", async ({ name, client, publish, states }) => {
+  await publish("threads", "4");
+  await publish("probed", "5s");
+  const view = await client.view(name).ready(LONG);
+  view.getInt("threads");
+  view.get("threads");
+  view.getBoolean("absent", false);
+  assert.throws(() => view.getInt("probed"), latchkey.InvalidValueError);
+  view.getDuration("probed");
+  for (const [key, bad, good] of [
+    ["threads", "8x", "8"],
+    ["threads", "", "9"],
+    ["absent", "yes", "true"],
+    ["probed", "x", "6s"],
+    ["probed", "y", "7"],
+  ]) {
+    await publish(key, bad);
+    await states("refused");
+    await publish(key, good);
+    await states("applied");
+  }
+});
+
+scenario("a gray deletion needs a fallback", async ({ name, connect, publish }) => {
+  const keys = ["required", "optional", "text"];
+  for (const key of keys) await publish(key, "1");
+  const labels = { zone: "a" };
+  const view = await connect(API, { labels }).view(name).ready(LONG);
+  view.getInt("required");
+  view.getInt("optional", undefined);
+  view.get("text");
+  await api("POST", `namespaces/${name}/gray`, { labels, changes: keys.map((key) => ({ key, delete: true })) });
+  const reported = async (field) =>
+    String((await api("GET", `namespaces/${name}/gray/1`)).clients[0][field].map((each) => each.key));
+  await until(async () => (await reported("refused")) === "required");
+  assert.equal(await reported("unconfirmed"), "text");
+  assert.equal(view.get("text"), undefined);
+  await until(async () => !(await reported("unconfirmed")));
+});
+
+scenario("an unread key is a warning until it is read", async ({ name, client, publish, states }) => {
+  const view = await client.view(name).ready(LONG);
+  const unread = async () =>
+    String((await api("GET", `namespaces/${name}/delivery`)).clients[0].unread.map((each) => each.key));
+  for (let i = 0; i <= 10_000; i++) view.get(`tenant${i}`); // the last read exceeds the bound
+  for (const [key, read] of [["tenant10000", () => view.get("tenant10000")], ["b", () => view.snapshot()]]) {
+    await publish(key, "1");
+    await until(async () => (await unread()) === key);
+    await states("applied");
+    read();
+    await until(async () => !(await unread()));
+  }
 });

@@ -325,6 +325,7 @@ def terminate(number):
             "finally": "start()\ntry: raise ValueError\nfinally: client.close()",
             "status": "sys.exit(start() and 1)",
             "message": "start(); exit('failed')",
+            "recycling status outside Celery": "start(); os._exit(155)",
             "worker": "worker('fork', lambda: start() and 1 / 0)",
         }
         self.run_all(programs)
@@ -339,6 +340,21 @@ def terminate(number):
 
         self.assertEqual([keys for _, keys in self.gray_reports()], [["key"]])
         self.assertEqual(self.queue_length(), 0)
+
+    def test_only_a_worker_that_its_pool_ends_is_recycled(self):
+        pool = "p = multiprocessing.get_context('fork').Pool(1, maxtasksperchild=1); p.apply_async(task); p.apply(int)"
+        celery = "exec('os._exit(155)', {'__name__': 'billiard.pool', 'os': os})"
+        for code, recycled in {
+            f"def task(): start()\n{pool}": True,
+            f"def task(): start(); sys.exit(0)\n{pool}": False,
+            f"def task(): start(); os._exit(0)\n{pool}": False,
+            f"start(); {celery}": True,
+            "worker('fork', start)": False,
+        }.items():
+            requests = []
+            self.run_all({"worker": f"client = latchkey.Client({self.proxy(requests.append).url!r})\n{code}"})
+            last = next(each for each in requests if b'"closed": true' in each)
+            self.assertEqual(b"recycled: " in last, recycled, code)
 
     def test_a_clean_exit_sends_a_pending_health_report(self):
         self.client.publish(self.name + "/key", "1")
@@ -391,6 +407,60 @@ class ConfigTest(Base):
         self.await_states("refused")
         view.accept("i")
         self.await_states("applied")
+
+    def test_a_change_is_checked_against_earlier_reads(self):
+        self.publish("threads", "4")
+        view = self.client.view(self.name).ready(LONG)
+        view.get_int("threads")
+        view.get("threads")
+        view.get_bool("absent", False)
+        for key, bad, good in [("threads", "8x", "8"), ("threads", "", "9"), ("absent", "yes", "true")]:
+            self.publish(key, bad)
+            self.await_states("refused")
+            self.publish(key, good)
+            self.await_states("applied")
+
+    def test_a_probed_key_needs_only_one_of_its_types(self):
+        self.publish("limit", "5s")
+        view = self.client.view(self.name).ready(LONG)
+        self.assertRaises(latchkey.InvalidValueError, view.get_int, "limit")
+        view.get_duration("limit")
+        for value, state in [("6s", "applied"), ("x", "refused"), ("7", "applied")]:
+            self.publish("limit", value)
+            self.await_states(state)
+
+    def test_a_gray_deletion_needs_a_fallback(self):
+        keys = ["required", "optional", "text"]
+        for key in keys:
+            self.publish(key, "1")
+        view = self.connect(labels={"zone": "a"}).view(self.name).ready(LONG)
+        view.get_int("required")
+        view.get_int("optional", None)
+        view.get("text")
+        self.start_gray(*({"key": key, "delete": True} for key in keys))
+        until(lambda: self.gray_reports() == [("refused", ["required"])])
+
+        def unconfirmed():
+            return [each["key"] for each in api("GET", f"namespaces/{self.name}/gray/1")["clients"][0]["unconfirmed"]]
+
+        self.assertEqual(unconfirmed(), ["text"])
+        self.assertIsNone(view.get("text"))
+        until(lambda: not unconfirmed())
+
+    def test_an_unread_key_is_a_warning_until_it_is_read_even_beyond_the_bound(self):
+        def await_unread(*keys):
+            until(lambda: [each["key"] for each in self.instances()[0]["unread"]] == list(keys))
+            self.await_states("applied")
+
+        view = self.client.view(self.name).ready(LONG)
+        for i in range(latchkey._READS_MAX + 1):
+            view.get(f"tenant{i}")
+        self.assertEqual(len(view._uses), latchkey._READS_MAX)
+        for key, read in [("a", lambda: view.get("a")), ("b", view.snapshot)]:
+            self.publish(key, "1")
+            await_unread(key)
+            read()
+            await_unread()
 
     def test_a_failing_listener_rejects_the_change_and_updates_continue(self):
         view = self.client.view(self.name).ready(LONG)
