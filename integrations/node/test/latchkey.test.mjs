@@ -601,12 +601,12 @@ scenario("a gray deletion needs a fallback", async ({ name, connect, publish }) 
   view.getInt("optional", undefined);
   view.get("text");
   await api("POST", `namespaces/${name}/gray`, { labels, changes: keys.map((key) => ({ key, delete: true })) });
-  const reported = async (field) =>
+  const listed = async (field) =>
     String((await api("GET", `namespaces/${name}/gray/1`)).clients[0][field].map((each) => each.key));
-  await until(async () => (await reported("refused")) === "required");
-  assert.equal(await reported("unconfirmed"), "text");
+  await until(async () => (await listed("refused")) === "required");
+  assert.equal(await listed("unconfirmed"), "text");
   assert.equal(view.get("text"), undefined);
-  await until(async () => !(await reported("unconfirmed")));
+  await until(async () => !(await listed("unconfirmed")));
 });
 
 scenario("an unread key is a warning until it is read", async ({ name, client, publish, states }) => {

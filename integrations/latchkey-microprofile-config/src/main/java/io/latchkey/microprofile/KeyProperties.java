@@ -71,7 +71,11 @@ final class KeyProperties {
                         .stringPropertyNames()
                         .forEach(name ->
                                 properties.put(folder + name, file.content().getProperty(name)));
-                names.put(key, file.content().stringPropertyNames().stream().map(folder::concat).collect(Collectors.toSet()));
+                names.put(
+                        key,
+                        file.content().stringPropertyNames().stream()
+                                .map(folder::concat)
+                                .collect(Collectors.toSet()));
                 byKey.put(key, file.changed().stream().map(folder::concat).collect(Collectors.toSet()));
             } else {
                 String name = key.replace('/', '.');
@@ -144,7 +148,8 @@ final class KeyProperties {
     /** Sets the text that a file's last change replaced. Takes effect with the next {@link #read}. */
     void compare(String key, String previous) throws IOException {
         Properties before = parse(previous);
-        files.computeIfPresent(key, (same, file) -> new File(file.text(), file.content(), difference(before, file.content())));
+        files.computeIfPresent(
+                key, (same, file) -> new File(file.text(), file.content(), difference(before, file.content())));
     }
 
     /** Returns the properties that each key defines. */

@@ -108,7 +108,9 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         ConfigView view = follow(ConfigClient.connect(options));
         try {
             read(view.ready(options.requestTimeout()));
-            view.grayKeys().stream().filter(key -> key.endsWith(KeyProperties.FILE)).forEach(key -> compareWithPublished(view, key));
+            view.grayKeys().stream()
+                    .filter(key -> key.endsWith(KeyProperties.FILE))
+                    .forEach(key -> compareWithPublished(view, key));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ServiceUnavailableException("interrupted while reading " + this);
@@ -211,7 +213,8 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     /** After a start with a gray file, only the properties that differ from the published file count as changed. */
     private void compareWithPublished(ConfigView view, String key) {
         try {
-            String published = view.readPublished(key).toCompletableFuture().join().orElse("");
+            String published =
+                    view.readPublished(key).toCompletableFuture().join().orElse("");
             turn.lock();
             try {
                 reader.compare(key, published);
@@ -222,7 +225,9 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
         } catch (CompletionException | IOException | IllegalArgumentException e) {
             LOG.warn(
                     "Cannot compare the gray value of {}/{} with the published one, so all its properties count as changed: {}",
-                    namespace, key, e.getMessage());
+                    namespace,
+                    key,
+                    e.getMessage());
         }
     }
 

@@ -199,7 +199,8 @@ class MicroProfileConfigTest {
 
     private static void startGray(String namespace, String change) throws Exception {
         String body = "{'addresses': ['127.0.0.0/8', '::1'], 'changes': [" + change + "]}";
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/gray"))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/gray"))
                 .header("Authorization", "Bearer " + server.addToken("gray", "admin"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
@@ -210,7 +211,12 @@ class MicroProfileConfigTest {
 
     @Test
     void gray_value_of_another_type_or_a_gray_deletion_is_unconfirmed() throws Exception {
-        admin.release().put("typed/threads", "4").put("typed/a.properties", "url=x").publish().toCompletableFuture().join();
+        admin.release()
+                .put("typed/threads", "4")
+                .put("typed/a.properties", "url=x")
+                .publish()
+                .toCompletableFuture()
+                .join();
         Config config = config("typed");
         assertThat(config.getValue("threads", int.class)).isEqualTo(4);
         assertThat(config.getValue("url", String.class)).isEqualTo("x");

@@ -27,21 +27,26 @@ class KeyReadsTest {
                 .header("Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(body.replace('\'', '"')))
                 .build();
-        return new JsonObject(HTTP.sendAsync(request, BodyHandlers.ofString()).join().body());
+        return new JsonObject(
+                HTTP.sendAsync(request, BodyHandlers.ofString()).join().body());
     }
 
     private static void await(LatchkeyServer server, String path, String field, String... keys) throws Exception {
-        Waiting.until(field + " lists " + List.of(keys), () -> send(server, "GET", path, "").getJsonArray("clients").stream()
-                .flatMap(client -> ((JsonObject) client).getJsonArray(field).stream())
-                .map(each -> ((JsonObject) each).getString("key"))
-                .sorted()
-                .toList()
-                .equals(List.of(keys)));
+        Waiting.until(
+                field + " lists " + List.of(keys),
+                () -> send(server, "GET", path, "").getJsonArray("clients").stream()
+                        .flatMap(client -> ((JsonObject) client).getJsonArray(field).stream())
+                        .map(each -> ((JsonObject) each).getString("key"))
+                        .sorted()
+                        .toList()
+                        .equals(List.of(keys)));
     }
 
     @Test
-    void key_is_unread_until_a_getter_record_or_placeholder_uses_it(LatchkeyServer server, ConfigClient client) throws Exception {
-        try (ConfigView view = client.view("unread", ViewOptions.defaults().withPlaceholders()).ready(Waiting.DEADLINE)) {
+    void key_is_unread_until_a_getter_record_or_placeholder_uses_it(LatchkeyServer server, ConfigClient client)
+            throws Exception {
+        try (ConfigView view =
+                client.view("unread", ViewOptions.defaults().withPlaceholders()).ready(Waiting.DEADLINE)) {
             view.bind("pool", Pool.class);
             Waiting.get(client.release()
                     .put("unread/pool.max-size", "${size}")
@@ -59,24 +64,34 @@ class KeyReadsTest {
     }
 
     @Test
-    void types_of_absent_keys_are_remembered_up_to_a_bound(LatchkeyServer server, ConfigClient client) throws Exception {
+    void types_of_absent_keys_are_remembered_up_to_a_bound(LatchkeyServer server, ConfigClient client)
+            throws Exception {
         try (ConfigView view = client.view("absent").ready(Waiting.DEADLINE)) {
             for (int i = 0; i <= 10_000; i++) {
                 assertThat(view.getInt("n" + i, 1)).isEqualTo(1);
             }
-            Waiting.get(client.release().put("absent/n0", "8x").put("absent/n9999", "").put("absent/n10000", "8x").publish());
+            Waiting.get(client.release()
+                    .put("absent/n0", "8x")
+                    .put("absent/n9999", "")
+                    .put("absent/n10000", "8x")
+                    .publish());
             await(server, "absent/delivery", "refused", "n0", "n9999");
         }
     }
 
     @Test
-    void gray_deletion_without_a_fallback_is_unconfirmed_until_it_is_read(LatchkeyServer server, ConfigClient client) throws Exception {
+    void gray_deletion_without_a_fallback_is_unconfirmed_until_it_is_read(LatchkeyServer server, ConfigClient client)
+            throws Exception {
         Waiting.get(client.release().put("gone/url", "x").put("gone/size", "1").publish());
         try (ConfigView view = client.view("gone").ready(Waiting.DEADLINE)) {
             assertThat(view.get("url")).contains("x");
             assertThat(view.getInt("size", 0)).isEqualTo(1);
-            send(server, "POST", "gone/gray", "{'addresses': ['127.0.0.0/8', '::1'],"
-                    + " 'changes': [{'key': 'url', 'delete': true}, {'key': 'size', 'delete': true}]}");
+            send(
+                    server,
+                    "POST",
+                    "gone/gray",
+                    "{'addresses': ['127.0.0.0/8', '::1'],"
+                            + " 'changes': [{'key': 'url', 'delete': true}, {'key': 'size', 'delete': true}]}");
             await(server, "gone/gray/1", "unconfirmed", "url");
             assertThat(Waiting.get(view.readPublished("url"))).contains("x");
             assertThat(view.get("url")).isEmpty();

@@ -667,7 +667,9 @@ public final class DefaultConfigView implements ConfigView {
         refused.forEach((key, reason) -> entries.add(new SubscribeRequest.RejectedValue(key, versionOf(key), reason)));
         entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmedReasons()));
         entries.sort(newestFirst);
-        notes(DeliveryRemark.UNREAD, unreadReasons(refused.keySet())).stream().sorted(newestFirst).forEach(entries::add);
+        notes(DeliveryRemark.UNREAD, unreadReasons(refused.keySet())).stream()
+                .sorted(newestFirst)
+                .forEach(entries::add);
         return entries.stream().limit(REFUSED_MAX).toList();
     }
 
@@ -696,8 +698,8 @@ public final class DefaultConfigView implements ConfigView {
 
     private List<SubscribeRequest.RejectedValue> notes(DeliveryRemark kind, Map<String, String> reasons) {
         List<SubscribeRequest.RejectedValue> notes = new ArrayList<>();
-        reasons.forEach((key, text) -> notes.add(new SubscribeRequest.RejectedValue(
-                        key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
+        reasons.forEach((key, text) -> notes.add(
+                new SubscribeRequest.RejectedValue(key, DeliveryRemark.mask(versionOf(key)), kind.encode(text))));
         return notes;
     }
 

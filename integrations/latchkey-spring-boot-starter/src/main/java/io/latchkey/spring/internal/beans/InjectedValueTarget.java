@@ -79,7 +79,8 @@ final class InjectedValueTarget implements RefreshTarget {
         ReflectionUtils.doWithMethods(
                 type,
                 method -> addParameters(record, method, textOf(MergedAnnotations.from(method)), targets),
-                method -> (method.isAnnotationPresent(Value.class) || method.isAnnotationPresent(Autowired.class)) && !Modifier.isStatic(method.getModifiers()));
+                method -> (method.isAnnotationPresent(Value.class) || method.isAnnotationPresent(Autowired.class))
+                        && !Modifier.isStatic(method.getModifiers()));
         if (creator != null) {
             addParameters(record, creator, null, targets);
         }

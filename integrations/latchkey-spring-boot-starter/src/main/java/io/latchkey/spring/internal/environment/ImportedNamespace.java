@@ -100,8 +100,9 @@ public final class ImportedNamespace {
     private static Map<String, List<Object>> valuesOf(@Nullable KeyContent file) {
         Map<String, List<Object>> values = new HashMap<>();
         for (PropertyDocument section : file == null ? List.<PropertyDocument>of() : file.documents()) {
-            section.properties().forEach((name, value) -> values.computeIfAbsent(name, same -> new ArrayList<>())
-                    .add(List.of(section.name(), String.valueOf(value))));
+            section.properties()
+                    .forEach((name, value) -> values.computeIfAbsent(name, same -> new ArrayList<>())
+                            .add(List.of(section.name(), String.valueOf(value))));
         }
         return values;
     }

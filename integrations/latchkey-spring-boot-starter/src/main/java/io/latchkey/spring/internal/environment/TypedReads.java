@@ -99,7 +99,8 @@ public final class TypedReads {
         private void add(Read read, Object source) {
             if (reads.size() < READS_MAX && !reads.contains(read)) {
                 tracker.muted(() -> {
-                    if (read.converts(environment) && source.equals(environment.getProperty(read.name(), Object.class))) {
+                    if (read.converts(environment)
+                            && source.equals(environment.getProperty(read.name(), Object.class))) {
                         reads.add(read);
                     }
                 });

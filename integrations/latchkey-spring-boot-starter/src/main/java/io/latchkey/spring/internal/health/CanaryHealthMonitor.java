@@ -190,7 +190,8 @@ public final class CanaryHealthMonitor implements AutoCloseable {
         private void reportReadiness(Map<String, String> statuses) {
             baseline.lost(statuses).forEach(whenReady::putIfAbsent);
             statuses.entrySet().stream()
-                    .filter(each -> HealthBaseline.isWorse(each.getValue(), whenReady.getOrDefault(each.getKey(), each.getValue())))
+                    .filter(each -> HealthBaseline.isWorse(
+                            each.getValue(), whenReady.getOrDefault(each.getKey(), each.getValue())))
                     .findFirst()
                     .map(each -> each.getKey() + " is " + each.getValue())
                     .ifPresentOrElse(view::reportNotReady, view::reportReady);

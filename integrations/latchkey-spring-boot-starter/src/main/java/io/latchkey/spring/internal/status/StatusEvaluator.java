@@ -254,10 +254,12 @@ public final class StatusEvaluator {
             if (!read.converts(round.context.getEnvironment())) {
                 Lookups inputs = referencesOf(read.name());
                 Set<ConfigurationPropertyName> properties = current().bySpelling().values().stream()
-                        .filter(each -> inputs.containsCanonical(each.property()) || inputs.containsLiteral(each.spelling()))
+                        .filter(each ->
+                                inputs.containsCanonical(each.property()) || inputs.containsLiteral(each.spelling()))
                         .map(Definition::property)
                         .collect(Collectors.toSet());
-                String reason = "'" + read.name() + "' cannot be converted to " + read.type().getSimpleName();
+                String reason = "'" + read.name() + "' cannot be converted to "
+                        + read.type().getSimpleName();
                 blame(current(), properties, new KeyStatus(KeyStatus.Kind.REFUSED, reason));
             }
         }

@@ -183,7 +183,9 @@ class CanaryHealthTest {
             settled("retried/delivery");
             AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
             startGray("retried", "{'key': 'topic', 'value': 'other'}");
-            assertThat(settled("retried/gray/1")).contains("not ready: the readiness state").doesNotContain("unhealthy");
+            assertThat(settled("retried/gray/1"))
+                    .contains("not ready: the readiness state")
+                    .doesNotContain("unhealthy");
             AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
             assertThat(redeliver("retried/gray/1", 1)).doesNotContain("not ready");
 

@@ -56,7 +56,8 @@ class StartupReadsTest extends ApplicationFixture {
         given("zeros", "0");
         start();
         Environment environment = context.getEnvironment();
-        assertThatThrownBy(() -> environment.getProperty("limit", Integer.class)).isInstanceOf(ConversionException.class);
+        assertThatThrownBy(() -> environment.getProperty("limit", Integer.class))
+                .isInstanceOf(ConversionException.class);
         assertThat(environment.getProperty("limit", Duration.class)).hasSeconds(5);
         assertThat(environment.getProperty("count", Integer.class)).isEqualTo(10);
 
@@ -83,11 +84,15 @@ class StartupReadsTest extends ApplicationFixture {
         String gray = """
                 {"addresses": ["127.0.0.0/8", "::1"],
                  "changes": [{"key": "application.yaml", "value": "{region: local, threads: 3}"}]}""";
-        HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/gray"))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create(server.httpUrl() + "/api/v1/namespaces/" + namespace + "/gray"))
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(gray))
                 .build();
-        assertThat(HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode()).isLessThan(300);
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, BodyHandlers.discarding())
+                        .statusCode())
+                .isLessThan(300);
         arguments.add(override);
         start(Workers.class);
         return delivery.settled(zxid);
