@@ -1,17 +1,17 @@
 package io.latchkey.spring;
 
 import io.latchkey.client.AcquireOptions;
-import io.latchkey.client.DCounter;
 import io.latchkey.client.FencingToken;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
-import io.latchkey.client.LockInfo;
-import io.latchkey.client.LockLease;
+import io.latchkey.client.ServiceUnavailableException;
 import io.latchkey.spring.internal.connection.LockClients;
-import java.time.Duration;
+import io.latchkey.spring.internal.task.TaskLock;
+import io.latchkey.spring.internal.task.TaskLocks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
 /**
  * A ShedLock {@code LockProvider} that also gives each task a fencing token. Thread-safe.
  *
- * <p>Each ShedLock lock has two parts: a Latchkey lock, which provides the token and shows the holder, and a deadline
- * stored on the servers, which survives an application crash. The task therefore stays locked for {@code
- * lockAtLeastFor}, or for {@code lockAtMostFor} if the application crashes or is disconnected while it runs. Deadlines
- * use the servers' clock, so application clocks do not have to be synchronized.
+ * <p>A task is an ordinary lock with a {@link AcquireOptions#withMinHold minimum hold}. It stays locked for {@code
+ * lockAtLeastFor}, or for {@code lockAtMostFor} if the application crashes while it runs. Both use the servers' clock,
+ * so application clocks do not have to be synchronized. With ZooKeeper, or below feature level 6, a counter with the
+ * lock's name stores the deadline instead.
  */
 public final class LatchkeyLockProvider implements ExtensibleLockProvider {
     private final Supplier<LockClient> client;
@@ -81,33 +81,19 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
         LockClient connected = client.get();
         String name = LockClients.lockName(prefix, task.getName(), connected);
         try {
-            Optional<LockLease> lease = connected
-                    .lock(name)
-                    .throughOutages() // Otherwise no instance would run the task during a leader election.
-                    .tryAcquire(AcquireOptions.within(Duration.ZERO).withMaxHold(task.getLockAtMostFor()));
-            return lease.isEmpty() ? Optional.empty() : take(task, connected, name, lease.get());
+            return TaskLocks.tryAcquire(connected, name, task.getLockAtMostFor())
+                    .map(lock -> begin(task, lock));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LockException("interrupted while acquiring lock " + name, e);
         }
     }
 
-    private Optional<SimpleLock> take(LockConfiguration task, LockClient connected, String name, LockLease lease)
-            throws InterruptedException {
-        Optional<TakenUntil> time = Optional.empty();
-        try {
-            time = TakenUntil.take(connected, name, lease, task.getLockAtMostFor());
-        } finally {
-            if (time.isEmpty()) {
-                lease.close();
-            }
-        }
-        return time.map(taken -> {
-            Thread thread = Thread.currentThread();
-            ShedLock.Grant grant = new ShedLock.Grant(lease, latest.get(thread));
-            latest.put(thread, grant);
-            return new ShedLock(task, grant, taken, () -> forgetEnded(thread));
-        });
+    private SimpleLock begin(LockConfiguration task, TaskLock lock) {
+        Thread thread = Thread.currentThread();
+        ShedLock.Grant grant = new ShedLock.Grant(lock, latest.get(thread));
+        latest.put(thread, grant);
+        return new ShedLock(task, grant, () -> forgetEnded(thread));
     }
 
     private void forgetEnded(Thread thread) {
@@ -117,15 +103,16 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
     /** The lock of one task, until it is released or extended. An extension replaces this instance. */
     private static final class ShedLock extends AbstractSimpleLock {
         private static final Logger LOG = LoggerFactory.getLogger(ShedLock.class);
+        private static final long RESPONSE_SECONDS = 10;
 
         /**
          * The part of a lock that survives extensions.
          *
          * @param outer the grant of the enclosing task
          */
-        record Grant(LockLease lease, @Nullable Grant outer, AtomicBoolean over) {
-            Grant(LockLease lease, @Nullable Grant outer) {
-                this(lease, outer, new AtomicBoolean());
+        record Grant(TaskLock lock, @Nullable Grant outer, AtomicBoolean over) {
+            Grant(TaskLock lock, @Nullable Grant outer) {
+                this(lock, outer, new AtomicBoolean());
             }
 
             /** Returns the innermost grant that has not ended, or null. */
@@ -138,119 +125,49 @@ public final class LatchkeyLockProvider implements ExtensibleLockProvider {
             }
 
             FencingToken token() {
-                return lease.token();
+                return lock.token();
             }
         }
 
         private final Grant grant;
-        private final TakenUntil time;
         private final Runnable onEnd;
 
         /** @param onEnd runs when the lock ends */
-        ShedLock(LockConfiguration task, Grant grant, TakenUntil time, Runnable onEnd) {
+        ShedLock(LockConfiguration task, Grant grant, Runnable onEnd) {
             super(task);
             this.grant = grant;
-            this.time = time;
             this.onEnd = onEnd;
         }
 
-        /** Releases the lock. The task has finished, so failures are only logged. */
         @Override
         protected void doUnlock() {
-            end(); // First, so that other instances can acquire the lock as soon as the deadline is written.
-            try {
-                time.release(lockConfiguration.getLockAtLeastFor());
-            } catch (LatchkeyException e) {
-                LOG.warn(
-                        "Cannot release the lock of task {}; it stays locked for lockAtMostFor ({}): {}",
-                        lockConfiguration.getName(),
-                        lockConfiguration.getLockAtMostFor(),
-                        e.getMessage());
+            grant.over.set(true);
+            onEnd.run();
+            String name = lockConfiguration.getName();
+            if (await(TaskLocks.release(grant.lock, name, lockConfiguration.getLockAtLeastFor()))
+                    .isEmpty()) {
+                LOG.warn("The release of task {} is not confirmed yet; retrying in the background", name);
             }
         }
 
-        private void end() {
-            grant.over.set(true);
-            grant.lease.close();
-            onEnd.run();
-        }
-
-        /** Extends the lock. On failure, another instance may hold it, so this lock ends and is not unlocked later. */
+        /** Extends the lock. If it has been lost, it ends here, because ShedLock does not unlock it later. */
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration next) {
-            Optional<TakenUntil> extended = time.extended(next.getLockAtMostFor());
-            if (extended.isEmpty()) {
-                end();
+            boolean extended = await(grant.lock.extend(next.getLockAtMostFor()))
+                    .orElseThrow(() -> new ServiceUnavailableException("no server confirmed the extension of task "
+                            + next.getName() + " within " + RESPONSE_SECONDS + " s"));
+            if (!extended) {
+                doUnlock();
             }
-            return extended.map(longer -> new ShedLock(next, grant, longer, onEnd));
-        }
-    }
-
-    /**
-     * The deadline until which a task is locked. The servers store it in a counter next to the task's lock, where 0
-     * means unlocked. Times are milliseconds on the leader's clock.
-     *
-     * @param node the counter
-     * @param fromMillis when the task was locked
-     * @param fromNanos the same instant on the local clock
-     * @param untilMillis the stored deadline
-     */
-    private record TakenUntil(DCounter node, long fromMillis, long fromNanos, long untilMillis) {
-
-        /**
-         * Locks the task unless it is already locked.
-         *
-         * @param lease the newly granted lease of the lock with that name, whose entry provides the servers' time
-         */
-        static Optional<TakenUntil> take(LockClient client, String name, LockLease lease, Duration atMost)
-                throws InterruptedException {
-            long fromNanos = System.nanoTime();
-            Optional<LockInfo.Entry> entry = client.lock(name).inspect().queue().stream()
-                    .filter(each -> each.token().equals(lease.token()))
-                    .findFirst();
-            if (entry.isEmpty()) {
-                return Optional.empty(); // The lock is already lost.
-            }
-            long now = entry.get().since().toEpochMilli();
-            DCounter node = client.counter(name);
-            long before = node.get();
-            if (before > now) {
-                return Optional.empty();
-            }
-            TakenUntil mine = new TakenUntil(node, now, fromNanos, now + atMost.toMillis());
-            if (!node.compareAndSet(before, mine.untilMillis)) {
-                return Optional.empty();
-            }
-            if (!lease
-                    .isValid()) { // This took so long that other instances may have held the lock, with greater tokens.
-                mine.write(before);
-                return Optional.empty();
-            }
-            return Optional.of(mine);
+            return extended ? Optional.of(new ShedLock(next, grant, onEnd)) : Optional.empty();
         }
 
-        /** Extends the deadline from now. Returns empty if it has passed or another instance holds the task. */
-        Optional<TakenUntil> extended(Duration atMost) {
-            long now = nowMillis();
-            TakenUntil next = new TakenUntil(node, now, System.nanoTime(), now + atMost.toMillis());
-            return now < untilMillis && write(next.untilMillis) ? Optional.of(next) : Optional.empty();
-        }
-
-        /** Unlocks the task, but not before it has been locked for the given time. */
-        void release(Duration atLeast) {
-            long earliest = fromMillis + atLeast.toMillis();
-            write(nowMillis() < earliest ? earliest : 0);
-        }
-
-        private long nowMillis() {
-            return fromMillis + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - fromNanos);
-        }
-
-        /** Writes the deadline, even on a thread that was interrupted during shutdown. */
-        private boolean write(long value) {
+        /** Waits even on a thread that was interrupted during shutdown. Returns empty after a timeout. */
+        private static Optional<Boolean> await(CompletionStage<Boolean> response) {
             try {
-                return node.compareAndSetAsync(untilMillis, value)
+                return response.thenApply(Optional::of)
                         .toCompletableFuture()
+                        .completeOnTimeout(Optional.empty(), RESPONSE_SECONDS, TimeUnit.SECONDS)
                         .join();
             } catch (CompletionException e) {
                 throw e.getCause() instanceof LatchkeyException known ? known : e;

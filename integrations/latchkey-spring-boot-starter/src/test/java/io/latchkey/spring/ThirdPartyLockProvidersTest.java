@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.Application;
+import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.FencingToken;
 import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.test.LatchkeyServer;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +29,10 @@ import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -74,6 +83,7 @@ class ThirdPartyLockProvidersTest {
 
     private static LatchkeyServer server;
     private static LockClient other;
+    private static String adminToken;
     private static ConfigurableApplicationContext context;
 
     @BeforeAll
@@ -84,6 +94,7 @@ class ThirdPartyLockProvidersTest {
                 .start();
         server.setRole("candidate", "lock election:scheduler");
         server.addUser("shop", PASSWORD, "service", "candidate");
+        adminToken = server.addToken("operator", "admin");
         server.setRole("anonymous"); // no permissions
         other = client("other");
         context = SpringApplication.run(new Class<?>[] {Application.class, Report.class}, new String[] {
@@ -166,17 +177,33 @@ class ThirdPartyLockProvidersTest {
         return new LockConfiguration(Instant.now(), name, atMost, atLeast);
     }
 
-    /** Simulates the expiry of the task's lock. */
-    private static void expireTaskLock(String task) throws InterruptedException {
-        long until = other.counter("shop/tasks/" + task).get();
-        assertThat(Instant.ofEpochMilli(until)).isAfter(Instant.now().plus(HOUR.dividedBy(2)));
-        assertThat(other.counter("shop/tasks/" + task).compareAndSet(until, 1)).isTrue();
+    /** Force-releases the task's lock as an operator would. */
+    private static void forceRelease(String task) throws Exception {
+        String path = "/locks/shop/tasks/" + task;
+        JsonObject holder = call(api("locks?path=" + path))
+                .getJsonArray("locks")
+                .getJsonObject(0)
+                .getJsonArray("holders")
+                .getJsonObject(0);
+        assertThat(holder.getLong("minHoldUntilMs") - holder.getLong("sinceMs"))
+                .isBetween(HOUR.toMillis() / 2, HOUR.toMillis());
+        JsonObject body = JsonObject.of(
+                "path", path, "entry", holder.getString("entry"), "token", holder.getString("token"), "reason", "test");
+        call(api("locks/forced-releases")
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.encode())));
     }
 
-    /** Waits for the lock, because a release does not wait for the server's response. */
-    private static void assertReleased(String lock) throws InterruptedException {
-        LockLease free = other.lock(lock).acquire();
-        assertThat(free.releaseAsync().toCompletableFuture().join()).isTrue();
+    private static HttpRequest.Builder api(String path) {
+        return HttpRequest.newBuilder(URI.create(server.httpUrl() + "/api/v1/" + path))
+                .header("Authorization", "Bearer " + adminToken);
+    }
+
+    private static JsonObject call(HttpRequest.Builder request) throws Exception {
+        HttpResponse<String> response =
+                HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return new JsonObject(response.body());
     }
 
     @Test
@@ -185,8 +212,8 @@ class ThirdPartyLockProvidersTest {
         report.write();
         report.write();
         assertThat(report.runs()).hasSize(1);
-        assertReleased("shop/tasks/report");
-        expireTaskLock("report");
+
+        forceRelease("report");
         report.write();
         assertThat(report.runs()).hasSize(2);
         assertThat(report.runs().get(1)).isGreaterThan(report.runs().get(0));
@@ -203,11 +230,9 @@ class ThirdPartyLockProvidersTest {
         FencingToken before = first.token();
         assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isEmpty();
         server.expireSession(crashing);
-        try (LockLease free = other.lock("shop/tasks/died").acquire()) {
-            assertThat(free.isValid()).isTrue();
-        }
+        assertThat(other.lock("shop/tasks/died").tryAcquire()).isEmpty();
         assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isEmpty();
-        expireTaskLock("died");
+        forceRelease("died");
         assertThat(second.lock(task("died", HOUR, Duration.ZERO))).isPresent();
         assertThat(second.token()).isGreaterThan(before);
     }
@@ -232,5 +257,88 @@ class ThirdPartyLockProvidersTest {
         assertThat(slow.lock(task("slow", HOUR, Duration.ZERO))).isEmpty();
         extended.unlock();
         slow.lock(task("slow", HOUR, Duration.ZERO)).orElseThrow().unlock();
+    }
+
+    @Test
+    void extension_outlasts_the_original_deadline() throws Exception {
+        LatchkeyLockProvider locks = context.getBean(LatchkeyLockProvider.class);
+        Duration brief = Duration.ofSeconds(1);
+        Optional<SimpleLock> extended = Optional.empty();
+        while (extended.isEmpty()) {
+            extended = await(locks, task("long", brief, Duration.ZERO)).extend(HOUR, Duration.ZERO);
+        }
+        other.lock("timer")
+                .tryAcquire(AcquireOptions.waitForever().withMaxHold(brief))
+                .orElseThrow()
+                .lost()
+                .toCompletableFuture()
+                .join();
+
+        assertThat(other.lock("shop/tasks/long")
+                        .inspect()
+                        .holder()
+                        .orElseThrow()
+                        .token())
+                .isEqualTo(locks.token());
+        extended.get().unlock();
+    }
+
+    @Test
+    void task_requires_only_permission_for_its_lock() {
+        server.setRole("one-task", "lock shop/tasks/narrow");
+        server.addUser("narrow", PASSWORD, "one-task");
+        LatchkeyLockProvider locks = new LatchkeyLockProvider(
+                server.lockClient("narrow", options -> options.credentials("narrow", PASSWORD)), "shop/tasks");
+
+        locks.lock(task("narrow", HOUR, Duration.ZERO)).orElseThrow().unlock();
+        locks.lock(task("narrow", HOUR, HOUR)).orElseThrow().unlock();
+        assertThat(locks.lock(task("narrow", HOUR, HOUR))).isEmpty();
+    }
+
+    @Test
+    void counter_and_minimum_hold_exclude_each_other_and_the_counter_is_deleted() throws Exception {
+        LatchkeyLockProvider counting = new LatchkeyLockProvider(
+                server.lockClient(
+                        "stock",
+                        options -> options.credentials("shop", PASSWORD).stockProtocol(true)),
+                "shop/tasks");
+        LatchkeyLockProvider holding = new LatchkeyLockProvider(other, "shop/tasks");
+
+        counting.lock(task("old", HOUR, HOUR)).orElseThrow().unlock();
+        assertThat(holding.lock(task("old", HOUR, HOUR))).isEmpty();
+
+        counting.lock(task("new", HOUR, Duration.ZERO)).orElseThrow().unlock();
+        holding.lock(task("new", HOUR, HOUR)).orElseThrow().unlock();
+        assertThat(counting.lock(task("new", HOUR, HOUR))).isEmpty();
+        assertThat(call(api("tree?path=/locks/_counters/shop/tasks")).encode())
+                .contains("\"old\"")
+                .doesNotContain("\"new\"");
+    }
+
+    @Tag("e2e")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void release_is_retried_after_an_outage_that_ends_the_session(boolean stockProtocol) throws Exception {
+        String name = "outage-" + stockProtocol;
+        LockClient client = server.lockClient(
+                name,
+                options -> options.credentials("shop", PASSWORD)
+                        .requestTimeout(Duration.ofSeconds(2))
+                        .stockProtocol(stockProtocol));
+        LockConfiguration task = task(name, HOUR, Duration.ZERO);
+        SimpleLock lock =
+                new LatchkeyLockProvider(client, "shop/tasks").lock(task).orElseThrow();
+        long session = client.lock("shop/tasks/" + name)
+                .inspect()
+                .holder()
+                .orElseThrow()
+                .sessionId();
+        server.partition(client);
+        server.expireSession(session);
+
+        lock.unlock();
+        server.heal();
+
+        await(new LatchkeyLockProvider(other, "shop/tasks"), task).unlock();
     }
 }

@@ -48,7 +48,7 @@ public enum ResultCode {
         this.number = number;
     }
 
-    /** Returns a description for error messages. */
+    /** Returns a description for error messages. The starter's {@code TaskLocks} matches its ending. */
     public String description() {
         return "the server returned " + this + (this == NO_AUTH ? " (permission denied)" : "");
     }

@@ -16,6 +16,7 @@ import io.latchkey.spring.Locked;
 import io.latchkey.test.LatchkeyServer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,6 +35,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
+import reactor.core.publisher.Mono;
 
 class LockedTest {
     /**
@@ -61,6 +63,18 @@ class LockedTest {
         }
     }
 
+    static class Job {
+        @Locked(value = "job", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP, minHold = "${job.min-hold:1h}")
+        public Optional<String> run() {
+            return Optional.of("ran");
+        }
+
+        @Locked(value = "reactive-job", waitAtMost = "0s", ifHeld = Locked.IfHeld.SKIP, minHold = "#{#hours}h")
+        public Mono<String> runReactively(int hours) {
+            return Mono.just("ran");
+        }
+    }
+
     private static LatchkeyServer server;
     private static ConfigurableApplicationContext context;
     private static Shipping shipping;
@@ -69,7 +83,7 @@ class LockedTest {
     static void start() {
         server = LatchkeyServer.started();
         context = SpringApplication.run(
-                new Class<?>[] {Application.class, Transactions.class},
+                new Class<?>[] {Application.class, Transactions.class, Job.class},
                 new String[] {"--latchkey.servers=" + server.connectString("app")});
         shipping = context.getBean(Shipping.class);
     }
@@ -173,5 +187,14 @@ class LockedTest {
         assertThat(Thread.interrupted())
                 .as("the interrupt is cleared after the method")
                 .isFalse();
+    }
+
+    @Test
+    void job_runs_once_during_its_minimum_hold() {
+        Job job = context.getBean(Job.class);
+        assertThat(job.run()).isPresent();
+        assertThat(job.run()).isEmpty();
+        assertThat(job.runReactively(1).blockOptional()).isPresent();
+        assertThat(job.runReactively(1).blockOptional()).isEmpty();
     }
 }
