@@ -59,6 +59,8 @@ export interface AcquireOptions extends CallOptions {
 export interface LockOptions {
   /** Acquire a shared (read) lock, which excludes only exclusive holders. */
   shared?: boolean;
+  /** Milliseconds after the grant for which the lock stays unavailable, even after a release or crash. Default: 0. */
+  minHold?: number;
 }
 
 export interface ReadOptions extends CallOptions {

@@ -169,7 +169,8 @@ function checkOptions(call, options, ...allowed) {
   }
   for (const [name, value] of Object.entries(options)) {
     if (allowed.includes(name) || value === undefined || value === LOCK_DEFAULTS[name]) continue;
-    const place = { shared: "client.lock(name, { shared })", timeout: "acquire, withLock or campaign" }[name];
+    const onLock = `client.lock(name, { ${name} })`;
+    const place = { shared: onLock, minHold: onLock, timeout: "acquire, withLock or campaign" }[name];
     throw new TypeError(`${call} takes ${supported}, but got '${name}'${place ? `, which belongs to ${place}` : ""}`);
   }
   return options;
@@ -777,13 +778,13 @@ export class Client {
   }
 
   lock(name, ...rest) {
-    const { shared = false } = checkOptions("lock()", optionsIn(rest), "shared");
-    return new Lock(this.#context, name, shared);
+    const { shared = false, minHold } = checkOptions("lock()", optionsIn(rest), "shared", "minHold");
+    return new Lock(this.#context, name, shared, minHold);
   }
 
   async withLock(name, work, options) {
-    const { shared, timeout, signal } = checkOptions("withLock()", options, "shared", "timeout", "signal");
-    return this.lock(name, { shared }).withLock(work, { timeout, signal });
+    const { timeout, signal, ...lock } = checkOptions("withLock()", options, "shared", "minHold", "timeout", "signal");
+    return this.lock(name, lock).withLock(work, { timeout, signal });
   }
 
   election(name, ...rest) {
@@ -987,7 +988,7 @@ export class Lease {
   }
 
   /** Resolves to whether the lock was granted by `end`, or to null if the session expired first. */
-  async [AWAIT_GRANT](path, shared, end, signal) {
+  async [AWAIT_GRANT](path, options, end, signal) {
     const stop = linked(signal, this.#ended.signal);
     const { cluster, owner } = this.#context;
     try {
@@ -997,7 +998,7 @@ export class Lease {
         const sent = now();
         const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
         const timeout = Math.min(end + RESPONSE_GRACE - sent, REQUEST_TIMEOUT);
-        const body = { lease: this.#session, attempt: "1", owner, shared, waitMs };
+        const body = { lease: this.#session, attempt: "1", owner, ...options, waitMs };
         const name = encodeURIComponent(this.#context.scopePrefix + this.name);
         const request = { method: "POST", path: path + name, body, binding: this.#binding };
         try {
@@ -1042,7 +1043,7 @@ export class Lease {
 }
 
 /** Resolves to a lease, or to null if another client still holds the lock after `wait`. */
-function acquire(context, Kind, name, path, shared, wait, callerSignal) {
+function acquire(context, Kind, name, path, options, wait, callerSignal) {
   const start = now();
   const end = start + milliseconds("the timeout", wait);
   return context.cancellable(callerSignal, async (signal) => {
@@ -1054,7 +1055,7 @@ function acquire(context, Kind, name, path, shared, wait, callerSignal) {
       const lease = new Kind(context, name, response.lease, sent, request.binding);
       let granted;
       try {
-        granted = await lease[AWAIT_GRANT](path, shared, end, signal);
+        granted = await lease[AWAIT_GRANT](path, options, end, signal);
       } finally {
         if (!granted) await lease[RELEASE]("", CLEANUP_TIMEOUT);
       }
@@ -1066,12 +1067,15 @@ function acquire(context, Kind, name, path, shared, wait, callerSignal) {
 
 export class Lock {
   #context;
-  #shared;
+  #options;
 
-  constructor(context, name, shared) {
+  constructor(context, name, shared, minHold = 0) {
     checkSegments(name);
     this.#context = context;
-    this.#shared = shared;
+    if (!Number.isFinite(minHold) || minHold < 0) {
+      throw new TypeError(`minHold must be a finite, non-negative number of milliseconds, but is ${inspect(minHold)}`);
+    }
+    this.#options = minHold ? { shared, minHoldMs: Math.ceil(minHold) } : { shared }; // earlier servers reject the field
     this.name = name;
   }
 
@@ -1084,7 +1088,7 @@ export class Lock {
 
   async tryAcquire(wait = 0, options = {}) {
     const { signal } = checkOptions("tryAcquire()", options, "signal");
-    return acquire(this.#context, Lease, this.name, "locks/acquire?lock=", this.#shared, wait, signal);
+    return acquire(this.#context, Lease, this.name, "locks/acquire?lock=", this.#options, wait, signal);
   }
 
   async withLock(work, options = {}) {
@@ -1122,7 +1126,7 @@ export class Election {
   async campaign(options) {
     const { timeout = Infinity, signal } = checkOptions("campaign()", options, "timeout", "signal");
     const path = "elections/campaign?election=";
-    const term = await acquire(this.#context, Leadership, this.name, path, false, timeout, signal);
+    const term = await acquire(this.#context, Leadership, this.name, path, {}, timeout, signal);
     if (term) return term;
     throw new LockTimeoutError(`not elected in ${this.name} within ${timeout} ms; another client leads`, 0, "held");
   }

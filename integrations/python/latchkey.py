@@ -984,13 +984,14 @@ class Client:
     def owner(self, owner: str) -> None:
         self._owner = owner
 
-    def lock(self, name: str, *, timeout: Optional[float] = None, shared: bool = False) -> Lock:
+    def lock(self, name: str, *, timeout: Optional[float] = None, shared: bool = False, min_hold: float = 0) -> Lock:
         """Returns the lock with this name. A / separates segments, as in orders/42.
 
         timeout: maximum wait of `with` and acquire(). Default: wait indefinitely
         shared: acquire a shared (read) lock, which excludes only exclusive holders
+        min_hold: seconds after the grant for which the lock stays unavailable, even after a release or crash
         """
-        return Lock(self, name, timeout, shared)
+        return Lock(self, name, timeout, shared, min_hold)
 
     def election(self, name: str) -> Election:
         """Returns the election with this name. Names follow the rules for locks, in a separate namespace."""
@@ -1242,7 +1243,7 @@ class Lease:
         if time.monotonic() < self._expiry - 0.01:  # a later timeout was caused by the expiry, or by a pause
             self._renewal_error = error
 
-    def _await_grant(self, path: str, shared: bool, end: float, cancelled: _Cancelled) -> Optional[bool]:
+    def _await_grant(self, path: str, options: Dict[str, Any], end: float, cancelled: _Cancelled) -> Optional[bool]:
         """Returns whether the lock was granted by `end`, or None if the session expired first."""
         unconfirmed = False
         rejections = 0  # consecutive
@@ -1252,7 +1253,7 @@ class Lease:
             # the queue position on any server, so a paused server delays the grant only briefly.
             wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
             timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
-            body = {"lease": self._session, "attempt": "1", "owner": self._client.owner, "shared": shared}
+            body = {"lease": self._session, "attempt": "1", "owner": self._client.owner, **options}
             body["waitMs"] = math.ceil(1000 * wait)
             name = quote(self._client._scope_prefix + self.name, safe="")
             request = _Request("POST", path + name, body, binding=self._binding)
@@ -1302,7 +1303,7 @@ def _remover(items: List[_T], item: _T) -> Callable[[], None]:
 
 
 def _acquire(
-    client: Client, kind: Type[_L], name: str, path: str, shared: bool, wait: float, cancelled: _Cancelled
+    client: Client, kind: Type[_L], name: str, path: str, options: Dict[str, Any], wait: float, cancelled: _Cancelled
 ) -> Optional[_L]:
     """Returns a lease, or None if another client still holds the lock after `wait`."""
 
@@ -1319,7 +1320,7 @@ def _acquire(
         response, sent = client._cluster.call(request, until, stopped)
         lease = kind(client, name, str(response["lease"]), sent, binding)
         try:
-            granted = lease._await_grant(path, shared, end, stopped)
+            granted = lease._await_grant(path, options, end, stopped)
             if stopped():
                 raise CancelledError(f"the wait for {name} was cancelled, or the client was closed")
         except BaseException:
@@ -1345,12 +1346,18 @@ class Lock:
     Nesting `with` on the same object in one thread raises RuntimeError.
     """
 
-    def __init__(self, client: Client, name: str, timeout: Optional[float] = None, shared: bool = False) -> None:
+    def __init__(
+        self, client: Client, name: str, timeout: Optional[float] = None, shared: bool = False, min_hold: float = 0
+    ) -> None:
         _check_segments(name, name)
         self.name = name
         self._client = client
         self._timeout = _seconds("timeout", timeout)
-        self._shared = shared
+        if not 0 <= min_hold < math.inf:
+            raise ValueError(f"min_hold must be a finite, non-negative number of seconds, but is {min_hold}")
+        self._options: Dict[str, Any] = {"shared": shared}
+        if min_hold:  # earlier servers reject the field
+            self._options["minHoldMs"] = math.ceil(1000 * min_hold)
         self._entered = threading.local()
 
     def acquire(self, timeout: Optional[float] = None, *, cancel: Optional[threading.Event] = None) -> Lease:
@@ -1368,7 +1375,7 @@ class Lock:
     def try_acquire(self, wait: float = 0, *, cancel: Optional[threading.Event] = None) -> Optional[Lease]:
         """Like acquire, but returns None if another client still holds the lock after `wait` seconds."""
         path, wait = "locks/acquire?lock=", _seconds("the timeout", wait)
-        return _acquire(self._client, Lease, self.name, path, self._shared, wait, _cancelled_by(cancel))
+        return _acquire(self._client, Lease, self.name, path, self._options, wait, _cancelled_by(cancel))
 
     def _require_not_held(self, entered: Iterable[Lease], holder: str) -> None:
         if any(lease.valid() for lease in entered):
@@ -1415,7 +1422,7 @@ class Election:
     def campaign(self, timeout: Optional[float] = None, *, cancel: Optional[threading.Event] = None) -> Leadership:
         """Blocks until elected, like Lock.acquire. Call it again after the term ends."""
         path, wait = "elections/campaign?election=", _seconds("timeout", timeout)
-        term = _acquire(self._client, Leadership, self.name, path, False, wait, _cancelled_by(cancel))
+        term = _acquire(self._client, Leadership, self.name, path, {}, wait, _cancelled_by(cancel))
         if term is None:
             raise LockTimeoutError(f"not elected in {self.name} within {wait} s; another client leads", 0, "held")
         return term
@@ -2352,9 +2359,11 @@ class AsyncClient:
     def token(self, token: Optional[str]) -> None:
         self._client.token = token
 
-    def lock(self, name: str, *, timeout: Optional[float] = None, shared: bool = False) -> AsyncLock:
+    def lock(
+        self, name: str, *, timeout: Optional[float] = None, shared: bool = False, min_hold: float = 0
+    ) -> AsyncLock:
         """See Client.lock."""
-        return AsyncLock(self._client.lock(name, timeout=timeout, shared=shared))
+        return AsyncLock(self._client.lock(name, timeout=timeout, shared=shared, min_hold=min_hold))
 
     def election(self, name: str) -> AsyncElection:
         """See Client.election."""

@@ -120,6 +120,12 @@ scenario("unknown and misplaced options are rejected", async ({ name, client }) 
   assert.ok((await [name].map(client.lock, client)[0].acquire({ shared: false })).valid());
 });
 
+scenario("a minimum hold outlasts the release", async ({ name, client }) => {
+  await client.withLock(name, () => {}, { minHold: 3_600_000 });
+  assert.equal(await client.lock(name).tryAcquire(), null);
+  assert.throws(() => client.lock(name, { minHold: "30s" }), TypeError);
+});
+
 scenario("shared holders exclude only an exclusive one", async ({ name, client, queued }) => {
   const readers = await Promise.all([1, 2].map(() => client.lock(name, { shared: true }).acquire()));
   const writer = client.lock(name).acquire();

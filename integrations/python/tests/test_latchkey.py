@@ -179,6 +179,12 @@ class LockTest(Base):
 
         asyncio.run(main())
 
+    def test_a_minimum_hold_outlasts_the_release(self):
+        with self.client.lock(self.name, min_hold=3600):
+            pass
+        self.assertIsNone(self.client.lock(self.name).try_acquire())
+        self.assertRaises(ValueError, self.client.lock, self.name, min_hold=-1)
+
     def test_shared_holders_exclude_only_an_exclusive_one(self):
         with self.client.lock(self.name, shared=True), self.client.lock(self.name, shared=True):
             writer = threading.Thread(target=lambda: self.client.lock(self.name).acquire().release())
