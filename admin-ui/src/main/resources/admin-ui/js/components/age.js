@@ -1,7 +1,7 @@
 import { html, signal } from '../../vendor/ui.js';
 import { formatAge, formatDateTime } from '../i18n.js';
 
-const clock = signal(Date.now());
+export const clock = signal(Date.now());
 setInterval(() => { if (!document.hidden) clock.value = Date.now(); }, 1000);
 addEventListener('visibilitychange', () => { clock.value = Date.now(); });
 

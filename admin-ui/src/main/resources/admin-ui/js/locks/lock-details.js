@@ -11,13 +11,13 @@ import { withOwnerLabels } from '../logic/instance-names.js';
 import { route, setQuery, useTitle } from '../state.js';
 import { LockHistory } from './lock-history.js';
 import { RemoveEntryDialog } from './remove-entry-dialog.js';
-import { HeldSince, LockKind, TableHead, TokenCell } from './shared.js';
+import { HeldSince, LockKind, MinHold, TableHead, TokenCell } from './shared.js';
 import { LockSummary } from './summaries.js';
 
 function EntryRow({ place, entry, held, answer, at, onTake }) {
   return html`<tr>
     <td>${place}</td>
-    <td>${t(`locks.mode.${entry.mode}`)}</td>
+    <td>${t(`locks.mode.${entry.mode === 'DELAY' && entry.minHoldUntilMs ? 'MIN_HOLD' : entry.mode}`)}<${MinHold} entry=${entry} answer=${answer} at=${at} /></td>
     <th scope="row">${entry.owner || '–'}</th>
     <td class="mono" data-label=${t('locks.session')}>${entry.session}</td>
     <${TokenCell} token=${entry.token} />

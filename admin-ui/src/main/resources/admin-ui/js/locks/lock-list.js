@@ -14,7 +14,7 @@ import { parseFencingToken } from '../logic/zxid.js';
 import { link, route, setQuery, useTitle } from '../state.js';
 import { Deadlocks } from './deadlocks.js';
 import { RemoveEntryDialog } from './remove-entry-dialog.js';
-import { HeldSince, LockKind, TableHead, TokenCell } from './shared.js';
+import { HeldSince, LockKind, MinHold, TableHead, TokenCell } from './shared.js';
 
 const SHOWN = 200;
 const PLACES = 3;
@@ -32,7 +32,7 @@ function Row({ lock, answer, at, onTake }) {
   return html`<tr>
     <th scope="row" class="long"><a class="mono" href=${link('locks', lock.path)}>${lock.name}</a><${LockKind} lock=${lock} /></th>
     <td data-label=${t('locks.holder')}>${first ? first.owner || html`<span class="mono">${first.session}</span>` : '–'}${lock.held > 1 && html` <span class="quiet">+${formatNumber(lock.held - 1)}</span>`}</td>
-    <td>${first && html`<${HeldSince} entry=${first} answer=${answer} at=${at} />`}</td>
+    <td>${first && html`<${HeldSince} entry=${first} answer=${answer} at=${at} /><${MinHold} entry=${first} answer=${answer} at=${at} />`}</td>
     <td data-label=${t('locks.waiting')}><${Waiting} lock=${lock} /></td>
     <${TokenCell} token=${first?.token} />
     <td class="row-actions">${first && onTake && html`<button type="button" class="plain danger" aria-label=${`${t('locks.release')} ${lock.name}`}

@@ -1,7 +1,7 @@
 // Components shared by the lock tables.
 import { html } from '../../vendor/ui.js';
-import { Age } from '../components/age.js';
-import { formatRecent, t } from '../i18n.js';
+import { Age, clock } from '../components/age.js';
+import { formatDuration, formatRecent, t } from '../i18n.js';
 
 export const LockKind = ({ lock }) => {
   if (lock.kind === 'ELECTION') return html` <span class="badge flat">${t('locks.election')}</span>`;
@@ -21,6 +21,12 @@ export const TableHead = ({ names, last }) => html`<thead><tr>
 export function HeldSince({ entry, answer, at }) {
   if (entry.heldSinceMs) return html`<${Age} ms=${entry.heldSinceMs} now=${answer.nowMs} at=${at} />`;
   return answer.knownSinceMs ? html`<span class="whole">${t('locks.before', { time: formatRecent(answer.knownSinceMs) })}</span>` : '–';
+}
+
+/** The remaining time of an entry's minimum hold, if it has one. */
+export function MinHold({ entry, answer, at }) {
+  const left = entry.minHoldUntilMs ? entry.minHoldUntilMs - answer.nowMs - Math.max(0, clock.value - at) : 0;
+  return left > 0 ? html` <span class="badge flat">${t('locks.minHold', { time: formatDuration(left) })}</span>` : null;
 }
 
 /** A fencing token in decimal. The tooltip has the hexadecimal form that the Java client prints. */

@@ -6,7 +6,7 @@ function holderText({ lock, holders, now }) {
   if (lock.held > 1) return t('locks.told.several', { n: formatNumber(lock.held) });
   const [first] = holders;
   if (!first) return t('locks.told.nobody');
-  if (first.mode === 'DELAY') return t('locks.told.lost', { owner: first.owner });
+  if (first.mode === 'DELAY') return t(first.minHoldUntilMs ? 'locks.told.minHold' : 'locks.told.lost', { owner: first.owner });
   const values = { owner: first.owner.split(' · ')[0], time: first.heldSinceMs ? formatDuration(now - first.heldSinceMs) : '' };
   return values.time ? t('locks.told.since', values) : t('locks.told.has', values);
 }

@@ -252,7 +252,9 @@ public final class LocksCommand extends ApiCommand {
             table.row(
                     lock.path("name").asText(),
                     lock.path("kind").asText().toLowerCase(Locale.ROOT),
-                    holder(first) + (others > 0 ? " and " + others + " more" : ""),
+                    holder(first)
+                            + (others > 0 ? " and " + others + " more" : "")
+                            + minHold(first, answer.path("nowMs").asLong()),
                     Table.time(first.path(first.path("heldSinceMs").isNumber() ? "heldSinceMs" : "sinceMs")),
                     lock.path("waiting").asText());
         }
@@ -322,13 +324,18 @@ public final class LocksCommand extends ApiCommand {
     private static void row(Table table, String place, JsonNode entry, long nowMs) {
         table.row(
                 place,
-                entry.path("mode").asText().toLowerCase(Locale.ROOT),
+                entry.path("mode").asText().toLowerCase(Locale.ROOT) + minHold(entry, nowMs),
                 entry.path("owner").asText(),
                 entry.path("session").asText(),
                 entry.path("token").asText(),
                 Table.time(entry.path("sinceMs")),
                 DurationConverter.format(nowMs - entry.path("sinceMs").asLong()),
                 Table.time(entry.path("heldSinceMs")));
+    }
+
+    private static String minHold(JsonNode entry, long nowMs) {
+        long leftMs = entry.path("minHoldUntilMs").asLong() - nowMs;
+        return leftMs > 0 ? " (minimum hold: " + DurationConverter.format(leftMs) + " left)" : "";
     }
 
     static String holder(JsonNode entry) {
