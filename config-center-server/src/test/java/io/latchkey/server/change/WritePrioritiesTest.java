@@ -3,6 +3,7 @@ package io.latchkey.server.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.replica.ReservedPath;
@@ -13,6 +14,7 @@ import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Id;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
@@ -74,6 +76,16 @@ class WritePrioritiesTest {
                         create("/latchkey/access/one", CreateMode.PERSISTENT, 1),
                         create("/b", CreateMode.PERSISTENT, 1)))))
                 .isFalse();
+    }
+
+    @Test
+    void minimum_hold_is_admitted_at_the_data_limit() {
+        String prefix = "/locks/_c_11111111-1111-8111-8111-111111111111-delay1-lock-";
+        submit(create(prefix, CreateMode.EPHEMERAL_SEQUENTIAL, 10));
+        submit(MinHold.request(prefix + "0000000000", new MinHoldRequest(60_000, "key")));
+        submit(new Request.Delete(prefix + "0000000000", Request.ANY_VERSION));
+
+        assertThat(tree.tombstones()).hasSize(1);
     }
 
     @Test

@@ -625,4 +625,37 @@ class LockApiTest {
             assertProblem(acquire("ephemeral/child", withLease(lease())), 409, "conflict", "ephemeral znode");
         }
     }
+
+    @Test
+    void minimum_hold_outlasts_the_release_and_the_lease() throws TimeoutException {
+        long monthMs = 31 * 86_400_000L;
+        String lease = lease();
+        JsonObject request = withLease(lease).put("attempt", "1").put("minHoldMs", monthMs);
+        JsonObject hold = held(acquire("monthly", request));
+        assertThat(token(held(acquire("monthly", request)))).isEqualTo(token(hold));
+        assertThat(json(release("monthly", lease, hold.getString("token"))).getBoolean("released"))
+                .isTrue();
+        held(acquire("expiring", withLease(lease(SHORT_MS)).put("minHoldMs", monthMs)));
+        awaitTree(tree -> tree.tombstones().size() == 2);
+
+        for (String lock : List.of("monthly", "expiring")) {
+            JsonObject holder = json(acquire(lock, request.put("waitMs", 1))).getJsonObject("holder");
+            assertThat(holder.getLong("minHoldUntilMs") - holder.getLong("sinceMs"))
+                    .isBetween(monthMs / 2, monthMs);
+            assertThat(queued(server.tree(), lock)).isOne();
+        }
+        server.tree().tombstones().forEach(path -> server.submit(new Request.Delete(path, Request.ANY_VERSION)));
+    }
+
+    @Test
+    void invalid_minimum_hold_is_rejected() {
+        JsonObject request = withLease(lease());
+        for (Object ms : List.of(-1, "30s", 1.5, Long.MAX_VALUE)) {
+            assertThat(acquire("invalid", request.put("minHoldMs", ms)).statusCode())
+                    .isEqualTo(400);
+        }
+        assertThat(server.post("/api/v1/elections/campaign/invalid", request.put("minHoldMs", 1))
+                        .statusCode())
+                .isEqualTo(400);
+    }
 }
