@@ -62,6 +62,8 @@ import java.util.stream.Stream;
  *       between
  *   <li>LockEntries: an attempt has at most one entry
  *   <li>LockDelay: an expired holder's position is kept for the whole delay, during which the lock is not granted
+ *   <li>MinHold: unless it is force-released, a lock stays blocked for its minimum hold, less any forward step of the
+ *       leaders' clock
  *   <li>LockLoss: a holder is notified of a forced release before it can observe it
  *   <li>LockWakeUp: at the end, no client waits at the head of a queue for a lock or for available permits, and every
  *       lock request has a response

@@ -83,6 +83,7 @@ final class ClientHistory {
                         () -> "request " + request.seq() + " of a session after " + last);
             }
         }
+        model.setTime(txn.timeMs());
         sawOutOfSession(txn.txn());
         checkClose(txn.txn());
         if (txn.txn() instanceof Txn.Failed failed && failed.why() == ErrorCode.QUOTA_EXCEEDED) {

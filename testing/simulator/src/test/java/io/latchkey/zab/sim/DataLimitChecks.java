@@ -1,6 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
@@ -30,7 +31,8 @@ final class DataLimitChecks {
         long limit = sim.limits().dataBytesMax();
         boolean reserved = request instanceof Request.OpenSession
                 || request instanceof Request.Acquire
-                || request instanceof Request.TakePermits;
+                || request instanceof Request.TakePermits
+                || MinHold.requestedBy(request) != null;
         boolean justified = reserved
                 ? bytes + LOCK_BYTES_MAX > limit / 100 * 125
                 : bytes + REQUEST_BYTES_MAX > limit && !(request instanceof Request.CloseSession);

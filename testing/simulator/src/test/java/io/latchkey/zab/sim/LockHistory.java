@@ -4,6 +4,7 @@ import io.latchkey.protocol.LockDelay;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.sim.LockQueues.Entry;
+import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ final class LockHistory {
     private final Verdict verdict;
     private final LockQueues queues = new LockQueues();
     private final PermitHistory permits;
+    private final MinHoldHistory minHolds;
     private final Set<SimHold> holds = new LinkedHashSet<>();
     private final Map<String, Tokens> tokens = new HashMap<>(); // granted last, by queue
     private final Set<String> forceReleased = new HashSet<>(); // entries that their owners did not delete
@@ -38,10 +40,15 @@ final class LockHistory {
         this.sim = sim;
         verdict = new Verdict(sim.clock());
         permits = new PermitHistory(verdict);
+        minHolds = new MinHoldHistory(verdict);
     }
 
     LockQueues queues() {
         return queues;
+    }
+
+    MinHoldHistory minHolds() {
+        return minHolds;
     }
 
     PermitHistory permits() {
@@ -53,7 +60,9 @@ final class LockHistory {
     void onCommitted(long zxid, TxnRecord txn) {
         permits.onCommitted(zxid, txn.txn());
         checkVictim(txn.txn());
+        minHolds.onCommitted(txn, sim.clock().nowMs());
         onOps(zxid, txn, txn.txn());
+        minHolds.checkEnded(queues, forceReleased);
         inCycle.addAll(queues.victimsInCycles());
     }
 
@@ -75,7 +84,14 @@ final class LockHistory {
         if (op instanceof Txn.Multi multi) {
             multi.ops().forEach(part -> onOps(zxid, txn, part));
         } else if (op instanceof Txn.Extended extended) {
+            Entry released = extended.main() instanceof Txn.Delete delete ? queues.get(delete.path()) : null;
             onOps(zxid, txn, extended.main());
+            if (released != null
+                    && extended.also().stream()
+                            .anyMatch(also -> also instanceof Txn.Create c && c.kind() == NodeKind.TOMBSTONE)) {
+                sim.rareStates().saw(RareState.RELEASED_DURING_MIN_HOLD);
+                queues.addTombstone(released, sim.clock().nowMs());
+            }
         } else {
             sim.keyVersions().onCommitted(zxid, op);
             onOp(zxid, txn, op);
@@ -103,7 +119,12 @@ final class LockHistory {
             checkWriter(write.path(), GuardedWrite.token(write.data()));
         } else if (op instanceof Txn.CloseSession close) {
             checkNotHeld(close.id());
-            int tombstones = queues.close(close.id(), byLeader, sim.clock().nowMs());
+            List<String> retained =
+                    close.delayed().stream().map(close.ephemerals()::get).toList();
+            int tombstones = queues.close(
+                    close.id(),
+                    path -> minHolds.hasStarted(path) ? retained.contains(path) : byLeader && LockDelay.ms(path) > 0,
+                    sim.clock().nowMs());
             sim.rareStates().sawIf(tombstones > 0, RareState.TOMBSTONE_LEFT);
         }
     }

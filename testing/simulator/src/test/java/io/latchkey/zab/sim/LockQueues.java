@@ -1,7 +1,6 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.EntryName;
-import io.latchkey.protocol.LockDelay;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Lock queues as the committed transactions built them, in creation order rather than by sequence number. */
@@ -107,19 +107,21 @@ final class LockQueues {
     /**
      * Removes the entries of a session that has ended.
      *
-     * @return the number of tombstones that an expiry leaves
+     * @return the number of tombstones that its holders leave
      */
-    int close(long session, boolean expired, long nowMs) {
+    int close(long session, Predicate<String> leavesTombstone, long nowMs) {
         List<Entry> ended = new ArrayList<>(of(session));
         List<Entry> delayed = ended.stream()
-                .filter(entry -> expired && LockDelay.ms(entry.path) > 0 && isFirst(entry))
+                .filter(entry -> leavesTombstone.test(entry.path) && isFirst(entry))
                 .toList();
         ended.forEach(this::remove);
         bySession.remove(session);
-        for (Entry entry : delayed) {
-            put(new Entry(entry.path.replace("/_c_", "/_d_"), 0, entry.order, entry.czxid, nowMs, false));
-        }
+        delayed.forEach(entry -> addTombstone(entry, nowMs));
         return delayed.size();
+    }
+
+    void addTombstone(Entry entry, long nowMs) {
+        put(new Entry(entry.path.replace("/_c_", "/_d_"), 0, entry.order, entry.czxid, nowMs, false));
     }
 
     /** Returns whether no earlier entry blocks this one. */

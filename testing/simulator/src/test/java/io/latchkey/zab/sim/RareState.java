@@ -83,6 +83,7 @@ enum RareState {
     RELEASE_RETRIED("a release is retried after a lost response"),
     GRANT_AFTER_CANCEL("an entry exists after its request was cancelled"),
     HOLDER_PAST_DEADLINE("a lock is granted before the previous holder detects its loss"),
+    RELEASED_DURING_MIN_HOLD("a lock is released during its minimum hold"),
     TOMBSTONE_LEFT("a lock-delay retains an expired holder's entry"),
     PERMITS_WAITED_FOR("a waiter acquires permits that other clients released"),
     DOWNGRADE_FOUND("a retried downgrade had already succeeded"),

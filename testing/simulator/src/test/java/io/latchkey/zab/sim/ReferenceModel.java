@@ -2,6 +2,7 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,10 @@ public final class ReferenceModel {
     private final Map<String, TreeMap<Long, String>> past = new HashMap<>();
     private final TreeMap<Long, Map<String, Integer>> touched = new TreeMap<>(); // by zxid and path
 
+    private final Map<String, Long> minHoldSinceMs = new HashMap<>(); // by entry
+    private final Map<String, Long> minHoldUntilMs = new HashMap<>(); // by entry
+    private long timeMs;
+
     public ReferenceModel() {
         nodes.put("", ROOT);
         nodes.put(GuardedWrite.ROOT, ROOT);
@@ -40,6 +46,11 @@ public final class ReferenceModel {
     /** Returns whether the path holds the server's own records, such as key histories, which are not modelled. */
     static boolean isInternal(String path) {
         return path.startsWith("/latchkey") || path.startsWith("/zookeeper") || path.equals("/locks");
+    }
+
+    /** Sets the leader's time for the following requests. */
+    void setTime(long ms) {
+        timeMs = ms;
     }
 
     boolean hasSession(long id) {
@@ -155,22 +166,45 @@ public final class ReferenceModel {
         Changes changes = new Changes();
         List<String> paths = ephemerals(id);
         List<String> delayed = paths.stream()
-                .filter(path -> expired && path.contains("-delay") && isGranted(path))
+                .filter(path -> minHoldUntilMs.containsKey(path)
+                        ? isInMinHold(path)
+                        : expired && path.contains("-delay") && isGranted(path))
                 .toList();
         for (String path : paths) {
             changes.put(path, null);
         }
-        for (String path : delayed) {
-            String parent = path.substring(0, path.lastIndexOf('/'));
-            Node parentNode = changes.get(parent);
-            if (parentNode != null) {
-                changes.put(parent, parentNode.withCreate());
-            }
-            long data = nodes.get(path).data;
-            changes.put(path.replace("/_c_", "/_d_"), new Node(0, data, 0, 0, NodeKind.TOMBSTONE));
-        }
+        delayed.forEach(path -> addTombstone(path, changes));
         changes.commit(zxid);
         return Results.DONE;
+    }
+
+    private boolean isInMinHold(String path) {
+        return timeMs < minHoldUntilMs.getOrDefault(path, 0L);
+    }
+
+    /** Simulated clients change only their own minimum holds, so their keys always match. */
+    private String setMinHold(long session, String path, long ms) {
+        Node node = nodes.get(path);
+        if (node == null) {
+            return Results.failed(ErrorCode.NO_NODE);
+        }
+        String entry = path.replace("/_d_", "/_c_");
+        if (node.owner != session && !minHoldSinceMs.containsKey(entry)) {
+            return Results.failed(ErrorCode.NO_AUTH);
+        }
+        minHoldUntilMs.put(entry, ms == 0 ? 0 : minHoldSinceMs.getOrDefault(entry, timeMs) + ms);
+        minHoldSinceMs.putIfAbsent(entry, timeMs);
+        return Results.updated(node.version);
+    }
+
+    private void addTombstone(String path, Changes changes) {
+        String parent = path.substring(0, path.lastIndexOf('/'));
+        Node parentNode = changes.get(parent);
+        if (parentNode != null) {
+            changes.put(parent, parentNode.withCreate());
+        }
+        long data = nodes.get(path).data;
+        changes.put(path.replace("/_c_", "/_d_"), new Node(0, data, 0, 0, NodeKind.TOMBSTONE));
     }
 
     private String multi(long zxid, long session, Request.Multi multi, List<ErrorCode> opErrors) {
@@ -221,7 +255,15 @@ public final class ReferenceModel {
                 return Results.failed(ErrorCode.NOT_EMPTY);
             }
             tree.put(r.path(), null);
+            if (node.owner == session && isInMinHold(r.path())) {
+                addTombstone(r.path(), tree);
+            }
             return Results.DONE;
+        } else if (request instanceof Request.SetAcl r) {
+            return setMinHold(
+                    session,
+                    r.path(),
+                    Objects.requireNonNull(MinHold.requestedBy(r)).ms());
         } else if (request instanceof Request.Check r) {
             Node node = tree.get(r.path());
             return node == null || isVersionMismatch(r.version(), node) ? versionError(node) : Results.DONE;

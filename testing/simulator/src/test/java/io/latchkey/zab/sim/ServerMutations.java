@@ -86,6 +86,11 @@ enum ServerMutations implements SourceMutation {
                     "leader/Primary",
                     "tombstones.reset(speculativeTree, ticks);",
                     "tombstones.reset(DataTree.empty(), ticks);")),
+    MIN_HOLD_ENDS_EARLY(
+            4,
+            Runs.WITH_LOCKS,
+            "the leader deletes a tombstone before its minimum hold has elapsed",
+            runtime("leader/TombstoneDeadlines", "hold.remainingMs(clockMs.getAsLong())", "0")),
     DATA_LIMIT_EXCEEDED(
             30,
             Runs.WITHOUT_LOCKS,

@@ -40,6 +40,7 @@ final class SimLocker {
     private static final int TIMEOUT_MIN_MS = 1_500;
     private static final int SILENT_TIMEOUT_MS = 700;
     private static final int KINDS = 15; // seeds per cycle of client behaviors
+    private static final int MIN_HOLD_EVERY = 4; // seeds
     private static final int READING = 0;
     private static final int SILENT = 3;
     private static final int READERS = 20_000; // offset of their ReadSpeed numbers
@@ -219,7 +220,13 @@ final class SimLocker {
             case 0, 1 -> acquire(MUTEX, open.lock(MUTEX), options(false));
             case 2 -> acquire(READ_WRITE, open.readWriteLock(READ_WRITE).writeLock(), options(false));
             case 3 -> acquire(READ_WRITE, open.readWriteLock(READ_WRITE).readLock(), options(false));
-            case 4 -> acquire(DELAYED, open.lock(DELAYED), options(usesExtension && random.oneIn(2)));
+            case 4 -> {
+                if (sim.setup().seed() % MIN_HOLD_EVERY == 0 && random.oneIn(2)) {
+                    acquireWithMinHold(open.lock(DELAYED));
+                } else {
+                    acquire(DELAYED, open.lock(DELAYED), options(usesExtension && random.oneIn(2)));
+                }
+            }
             default -> {
                 acquire(
                         new Wait(ROOT + "/" + DELAYED, ++lastWait),
@@ -231,6 +238,18 @@ final class SimLocker {
 
     private void acquire(String name, DLock lock, AcquireOptions options) {
         acquire(new Wait(ROOT + "/" + name, ++lastWait), lock.acquireAsync(options), this::hold);
+    }
+
+    /** Fails without the extension. */
+    private void acquireWithMinHold(DLock lock) {
+        int ms = random.between(1, random.oneIn(5) ? 1_500 : 300);
+        acquire(
+                new Wait(ROOT + "/" + lock.name(), ++lastWait),
+                lock.acquireAsync(options(false).withMinHold(Duration.ofMillis(ms))),
+                lease -> {
+                    sim.locks().minHolds().onGranted(lease.guard().path(), ms);
+                    return hold(lease);
+                });
     }
 
     private AcquireOptions options(boolean delayed) {

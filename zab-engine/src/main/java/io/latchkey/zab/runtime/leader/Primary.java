@@ -105,7 +105,7 @@ public final class Primary {
         reconfiguration = new Reconfiguration(zab);
         this.wallClockMs = wallClockMs;
         sessions = new SessionDeadlines(config.tickMs(), config.sessionBucketTicks());
-        tombstones = new TombstoneDeadlines(config.tickMs(), () -> Math.max(lastTimeMs, wallClockMs.getAsLong()));
+        tombstones = new TombstoneDeadlines(config.tickMs(), this::advanceTime);
         containers = new ContainerSweep(config.containerCheckTicks());
         this.txnSizeLimit = txnSizeLimit;
         dataLimit = new DataLimit(() -> dataBytesMax.applyAsLong(zab.quorum()), classifier);
@@ -195,7 +195,7 @@ public final class Primary {
         if (submission.sessionId() != 0) {
             sessions.touch(submission.sessionId(), ticks);
         }
-        lastTimeMs = Math.max(lastTimeMs, wallClockMs.getAsLong());
+        advanceTime();
         Reconfiguration.ReconfigurationStep step = reconfiguration.prepare(speculativeTree, zxid, submission);
         Preparer.Prepared prepared = prepare(zxid, originServer, originNumber, step.submission());
         if (!dataLimit.admits(step.submission(), speculativeTree, prepared.applied())) {
@@ -215,6 +215,12 @@ public final class Primary {
         speculativeTree = prepared.applied().tree();
         reconfiguration.afterProposed(step);
         return true;
+    }
+
+    /** Returns the time of the next transaction, which never decreases. */
+    private long advanceTime() {
+        lastTimeMs = Math.max(lastTimeMs, wallClockMs.getAsLong());
+        return lastTimeMs;
     }
 
     private void logRejections() {
