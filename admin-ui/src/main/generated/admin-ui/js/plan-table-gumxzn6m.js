@@ -1,4 +1,4 @@
-import{useState as u,html as a}from"../vendor/ui.js";import{e as v,t,au as w,cZ as p,f as k,aW as x,av as S,ak as b,aw as C}from"./app.js";const y=500,V=({step:{key:l,after:o},onEdit:s})=>a`<textarea class="mono" rows=${Math.min(8,o.value.split(`
+import{useState as u,html as a}from"../vendor/ui.js";import{e as v,t,au as w,c_ as p,f as k,aW as x,av as S,ak as b,aw as C}from"./app.js";const y=500,V=({step:{key:l,after:o},onEdit:s})=>a`<textarea class="mono" rows=${Math.min(8,o.value.split(`
 `).length)} spellcheck=${!1}
   aria-label=${t("key.editor",{name:l})} defaultValue=${o.value}
   onInput=${r=>s(l,{value:r.target.value.replaceAll(`

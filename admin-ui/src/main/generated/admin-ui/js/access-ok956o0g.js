@@ -1,4 +1,4 @@
-import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,bI as F,j as x,bJ as re,c as O,bK as I,f as q,bL as L,bM as ce,bs as B,bN as $e,l as R,aQ as de,bO as M,bP as ue,bQ as me,Q as k,bg as y,bR as E,bS as pe,bT as be,bU as ve,bV as fe,O as S,bW as ke,K as C,bX as U,bY as ge,bZ as N,_,b_ as he,R as f,b$ as we,c0 as ye,c1 as Ce,c2 as Se,c3 as xe,c4 as V,c5 as Oe,c6 as Re,c7 as Te,c8 as De,c9 as Pe,ca as qe,cb as Me,cc as Ee,cd as Ue,ce as Ne,cf as Ae,H as je,as as K,Y as Fe,X as z,cg as Ie,ch as Le,ci as Be}from"./app.js";function T({title:e,columns:t,rows:n,empty:l}){return n.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
+import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,bJ as F,j as x,bK as re,c as O,bL as I,f as q,bM as L,bN as ce,bt as B,bO as $e,l as R,aQ as de,bP as M,bQ as ue,bR as me,Q as k,bg as y,bS as E,bT as pe,bU as be,bV as ve,bW as fe,O as S,bX as ke,K as C,bY as U,bZ as ge,b_ as N,_,b$ as he,R as f,c0 as we,c1 as ye,c2 as Ce,c3 as Se,c4 as xe,c5 as V,c6 as Oe,c7 as Re,c8 as Te,c9 as De,ca as Pe,cb as qe,cc as Me,cd as Ee,ce as Ue,cf as Ne,cg as je,H as Ae,as as K,Y as Fe,X as z,ch as Ie,ci as Le,cj as Be}from"./app.js";function T({title:e,columns:t,rows:n,empty:l}){return n.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
     <thead><tr>${t.map(o=>a`<th scope="col">${o?s(`access.${o}`):a`<span class="unseen">${s("access.actions")}</span>`}</th>`)}</tr></thead>
     <tbody>${n.map(({key:o,cells:[r,...i]})=>a`<tr key=${o}><th scope="row">${r}</th>
       ${i.map(m=>a`<td>${m}</td>`)}</tr>`)}</tbody>
@@ -131,8 +131,8 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
       <p class="quiet">${s("tokens.use")} <code>Authorization: Bearer lk_…</code></p>
       <div class="actions"><button class="primary" type="submit">${s("tokens.done")}</button></div>
     </form>
-  </${f}>`}const ne=e=>e.rollouts.filter(t=>t.namespace!==void 0);function A({user:e}){if(!e?.rollouts?.length)return null;const t=e.rollouts.map(({namespace:n,number:l})=>n===void 0?s("users.rollouts.hidden"):`${n} #${l}`);return a`<p>${s("users.rollouts",{names:t.join(", ")})}</p>
-    ${ne(e).length>0&&a`<label><input name="abortRollouts" type="checkbox" /> ${s("users.rollouts.abort")}</label>`}`}async function j(e,t){if(!e.elements.abortRollouts?.checked)return;const n=await Promise.allSettled(ne(t).map(({namespace:l,number:o})=>Pe(l,o,"abort",{})));for(const l of n)if(l.status==="rejected")throw l.reason}const gs=15,hs=e=>`${R("access","audit")}?who=${encodeURIComponent(e)}`;function ws({roles:e}){const{answer:t,error:n,refresh:l}=O(qe,gs),[o,r]=h(null),i=()=>r(null),m=()=>{i(),l()},$=async d=>{await Ae(o?.user.name),await j(d.target,o?.user),k(s("users.removed",{name:o?.user.name}))},b=d=>d.disabled?a`<span class="badge warn">${s("users.disabled")}</span>`:s(d.hasPassword?"users.active":"users.nopassword"),v=d=>({key:d.name,cells:[d.name,Q(d.roles),a`${b(d)}${d.samePerson.length>0&&a`<div class="quiet">${s("users.same",{names:d.samePerson.join(", ")})}</div>`}`,a`<div class="row-actions"><a href=${hs(d.name)} aria-label=${s("users.did.of",{name:d.name})}>${s("users.did")}</a>
+  </${f}>`}const ne=e=>e.rollouts.filter(t=>t.namespace!==void 0);function j({user:e}){if(!e?.rollouts?.length)return null;const t=e.rollouts.map(({namespace:n,number:l})=>n===void 0?s("users.rollouts.hidden"):`${n} #${l}`);return a`<p>${s("users.rollouts",{names:t.join(", ")})}</p>
+    ${ne(e).length>0&&a`<label><input name="abortRollouts" type="checkbox" /> ${s("users.rollouts.abort")}</label>`}`}async function A(e,t){if(!e.elements.abortRollouts?.checked)return;const n=await Promise.allSettled(ne(t).map(({namespace:l,number:o})=>Pe(l,o,"abort",{})));for(const l of n)if(l.status==="rejected")throw l.reason}const gs=15,hs=e=>`${R("access","audit")}?who=${encodeURIComponent(e)}`;function ws({roles:e}){const{answer:t,error:n,refresh:l}=O(qe,gs),[o,r]=h(null),i=()=>r(null),m=()=>{i(),l()},$=async d=>{await je(o?.user.name),await A(d.target,o?.user),k(s("users.removed",{name:o?.user.name}))},b=d=>d.disabled?a`<span class="badge warn">${s("users.disabled")}</span>`:s(d.hasPassword?"users.active":"users.nopassword"),v=d=>({key:d.name,cells:[d.name,Q(d.roles),a`${b(d)}${d.samePerson.length>0&&a`<div class="quiet">${s("users.same",{names:d.samePerson.join(", ")})}</div>`}`,a`<div class="row-actions"><a href=${hs(d.name)} aria-label=${s("users.did.of",{name:d.name})}>${s("users.did")}</a>
       <${w} name="edit" of=${d.name} onClick=${()=>r({kind:"edit",user:d})} />
       <${w} name="signout" of=${d.name} onClick=${()=>r({kind:"signout",user:d})} />
       <${w} name="remove" of=${d.name} danger onClick=${()=>r({kind:"remove",user:d})} /></div>`]});return a`
@@ -144,12 +144,12 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
       onClose=${i} onDone=${m} />`}
     ${o?.kind==="signout"&&a`<${ys} user=${o.user} onClose=${i} onDone=${m} />`}
     ${o?.kind==="remove"&&a`<${C} title=${s("users.remove",{name:o.user.name})} danger
-      text=${s("users.remove.text")} go=${s("access.remove")} act=${$} onClose=${m}><${A} user=${o.user} /></${C}>`}`}function ys({user:e,onClose:t,onDone:n}){const{submit:l,busy:o,error:r}=S(async i=>{const{tokens:m,disable:$}=i.target.elements,{users:b}=await Ne(e.name,{withTokens:m.checked,disable:$.checked});await j(i.target,e),k(s("users.signedout",{names:b.map(v=>v.name).join(", ")}))},n);return a`<${f} small title=${s("users.signout",{name:[e.name,...e.samePerson].join(", ")})} onClose=${t}>
+      text=${s("users.remove.text")} go=${s("access.remove")} act=${$} onClose=${m}><${j} user=${o.user} /></${C}>`}`}function ys({user:e,onClose:t,onDone:n}){const{submit:l,busy:o,error:r}=S(async i=>{const{tokens:m,disable:$}=i.target.elements,{users:b}=await Ne(e.name,{withTokens:m.checked,disable:$.checked});await A(i.target,e),k(s("users.signedout",{names:b.map(v=>v.name).join(", ")}))},n);return a`<${f} small title=${s("users.signout",{name:[e.name,...e.samePerson].join(", ")})} onClose=${t}>
     <form onSubmit=${l}>
       <p>${s("users.signout.text")}</p>
       <label><input name="disable" type="checkbox" /> ${s("users.signout.disable")}</label>
       <label><input name="tokens" type="checkbox" /> ${s("users.signout.tokens")}</label>
-      <${A} user=${e} />
+      <${j} user=${e} />
       ${r&&a`<div class="banner bad" role="alert">${r.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${t}>${s("cancel")}</button>
@@ -161,7 +161,7 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
     <option value="" selected=${!e.samePersonAs}>${s("users.sameas.found")}</option>
     <option value=${e.name} selected=${e.samePersonAs===e.name}>${s("users.sameas.nobody")}</option>
     ${t.filter(n=>n!==e.name).map(n=>a`<option value=${n} selected=${e.samePersonAs===n}>${n}</option>`)}
-  </select></label>`;function Ss({user:e,names:t,roles:n,onClose:l,onDone:o}){const[r,i]=h(!e),m=_(),{submit:$,busy:b,error:v}=S(async d=>{const p=d.target,c=e?.name??p.elements.user.value.trim();if(!e&&t.includes(c))throw new Error(s("users.taken",{name:c}));await Me(c,{roles:H(p),disabled:p.elements.disabled?.checked??!1,version:e?.version??0,...e?{samePersonAs:p.elements.same.value||null}:{},...r?{password:Ee(p)}:{}}),await j(p,e),k(s("users.kept",{name:c}))},o);return a`<${f} small title=${e?.name??s("users.new")} onClose=${l}>
+  </select></label>`;function Ss({user:e,names:t,roles:n,onClose:l,onDone:o}){const[r,i]=h(!e),m=_(),{submit:$,busy:b,error:v}=S(async d=>{const p=d.target,c=e?.name??p.elements.user.value.trim();if(!e&&t.includes(c))throw new Error(s("users.taken",{name:c}));await Me(c,{roles:H(p),disabled:p.elements.disabled?.checked??!1,version:e?.version??0,...e?{samePersonAs:p.elements.same.value||null}:{},...r?{password:Ee(p)}:{}}),await A(p,e),k(s("users.kept",{name:c}))},o);return a`<${f} small title=${e?.name??s("users.new")} onClose=${l}>
     <form onSubmit=${$}>
       ${!e&&a`<label class="field"><span>${s("signin.name")}</span>
         <input name="user" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck=${!1} /></label>`}
@@ -169,7 +169,7 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
       ${e&&a`
         <${Cs} user=${e} names=${t} />
         <label><input name="disabled" type="checkbox" defaultChecked=${e.disabled} /> ${s("users.disable")}</label>
-        <${A} user=${e} />
+        <${j} user=${e} />
         <label><input name="fresh" type="checkbox" checked=${r} onChange=${d=>i(d.target.checked)} />
           ${" "}${s("users.fresh")}</label>`}
       ${r&&a`<${Ue} />`}
@@ -191,5 +191,5 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
       ${l==="why"&&a`<${ls} />`}
       ${l==="audit"&&a`<${ns} />`}
     </section>
-  </div>`}function Ts(){const e=je("administer","server");return K.value?.signInRequired?e.allowed?a`<${Rs} />`:e.because?a`<div class="page"><h1>${s("nav.access")}</h1>
+  </div>`}function Ts(){const e=Ae("administer","server");return K.value?.signInRequired?e.allowed?a`<${Rs} />`:e.because?a`<div class="page"><h1>${s("nav.access")}</h1>
     <section class="panel part"><${ae} roles=${K.value.roles} /></section></div>`:a`<${z} title=${s("nav.access")} />`:a`<div class="page"><h1>${s("nav.access")}</h1><${Fe} /></div>`}export{Ts as AccessPage};

@@ -1,0 +1,28 @@
+import{useState as y,html as s,useEffect as S}from"../vendor/ui.js";import{c as C,j as h,g as v,cS as E,ao as M,t as r,ap as d,n as g,cG as B,cT as q,G as D,e as u,l as f,f as G,r as N,av as P,aw as k,ak as I}from"./app.js";import{c as L,f as O,u as T,D as j,I as z}from"./config-hn6h47vf.js";import{r as A,R as H}from"./home-i0xss4k3.js";import{RolloutEvent as W,RolloutPanel as K}from"./rollout-k6tqnpna.js";import"./gray-release-k27fuaz5.js";import"./recipients-kejr88xq.js";import"./rollout-plan-gz4sjywb.js";import"./plan-table-gumxzn6m.js";const Q=50,V=5,w=t=>t.value===null?{...I,version:t.version}:t;function _(t,e){const[n,$]=y({});return S(()=>{let o=!1;return N(t,e).then(l=>o||$({answer:l}),l=>o||$({error:l})),()=>{o=!0}},[e]),n}const F=({changes:t})=>t.map(({key:e,kind:n,before:$,after:o})=>s`<section key=${e} class="part" aria-label=${e}><h2 class="mono">${u(e)}</h2>
+  ${$.kept&&o.kept?s`<${P} name=${e} before=${w($)} after=${w(o)} labels=${[k($),n==="DELETE"?r("publish.deleted"):k(o)]} />`:s`<p class="quiet">${r("releases.gone")}</p>`}</section>`);function J({ns:t,zxid:e}){const n=T(t,e);return n&&s`<${j} counts=${n} latency=${n.latencyMicros} /><${z} clients=${n.clients} />`}function U({ns:t,n:e,newest:n}){const{answer:$,error:o}=_(t,e);return o?s`<div class="banner bad" role="alert">${o.message}</div>`:$?s`<div class="part release">
+    ${n&&s`<${J} ns=${t} zxid=${$.zxid} />`}
+    ${e>1&&s`<p><a href=${`${f("config",t)}?at=${e-1}`}>${r("releases.before")}</a></p>`}
+    <${F} changes=${$.changes} />
+  </div>`:s`<${v} rows=${3} />`}const x=({release:t})=>s`${t.approvedBy&&s`<div class="quiet">${r("releases.reviewed",{authors:(t.draftedBy??[]).join(", "),approvers:t.approvedBy.join(", ")})}</div>`}${t.overriddenBy&&s`<div class="quiet">${r(t.reviewBypassed===!1?"releases.overridden.rollout":"releases.overridden",{by:u(t.overriddenBy)})}</div>`}`,m=({ns:t,keys:e,total:n})=>s`${e.slice(0,3).map($=>s`<a class="mono" href=${f("config",t,$)}>${u($)}</a> `)}
+  ${n>3&&s`<span class="quiet">+${G(n-3)}</span>`}`,X=({ns:t,event:e})=>s`<tr><td></td><td><${d} ms=${e.timeMs} /></td><td>${e.author}</td>
+  <td class="long"><${m} ns=${t} keys=${e.keys} total=${e.changed} /></td><td><${D} event=${e} />${e.comment&&` · ${e.comment}`}</td><td></td></tr>`;function Y({ns:t,rollout:e,timeMs:n,mayWrite:$,onChanged:o}){const l=!e.active&&h.value.query.get("rollout")===String(e.number),i=A(e);return s`<tr class="rollout-row"><td></td><td><${d} ms=${n} /></td><td>${e.author}<${x} release=${e} /></td>
+      <td class="long"><${m} ns=${t} keys=${e.keys.map(c=>c.key)} total=${e.keys.length} /></td>
+      <td>${i} <${H} rollout=${e} />${e.comment&&` · ${e.comment}`}
+        ${e.outcome&&e.state!=="completed"&&s`<div class="quiet"><${W} event=${e.outcome} unstarted=${!e.gray} /></div>`}</td>
+      <td class="row-actions">${!e.active&&s`<button type="button" class="plain" aria-expanded=${String(l)} aria-label=${`${r("rollout.details")} ${i}`}
+        onClick=${()=>g({rollout:l?"":e.number},!0)}>${r("rollout.details")}</button>`}</td></tr>
+    ${l&&s`<tr><td colspan="6"><${K} expanded ns=${t} summary=${e} mayWrite=${$} onChanged=${o} /></td></tr>`}`}async function Z(t,e){const[n,$]=await Promise.all([B(t,Q,e),q(t)]);return{...n,rollouts:$}}function ee({ns:t,mayWrite:e}){const[n,$]=y([]),{answer:o,error:l,refresh:i}=C(()=>Z(t,n.at(-1)?.number),V,[t,n.at(-1)]),c=Number(h.value.query.get("release"));if(l&&!o)return s`<div class="banner bad" role="alert">${l.message}</div>`;if(!o)return s`<${v} />`;const p=o.next?o.releases.at(-1)?.timeMs??0:0,b=E(M(o.releases,o.grayEvents??[]),o.rollouts,{fromMs:p,toMs:n.at(-1)?.timeMs??1/0});return b.length?s`<div class="scroll" tabindex="0" role="group" aria-label=${r("tab.releases")}><table id="releases">
+    <thead><tr><th scope="col" class="num">${r("releases.number")}</th><th scope="col">${r("releases.when")}</th><th scope="col">${r("releases.who")}</th>
+      <th scope="col">${r("releases.keys")}</th><th scope="col">${r("releases.why")}</th><th scope="col"><span class="unseen">${r("releases.see")}</span></th></tr></thead>
+    <tbody>${b.map(a=>a.summary?s`<${Y} key=${`rollout ${a.summary.number}`} ns=${t} rollout=${a.summary} timeMs=${a.timeMs} mayWrite=${e} onChanged=${i} />`:a.action?s`<${X} key=${`gray ${a.number} ${a.zxid}`} ns=${t} event=${a} />`:s`<tr key=${a.number}>
+        <th scope="row" class="num">${a.number}</th><td><${d} ms=${a.timeMs} /></td><td>${a.author}<${x} release=${a} /></td>
+        <td class="long"><${m} ns=${t} keys=${a.changes.map(R=>R.key)} total=${a.changed} /></td>
+        <td>${a.kind!=="CHANGE"&&s`<span class="badge flat">${r(`release.${a.kind}`)}</span> `}${a.comment}</td>
+        <td class="row-actions">${e&&s`<button type="button" class="plain undo" aria-label=${`${r("releases.undo")} ${a.number}`} onClick=${()=>L(O(t,a.number,i))}>${r("releases.undo")}</button>`}
+          <button type="button" class="plain" aria-expanded=${String(c===a.number)} aria-label=${`${r("releases.see")} ${a.number}`}
+          onClick=${()=>g({release:c===a.number?"":a.number},!0)}>${r("releases.see")}</button></td></tr>
+      ${c===a.number&&s`<tr key="open"><td colspan="6"><${U} ns=${t} n=${a.number} newest=${a===o.releases[0]&&!n.length} /></td></tr>`}`)}</tbody>
+  </table></div>
+  ${(n.length>0||o.next)&&s`<div class="row">
+    <button type="button" disabled=${!n.length} onClick=${()=>$(n.slice(0,-1))}>${r("page.previous")}</button>
+    <button type="button" disabled=${!o.next} onClick=${()=>$([...n,{number:o.next,timeMs:p}])}>${r("page.next")}</button></div>`}`:s`<p class="empty">${r("releases.none")}</p>`}export{ee as Releases};
