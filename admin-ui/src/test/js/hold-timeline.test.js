@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import test from 'node:test';
 import { bar, lanes, spanOf } from '../../main/resources/admin-ui/js/logic/hold-timeline.js';
 
 test('the span covers unobserved starts and open holds', () => {

@@ -1,5 +1,6 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.CuratorLatches;
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
@@ -141,7 +142,7 @@ final class LockTracker {
         for (String name : queue.first(queue.grantedCount())) {
             String entry = ZPath.child(path, name);
             ZNode node = tree.node(entry);
-            if (node != null && node.kind() != NodeKind.TOMBSTONE) {
+            if (node != null && node.kind() != NodeKind.TOMBSTONE && LeaderLatches.latchBefore(tree, path, name) == null) {
                 holds.put(entry, hold(path, entry, node, Long.MAX_VALUE, Hold.Outcome.HELD));
             }
         }
@@ -190,6 +191,8 @@ final class LockTracker {
                     && EntryQueue.isEntry(deleted.path(), deleted.was().kind())) {
                 queues = queues == null ? new LinkedHashMap<>() : queues;
                 touched(queues, deleted.path()).deleted.add(deleted);
+            } else if (change instanceof Change.Deleted deleted && CuratorLatches.isLatch(deleted.path())) {
+                latchLeft(ZPath.parent(deleted.path()), before, committed);
             } else if (change instanceof Change.DataChanged changed
                     && EntryQueue.isEntry(changed.path(), changed.node().kind())) {
                 ZNode was = before.node(changed.path());
@@ -205,6 +208,24 @@ final class LockTracker {
         inUse = committed.tree().queuePaths().size();
         ReleaseCause end = sessionEnd != null ? sessionEnd : forced ? ReleaseCause.FORCED : null;
         queues.forEach((path, touched) -> apply(path, touched, before, committed, end));
+    }
+
+    /** Starts the term of a candidate that its queue had granted, but that had to wait for a Curator latch. */
+    private void latchLeft(String path, DataTree before, Committed committed) {
+        Set<String> leaders = holds(before, path).keySet();
+        for (String entry : holds(committed.tree(), path).keySet()) {
+            if (!leaders.contains(entry)) {
+                rememberGrant(entry, committed);
+            }
+        }
+    }
+
+    private void rememberGrant(String entry, Committed committed) {
+        if (granted.size() < GRANTS_MAX) {
+            granted.put(entry, committed.txn().timeMs());
+        } else {
+            seenFromZxid = committed.zxid();
+        }
     }
 
     private void rememberOwner(ZNode entry) {
@@ -237,7 +258,7 @@ final class LockTracker {
             exclusiveGone |= isExclusive(name);
             if (was.isGranted(name)) {
                 holderGone = true;
-                ended(path, deleted, committed, end);
+                ended(path, deleted, before, committed, end);
             } else {
                 withdrawn++;
                 stopWaiting(path, deleted.path(), deleted.was().owner());
@@ -296,7 +317,7 @@ final class LockTracker {
         return entry != null && !entry.shared();
     }
 
-    private void ended(String path, Change.Deleted deleted, Committed committed, @Nullable ReleaseCause end) {
+    private void ended(String path, Change.Deleted deleted, DataTree before, Committed committed, @Nullable ReleaseCause end) {
         held--;
         if (deleted.was().kind() == NodeKind.TOMBSTONE) {
             return;
@@ -311,7 +332,9 @@ final class LockTracker {
         if (hold.startMs() != Hold.UNOBSERVED) {
             holdTimes.record(hold.endMs() - hold.startMs());
         }
-        onEnded.accept(hold);
+        if (!LeaderLatches.isShared(before, path) || LeaderLatches.latchBefore(before, path, ZPath.name(deleted.path())) == null) {
+            onEnded.accept(hold);
+        }
     }
 
     /** Counts the entries that are granted because others have left. */
@@ -330,11 +353,7 @@ final class LockTracker {
             grantsAfterWait++;
             waitTimes.record(committed.txn().timeMs() - node.stat().ctime());
             // Must precede stopWaiting(), or grantedMs() could mistake this for an immediate grant.
-            if (granted.size() < GRANTS_MAX) {
-                granted.put(entry, committed.txn().timeMs());
-            } else {
-                seenFromZxid = committed.zxid();
-            }
+            rememberGrant(entry, committed);
             stopWaiting(path, entry, node.owner());
         }
     }

@@ -177,6 +177,16 @@ class HoldRecorderTest {
     }
 
     @Test
+    void term_starts_only_when_a_preceding_curator_latch_leaves() {
+        String latch = create(ANN, ELECTION + "/x-latch-", "curator");
+        delete(BOB, create(BOB, ELECTION + "/x-lock-", "withdrawn"));
+        create(BOB, ELECTION + "/x-lock-", "bob");
+        assertThat(history().holds()).isEmpty();
+        long startMs = delete(ANN, latch);
+        assertThat(history().holds()).extracting(Hold::owner, Hold::startMs).containsExactly(tuple("bob", startMs));
+    }
+
+    @Test
     void losses_are_logged_on_one_line_each_up_to_a_limit() {
         try (LogCapture log = new LogCapture(LostLockLogger.class)) {
             delete(ANN, join(ANN, "released"));

@@ -9,6 +9,7 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.lock.history.HistoryGap;
 import io.latchkey.server.lock.history.Hold;
@@ -108,7 +109,7 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
 
     private static boolean isUnsupported(DataTree tree, @Nullable String path) {
         return path != null
-                && (path.length() > Hold.PATH_LENGTH_MAX
+                && (path.length() > Hold.PATH_LENGTH_MAX || LeaderLatches.isShared(tree, path)
                         || (tree.queue(path).size() == 0 && LockInspector.hasUnknownLayout(tree, path)));
     }
 

@@ -18,7 +18,7 @@ public record HistoryGap(long fromMs, long toMs, Reason reason) {
         CORRUPT("a history file is corrupt or missing"),
         THINNED("only lost locks and a sample that favors infrequently used locks are retained"),
         EVICTED("the holds were evicted at the size limit"),
-        UNSUPPORTED_RECIPE("only lock queues with paths of at most 1000 characters are recorded");
+        UNSUPPORTED_RECIPE("Curator latches, other recipes and paths over 1000 characters are not recorded");
 
         private final String text;
 
