@@ -706,6 +706,7 @@ paths:
                     - {type: array, minItems: 1, items: {type: string}}
                     - {type: array, minItems: 1, description: Keys with the draft versions that the caller reviewed, items: {$ref: "#/components/schemas/SeenDraft"}}
                 dryRun: {type: boolean, default: false, description: Validate the release without changing anything}
+                ifClaim: {type: integer, minimum: 1, description: Reject the request with 409 if a claim after this one covers a changed key}
                 rollout: {type: boolean, description: "Whether drafts without a plan follow the rollout policy of the namespace. Defaults to true, or to false with override"}
                 override: &override {type: boolean, default: false, description: Bypass review and a required rollout. Requires a comment and administer permission on the namespace}
       x-example:
@@ -965,6 +966,36 @@ paths:
            "comment": "healthy in zone a", "timeMs": 1798362861327, "zxid": "4294967305", "changed": 1,
            "changes": [{"key": "pool.max", "version": 6, "kind": "PUT"}]}
       responses: *released
+  /api/v1/namespaces/{namespace}/claims:
+    post:
+      tags: [releases]
+      operationId: claimKeys
+      x-permission: write NS/KEY
+      summary: Claim keys for a deployment job, so that older jobs cannot change them
+      description: Affects only releases and rollouts that specify an earlier claim in `ifClaim`. Requires feature level 6
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                keys: {type: array, items: {type: string}, description: "The keys. If omitted, or if the namespace would have more than 500 claimed keys, the claim covers all keys"}
+                verify: {type: integer, minimum: 1, description: "Create no claim, and return 409 if a claim after this one covers one of the keys"}
+      responses:
+        "200":
+          description: The claim
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [claim]
+                properties:
+                  claim: {type: integer, description: "The number for `ifClaim`"}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/rollouts:
     get:
       tags: [releases]
@@ -1010,6 +1041,8 @@ paths:
                     comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                     override: *override
                     dryRun: {type: boolean, default: false, description: Validate the rollout and return its reach without changing anything}
+                    replaces: {type: integer, minimum: 1, description: "With `dryRun`: validate as if this rollout had been aborted"}
+                    ifClaim: {type: integer, minimum: 1, description: Reject the request with 409 if a claim after this one covers a changed key}
                     changes:
                       type: array
                       minItems: 1
@@ -1140,7 +1173,7 @@ paths:
       operationId: retryRollout
       x-permission: write NS/KEY
       summary: Start a new rollout with the values and plan of a failed one
-      description: The rollout must be `retryable`, and its keys must be unchanged
+      description: The rollout must be `retryable`, and its keys must be unchanged. A cancelled change keeps its time if that is in the future
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/RolloutNumber"
@@ -1156,6 +1189,7 @@ paths:
                 author: {type: string, maxLength: 200, description: Author to record. Ignored if a user is authenticated}
                 comment: {type: string, maxLength: 2000, description: Comment to record for the change}
                 override: *override
+                overwrite: {type: boolean, default: false, description: Retry a cancelled change although its keys have changed}
       responses:
         "201":
           description: The new rollout
@@ -4014,7 +4048,8 @@ components:
             gray: {type: integer, description: The gray release that delivers its values}
             release: {type: integer, description: The release that completed it}
             unverified: {type: boolean, description: "True if it has continued without evidence, because its plan allows that or a user has resumed it"}
-            retryable: {type: boolean, description: True if it has failed and its values are retained}
+            waiting: {type: boolean, description: True if a scheduled change is due and waits for another rollout}
+            retryable: {type: boolean, description: True if it has failed or was cancelled and its values are retained}
             outcome: {$ref: "#/components/schemas/RolloutEvent", description: The event that paused or ended it}
     RolloutStatus:
       allOf:
@@ -4414,6 +4449,10 @@ components:
             - $ref: "#/components/schemas/RolloutPlan"
             - type: "null"
         rolloutRequired: {type: boolean, description: "Reject every change except rollbacks and rollouts that are as careful as `rolloutPlan`. Absent if false. Unchanged if omitted. Requires feature level 5"}
+        rolloutOverlays: {type: boolean, description: "Apply `rolloutRequired` and `rolloutPlan` to overlays such as `NS-prod` and `application` too. Absent if false. Unchanged if omitted. Requires feature level 6"}
+        rolloutRequiredBecauseOf: {type: string, description: "The namespace whose rollout requirement applies to this overlay, whose settings can then be read before it exists. Absent if there is none. Ignored in requests"}
+        inheritedRolloutPlan: {$ref: "#/components/schemas/RolloutPlan", description: "The plan of that namespace, which applies instead of `rolloutPlan`. Ignored in requests"}
+        rolloutWarning: {type: string, description: "Present if an overlay can bypass this namespace's rollout requirement, or if this is such an overlay. Ignored in requests"}
         reviewedBecauseOf: {type: string, description: "The namespace whose review requirement also applies here, because applications read both. Absent if there is none. Ignored in requests"}
         reviewEndAskedBy: {type: string, description: The user whose request to relax review awaits confirmation by a second user. Ignored in requests}
         reviewEndAsked: {type: boolean, description: "True if the pending request disables review entirely, not only for related namespaces. Ignored in requests"}

@@ -174,6 +174,7 @@ async function releases() {
   await done(client.POST("/api/v1/namespaces/{namespace}/rollouts/{number}/abort", { params: one, body: { comment: "not now" } }));
   expect((await done(client.GET("/api/v1/namespaces/{namespace}/rollouts/{number}", { params: one }))).state === "aborted", "its outcome");
   expect((await done(client.GET("/api/v1/namespaces/{namespace}/rollouts", { params: of }))).rollouts.length === 1, "one rollout");
+  expect((await done(client.POST("/api/v1/namespaces/{namespace}/claims", { params: of, body: {} }))).claim > 0, "a claim");
   const retried = await done(client.POST("/api/v1/namespaces/{namespace}/rollouts/{number}/retry", { params: one, body: {} }));
   const second = { path: { namespace: "shop", number: retried.number } };
   await done(client.POST("/api/v1/namespaces/{namespace}/rollouts/{number}/abort", { params: second, body: {} }));

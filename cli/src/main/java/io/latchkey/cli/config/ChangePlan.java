@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,10 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param to the namespace and key prefix
  * @param unchanged the number of keys already in that state
- * @param declares tests whether a key must keep the desired state, so that a rollout of another value is obsolete
+ * @param declaration null unless the plan is the source of truth for its keys
  */
 public record ChangePlan(
-        KeyName to, List<Step> steps, int unchanged, boolean createsNamespace, Predicate<String> declares) {
+        KeyName to,
+        List<Step> steps,
+        int unchanged,
+        boolean createsNamespace,
+        @Nullable Declaration declaration) {
     /** The action for a key. */
     public enum StepType {
         ADD('+'),
@@ -56,7 +60,7 @@ public record ChangePlan(
     }
 
     ChangePlan(KeyName to, List<Step> steps) {
-        this(to, steps, 0, false, key -> false);
+        this(to, steps, 0, false, null);
     }
 
     /** @param prune whether to delete keys that are not in the desired state */
@@ -79,11 +83,16 @@ public record ChangePlan(
                 }
             });
         }
-        return new ChangePlan(to, steps, unchanged, live.isAbsent(), key -> false);
+        return new ChangePlan(to, steps, unchanged, live.isAbsent(), null);
     }
 
-    public ChangePlan declaring(Predicate<String> keys) {
-        return new ChangePlan(to, steps, unchanged, createsNamespace, keys);
+    ChangePlan declaring(Declaration declared) {
+        return new ChangePlan(to, steps, unchanged, createsNamespace, declared);
+    }
+
+    /** Returns the claim on the declared keys, which covers no key if the plan declares none. */
+    Claim claim() {
+        return declaration == null ? new Claim(to, Set.of(), 0, "") : declaration.claim();
     }
 
     /** Returns the steps that change a key. */
@@ -102,7 +111,7 @@ public record ChangePlan(
                         .toList(),
                 unchanged,
                 createsNamespace,
-                declares);
+                declaration);
     }
 
     public List<Step> of(StepType kind) {

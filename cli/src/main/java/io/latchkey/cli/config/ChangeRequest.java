@@ -10,11 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param target the key, prefix or namespace that the user specified
  * @param plan null to publish to all instances now
+ * @param claim the number of the {@link Claim} that must still hold, or 0
  */
 record ChangeRequest(
-        KeyName target, List<KeyChange> changes, @Nullable RolloutPlan plan) {
+        KeyName target, List<KeyChange> changes, @Nullable RolloutPlan plan, int claim) {
     ChangeRequest {
         changes = List.copyOf(changes);
+    }
+
+    ChangeRequest(KeyName target, List<KeyChange> changes, @Nullable RolloutPlan plan) {
+        this(target, changes, plan, 0);
     }
 
     /** Returns whether the target is the only key that changes. */
@@ -29,6 +34,6 @@ record ChangeRequest(
             body.putArray("steps"); // The server would take omitted steps from the namespace's plan.
             body.setAll(plan.json());
         }
-        return body;
+        return claim == 0 ? body : body.put("ifClaim", claim);
     }
 }

@@ -7,6 +7,7 @@ import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,6 +67,15 @@ public final class NamespaceCommand extends KeyCommand {
             description =
                     "Reject every change that is neither a rollback nor a rollout as careful as the namespace's plan.")
     private @Nullable Boolean rolloutRequired;
+
+    @Option(
+            names = "--rollout-overlays",
+            arity = "1",
+            paramLabel = "true|false",
+            description =
+                    "If rollouts are required, also require them for overlay namespaces such as NAMESPACE-prod and"
+                            + " application, which Spring and Apollo clients read too. Default: false.")
+    private @Nullable Boolean rolloutOverlays;
 
     @Option(
             names = "--override",
@@ -152,10 +162,12 @@ public final class NamespaceCommand extends KeyCommand {
         set(wanted, "bytes", bytes);
         set(wanted, "auditReads", auditReads);
         set(wanted, NamespacePlan.REQUIRED, rolloutRequired);
+        set(wanted, "rolloutOverlays", rolloutOverlays);
         if (steps.areGiven()) {
             wanted.set(
                     NamespacePlan.PLAN,
-                    steps.applyTo(new NamespacePlan(settings).plan()).json());
+                    steps.applyTo(new NamespacePlan(settings).plan(NamespacePlan.PLAN))
+                            .json());
         } else if (noPlan && settings.has(NamespacePlan.PLAN)) {
             wanted.putNull(NamespacePlan.PLAN);
         }
@@ -169,13 +181,16 @@ public final class NamespaceCommand extends KeyCommand {
                         + " requests the same change; to bypass this, add --override -m 'reason'");
             }
         }
+        new NamespacePlan(settings).printWarning(this::printNote);
         Table table = new Table("SETTING", "VALUE");
         settings.properties().stream()
                 .filter(each -> !each.getKey()
                         .equals("version")) // The version only guards against overwriting a concurrent update.
+                .filter(each -> !each.getKey().equals(NamespacePlan.WARNING))
                 .forEach(each -> table.row(
                         each.getKey(),
-                        each.getKey().equals(NamespacePlan.PLAN)
+                        List.of(NamespacePlan.PLAN, NamespacePlan.INHERITED_PLAN)
+                                        .contains(each.getKey())
                                 ? RolloutPlan.of(each.getValue()).describe()
                                 : each.getValue().asText()));
         return new CommandResult(settings, table);

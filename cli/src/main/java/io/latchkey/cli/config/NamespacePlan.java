@@ -6,6 +6,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 record NamespacePlan(@Nullable JsonNode settings) {
     static final String PLAN = "rolloutPlan";
     static final String REQUIRED = "rolloutRequired";
+    static final String INHERITED_PLAN = "inheritedRolloutPlan";
+    static final String WARNING = "rolloutWarning";
 
     static NamespacePlan read(ApiClient client, KeyName namespace) throws InterruptedException {
         try {
@@ -32,11 +35,29 @@ record NamespacePlan(@Nullable JsonNode settings) {
     /** Returns whether a rollout is the default way to publish. */
     boolean isDefault() {
         return settings != null
-                && (settings.has(PLAN) || settings.path(REQUIRED).asBoolean());
+                && (isInherited()
+                        || settings.has(PLAN)
+                        || settings.path(REQUIRED).asBoolean());
     }
 
     /** Returns the plan of a rollout that specifies none. */
     RolloutPlan plan() {
-        return settings != null && settings.has(PLAN) ? RolloutPlan.of(settings.path(PLAN)) : RolloutPlan.BUILT_IN;
+        return plan(isInherited() ? INHERITED_PLAN : PLAN);
+    }
+
+    RolloutPlan plan(String field) {
+        return settings != null && settings.has(field) ? RolloutPlan.of(settings.path(field)) : RolloutPlan.BUILT_IN;
+    }
+
+    /** Returns whether this is an overlay that the requirement of another namespace covers. */
+    boolean isInherited() {
+        return settings != null && settings.has("rolloutRequiredBecauseOf");
+    }
+
+    /** Warns if an overlay can bypass this namespace's requirement, or if this is such an overlay. */
+    void printWarning(Consumer<String> notes) {
+        if (settings != null && settings.has(WARNING)) {
+            notes.accept("WARNING: " + settings.path(WARNING).asText());
+        }
     }
 }

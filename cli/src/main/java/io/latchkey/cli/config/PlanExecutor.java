@@ -110,10 +110,18 @@ public final class PlanExecutor {
     Outcome perform(List<ChangePlan> plans, PreflightReport report) throws InterruptedException {
         List<PlanRoute> routes = new ArrayList<>();
         for (ChangePlan plan : plans) {
-            PlanRoute route = PlanRoute.of(publisher, plan, rollouts);
+            boolean delayed = routes.stream().anyMatch(earlier -> earlier.rolloutPlan() != null);
+            PlanRoute route = PlanRoute.of(publisher, plan, rollouts, delayed);
             routes.add(route);
             show(plan);
             route.describe(dryRun).forEach(out::println);
+            if (delayed && !plan.createsNamespace() && !plan.claim().failure().isEmpty()) {
+                publisher
+                        .notes()
+                        .accept("WARNING: " + plan.to().namespace()
+                                + ": run only one job at a time, because a newer job" + " cannot stop an older one: "
+                                + plan.claim().failure());
+            }
         }
         List<Set<Obstacle>> obstacles = new ArrayList<>();
         for (PlanRoute route : routes) {
@@ -121,6 +129,11 @@ public final class PlanExecutor {
         }
         if (dryRun) {
             out.println("dry run: nothing was changed");
+        } else {
+            // An obsolete rollout must not complete while this command follows another.
+            for (int i = 0; i < routes.size(); i++) {
+                routes.set(i, routes.get(i).abortObsolete(publisher));
+            }
         }
         ArrayNode done = Json.array();
         int exitCode = ExitCode.OK;
@@ -133,16 +146,28 @@ public final class PlanExecutor {
                 }
                 report.irreversible().forEach(result.putArray("irreversible")::add);
                 done.add(result);
+                if (!plans.get(i).changes().isEmpty()) {
+                    verifyClaimsOfRollouts(routes.subList(0, i));
+                }
                 exitCode = execute(routes.get(i), result);
             }
         } catch (CliException e) {
-            throw withProgress(e, done);
+            throw e.exitCode() == ExitCode.ROLLOUT_ENDED ? e : withProgress(e, done);
         }
         plans.subList(done.size(), plans.size()).stream()
                 .filter(plan -> !plan.changes().isEmpty())
                 .forEach(plan ->
                         out.println(plan.to().namespace() + ": not changed, because a rollout did not complete"));
         return new Outcome(done, exitCode);
+    }
+
+    /** A newer job cannot claim a namespace that does not exist yet or whose directory it lacks, but it claims these. */
+    private void verifyClaimsOfRollouts(List<PlanRoute> executed) throws InterruptedException {
+        for (PlanRoute route : executed) {
+            if (route.rolloutPlan() != null) {
+                route.plan().claim().verify(publisher.client());
+            }
+        }
     }
 
     /** A policy of the namespace that rejects a plan. */
@@ -173,10 +198,12 @@ public final class PlanExecutor {
                             + " or publish it directly. Nothing was changed");
         }
         Set<Obstacle> found = EnumSet.noneOf(Obstacle.class);
-        if (route.joinsActive() || !(dryRun || several || parts.size() > 1 || route.abortsActive())) {
+        if (route.action() == PlanRoute.Action.JOIN
+                || !(dryRun || several || parts.size() > 1 || route.action() == PlanRoute.Action.ABORT)) {
             return found;
         }
-        Rollout replaced = route.rolloutPlan() != null && route.abortsActive() ? route.active() : null;
+        Rollout replaced =
+                route.rolloutPlan() != null && route.action() != PlanRoute.Action.NONE ? route.active() : null;
         for (List<ChangePlan.Step> part : parts) {
             ChangeRequest request = route.request(part);
             JsonNode response = inNamespace(
@@ -214,24 +241,22 @@ public final class PlanExecutor {
         ChangePlan plan = route.plan();
         Rollout active = route.active();
         if (active != null) {
-            result.putObject("rolloutInProgress").put("number", active.number()).put("aborted", route.abortsActive());
+            result.putObject("rolloutInProgress")
+                    .put("number", active.number())
+                    .put("aborted", route.action() == PlanRoute.Action.ABORT);
         }
-        if (!dryRun && active != null && route.abortsActive()) {
-            ObjectNode body = publisher
-                    .by()
-                    .withComment("its keys were applied with other values")
-                    .body();
-            publisher.client().sendJson("POST", active.apiPath() + "/abort", body);
-            out.println(active.name() + " aborted");
-        }
-        if (dryRun || rollouts == null || route.rolloutPlan() == null) {
+        CommandResult outcome;
+        if (!dryRun && active != null && route.action() == PlanRoute.Action.STOP) {
+            outcome = PlanRoute.stoppedBy(active);
+        } else if (dryRun || rollouts == null || route.rolloutPlan() == null) {
             publish(route, result.withArray("releases"));
             return ExitCode.OK;
+        } else {
+            boolean detach = rollouts.detaches();
+            outcome = active != null && route.action() == PlanRoute.Action.JOIN
+                    ? publisher.follower().report(active.reload(publisher.client()), !detach)
+                    : inNamespace(plan, () -> publisher.submit(route.request(plan.changes()), detach));
         }
-        boolean detach = rollouts.detaches();
-        CommandResult outcome = active != null && route.joinsActive()
-                ? publisher.follower().report(active.reload(publisher.client()), !detach)
-                : inNamespace(plan, () -> publisher.submit(route.request(plan.changes()), detach));
         outcome.lines().forEach(out::println);
         Rollout rollout = new Rollout(Objects.requireNonNull(outcome.json()));
         result.set("rollout", rollout.json());
@@ -260,6 +285,8 @@ public final class PlanExecutor {
         }
         if (parts.isEmpty()) {
             out.println(plan.to().namespace() + ": nothing to change");
+        } else if (rollouts != null) {
+            rollouts.warnIfNewOverlay(publisher, plan.to());
         }
     }
 
@@ -318,10 +345,13 @@ public final class PlanExecutor {
         return json;
     }
 
-    private static <T> T inNamespace(ChangePlan plan, ApiClient.Query<T> call) throws InterruptedException {
+    private <T> T inNamespace(ChangePlan plan, ApiClient.Query<T> call) throws InterruptedException {
         try {
             return call.send();
         } catch (CliException e) {
+            if (e.exitCode() == ExitCode.CONFLICT) {
+                plan.claim().verify(publisher.client());
+            }
             throw inNamespace(plan, e);
         }
     }

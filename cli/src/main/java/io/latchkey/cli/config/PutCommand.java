@@ -109,6 +109,7 @@ public final class PutCommand extends ApiCommand {
             return result;
         }
         print(result);
+        rollouts.warnIfNewOverlay(publisher, target);
         awaitDelivery(target, Objects.requireNonNull(result.json()));
         return CommandResult.NONE;
     }

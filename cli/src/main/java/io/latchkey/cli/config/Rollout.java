@@ -7,6 +7,7 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -129,6 +130,16 @@ public record Rollout(JsonNode json) {
 
     boolean isPaused() {
         return state().equals("paused");
+    }
+
+    boolean isPausedByUser() {
+        return isPaused() && outcome().cause().isEmpty();
+    }
+
+    /** Returns whether it was created before its start time. The retry of a cancelled release can be due immediately. */
+    boolean startsLater() {
+        Instant at = plan().at();
+        return at != null && at.toEpochMilli() > json.at("/events/0/timeMs").asLong();
     }
 
     boolean hasStarted() {

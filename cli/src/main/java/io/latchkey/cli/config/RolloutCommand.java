@@ -365,8 +365,8 @@ public final class RolloutCommand extends CommandGroup {
     @Command(
             name = "retry",
             description = {
-                "Start a rolled back or aborted rollout again, with the same values and plan.",
-                "A namespace retains the values of its latest failed rollout."
+                "Start a rolled back, aborted or cancelled rollout again, with the same values and plan.",
+                "A namespace retains the values of its latest failed rollout and of 20 cancelled changes, which keep their time if it is in the future."
             },
             footer = {"  latchkey rollout retry orders", "", OUTCOME_CODES})
     static final class Retry extends Following {
@@ -389,6 +389,9 @@ public final class RolloutCommand extends CommandGroup {
         @Option(names = "--detach", description = "Exit once the rollout has started.")
         private boolean detach;
 
+        @Option(names = "--overwrite", description = "Retry a cancelled change although its keys have changed.")
+        private boolean overwrite;
+
         @Override
         protected CommandResult execute() throws InterruptedException {
             following.rejectIf(detach, "cannot be combined with --detach");
@@ -396,17 +399,26 @@ public final class RolloutCommand extends CommandGroup {
                     number != null ? new Rollout(client().get(path(namespace) + "/" + number)) : latestFailed();
             following.check().requireGate(failed.plan());
             Attribution by = signature.attribution();
-            JsonNode started = client().sendJson("POST", failed.apiPath() + "/retry", check.headers(), by.body());
+            JsonNode started = client().sendJson(
+                            "POST",
+                            failed.apiPath() + "/retry",
+                            check.headers(),
+                            overwrite ? by.body().put("overwrite", true) : by.body());
             return follower(by).reportNew(new Rollout(started), !detach);
         }
 
         private Rollout latestFailed() throws InterruptedException {
-            return Rollout.list(client(), KeyName.parsePrefix(namespace)).stream()
+            List<Rollout> all = Rollout.list(client(), KeyName.parsePrefix(namespace));
+            return all.stream()
+                    // An old cancelled change must not be published by accident.
+                    .filter(each -> !each.state().equals("cancelled") || each.equals(all.get(0)))
                     .filter(Rollout::isRetryable)
                     .findFirst()
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.NOT_FOUND,
-                            "namespace '" + namespace + "' has no failed rollout whose values are retained"));
+                    .orElseThrow(
+                            () -> new CliException(
+                                    ExitCode.NOT_FOUND,
+                                    "namespace '" + namespace
+                                            + "' has no failed rollout whose values are retained; for a cancelled change, specify NUMBER"));
         }
     }
 

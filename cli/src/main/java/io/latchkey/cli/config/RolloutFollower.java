@@ -40,7 +40,7 @@ record RolloutFollower(
             RolloutReport.reachWarning(created.json()).forEach(notes);
             warnAboutSchedules(created, keys);
         }
-        return progress(created, follow && created.plan().at() == null);
+        return progress(created, follow && !created.startsLater());
     }
 
     private void warnAboutSchedules(Rollout created, List<String> keys) throws InterruptedException {

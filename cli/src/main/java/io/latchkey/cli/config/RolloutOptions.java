@@ -3,6 +3,8 @@ package io.latchkey.cli.config;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,6 +31,9 @@ public final class RolloutOptions {
 
     @Option(names = "--detach", description = "Exit once a rollout has started.")
     private boolean detach;
+
+    /** The namespaces that had no settings to read, usually because the change creates them. */
+    private final Set<String> absent = new HashSet<>();
 
     public boolean isRequested() {
         return rollout || steps.areGiven() || follow.check().isGiven();
@@ -60,10 +65,27 @@ public final class RolloutOptions {
         }
         NamespacePlan policy = NamespacePlan.read(publisher.client(), namespace);
         if (!policy.isDefault() && !isRequested()) {
+            policy.printWarning(publisher.notes());
+            if (policy.settings() == null) {
+                absent.add(namespace.namespace());
+            }
             return null;
         }
         RolloutPlan plan = steps.applyTo(policy.plan());
         follow.check().requireGate(plan);
         return plan;
+    }
+
+    /** Warns after a direct publish has created an overlay that bypasses a rollout requirement. */
+    void warnIfNewOverlay(Publisher publisher, KeyName namespace) throws InterruptedException {
+        try {
+            if (absent.remove(namespace.namespace())) {
+                NamespacePlan.read(publisher.client(), namespace).printWarning(publisher.notes());
+            }
+        } catch (CliException e) {
+            publisher
+                    .notes()
+                    .accept("the change was published, but the namespace's settings cannot be read: " + e.getMessage());
+        }
     }
 }

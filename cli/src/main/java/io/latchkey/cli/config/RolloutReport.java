@@ -57,7 +57,12 @@ final class RolloutReport {
         hold = type.equals("holding") ? event : null;
         String summary = event.summary();
         switch (type) {
-            case "scheduled", "started", "holding" -> {
+            case "scheduled" -> {
+                if (event.awaiting()) {
+                    lines.add(summary);
+                }
+            }
+            case "started", "holding" -> {
                 // The heading and the line at the end of the hold cover these.
             }
             case "step" -> lines.add(stepLine(rollout, event));
@@ -207,6 +212,8 @@ final class RolloutReport {
     static List<String> advice(Rollout rollout) {
         if (rollout.isPaused()) {
             return List.of(pauseAdvice(rollout));
+        } else if (rollout.state().equals("cancelled") && rollout.isRetryable()) {
+            return List.of("its values are retained; retry it with: latchkey rollout retry " + rollout.arguments());
         }
         return rollout.mayStillHaveValue().isEmpty()
                 ? List.of()

@@ -2,9 +2,9 @@ package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.Declaration;
 import io.latchkey.cli.config.PlanExecutor;
 import io.latchkey.cli.config.PlanOptions;
-import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.RolloutOptions;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
         description = {
             "Make namespaces match a directory, such as a Git checkout.",
             "Each subdirectory is a namespace and each file in it is a key. The changes to a namespace are"
-                    + " published as one release if they fit, or as one rollout. A rollout of other values for these keys is aborted. The command is idempotent."
+                    + " published as one release if they fit, or as one rollout. A rollout of other values for these keys is aborted, unless a user has paused it."
+                    + " The command is idempotent, and exits with 9 if a newer one supersedes it."
         },
         footer = {
             "  latchkey apply -f config --dry-run",
@@ -66,6 +67,7 @@ public final class ApplyCommand extends ApiCommand {
         if (!owned.isEmpty() && !prune) {
             throw usageError("--owns requires --prune");
         }
+        rollouts.validate();
         InputFiles given = InputFiles.read(from);
         SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
         given.folders().forEach(name -> folders.put(name, new TreeMap<>()));
@@ -97,8 +99,7 @@ public final class ApplyCommand extends ApiCommand {
         for (var folder : folders.entrySet()) {
             KeyName to = KeyName.parsePrefix(folder.getKey());
             SortedMap<String, byte[]> values = new InputFiles(folder.getValue()).values(to.namespace());
-            plans.add(ChangePlan.of(to, values, RemoteValues.read(client, to), prune)
-                    .declaring(key -> prune || values.containsKey(key)));
+            plans.add(Declaration.plan(client, to, values, prune, options.isDryRun()));
         }
         PrintWriter out = humanOutput();
         PlanExecutor run = options.executor(client, rollouts, out, this::printNote);

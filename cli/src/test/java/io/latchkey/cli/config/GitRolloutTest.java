@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -81,6 +82,10 @@ class GitRolloutTest {
     /** Publishes {@code max = 1} and connects instances that reject the value {@code bad}. */
     private void fleet(String namespace, int size, String... applications) throws Exception {
         server.runOk("put", namespace + "/max", "1");
+        connect(namespace, size, applications);
+    }
+
+    private void connect(String namespace, int size, String... applications) throws Exception {
         for (String application : applications) {
             for (int i = 0; i < size; i++) {
                 String name = application + "-" + i;
@@ -213,5 +218,111 @@ class GitRolloutTest {
         assertThat(apply(ExitCode.CONFLICT, "--no-rollout")).contains("first: requires a rollout");
         assertThat(apply(ExitCode.ROLLOUT_ENDED)).contains("second: not changed", "the first step reaches all");
         assertThat(server.runOk("get", "second/max")).isEqualTo("1\n");
+    }
+
+    /** Starts a job, and returns once its rollout in this namespace waits for an instance. */
+    private FutureTask<String> waitingJob(int exitCode, String namespace) throws Exception {
+        server.runOk("put", namespace + "/max", "1");
+        server.runOk("namespace", namespace, "--steps", "all", "--hold", "1s");
+        commit(namespace, "2");
+        FutureTask<String> job = new FutureTask<>(() -> apply(exitCode, "--timeout", "5m"));
+        new Thread(job).start();
+        Waiting.until(
+                "the rollout waits",
+                () -> job.isDone() || server.run("rollout", "status", namespace).exitCode() == ExitCode.ROLLOUT_PAUSED);
+        return job;
+    }
+
+    @Test
+    void job_follows_a_wait_until_it_ends_or_the_timeout_elapses() throws Exception {
+        FutureTask<String> job = waitingJob(ExitCode.OK, "idle");
+        assertThat(run(ExitCode.ROLLOUT_PAUSED, "rollout", "status", "idle", "--follow", "--timeout", "1s"))
+                .contains("--timeout has elapsed");
+
+        connect("idle", 1, "web");
+
+        assertThat(job.get()).contains("completed");
+    }
+
+    @Test
+    void older_job_does_not_publish_what_a_newer_job_reverted() throws Exception {
+        server.runOk("put", "reverted/max", "1");
+        commit("reverted", "0");
+        FutureTask<String> older = waitingJob(ExitCode.ROLLOUT_ENDED, "ahead");
+        Path next = Files.createDirectories(checkout.resolve("next/reverted"));
+        Files.writeString(next.resolve("max"), "1");
+        run(ExitCode.OK, "apply", "-f", checkout.resolve("next").toString());
+
+        server.runOk("rollout", "promote", "ahead");
+
+        assertThat(older.get()).contains("superseded");
+        assertThat(server.runOk("get", "reverted/max")).isEqualTo("1\n");
+    }
+
+    @Test
+    void older_job_does_not_create_a_namespace_whose_directory_a_newer_commit_removed() throws Exception {
+        commit("unborn", "1");
+        FutureTask<String> older = waitingJob(ExitCode.ROLLOUT_ENDED, "before");
+        Files.delete(checkout.resolve("unborn/max"));
+        Files.delete(checkout.resolve("unborn"));
+        apply(ExitCode.ROLLOUT_PAUSED);
+
+        server.runOk("rollout", "promote", "before");
+
+        assertThat(older.get()).contains("superseded");
+        run(ExitCode.NOT_FOUND, "get", "unborn/max");
+    }
+
+    @Test
+    void reverted_rollout_is_aborted_before_the_job_follows_another() throws Exception {
+        server.runOk("put", "last/max", "1");
+        commit("last", "0");
+        apply(ExitCode.OK, "--rollout", "--detach");
+        commit("last", "1");
+
+        FutureTask<String> job = waitingJob(ExitCode.OK, "earlier");
+
+        assertThat(server.rolloutState("last", 1)).isEqualTo("aborted");
+        server.runOk("rollout", "promote", "earlier");
+        assertThat(job.get()).contains("last rollout 1 aborted");
+    }
+
+    @Test
+    void later_commit_can_revert_but_not_publish_a_key_that_a_user_has_paused() throws Exception {
+        server.runOk("put", "held/max", "1");
+        server.runOk("rollout", "start", "held/max", "2", "--detach");
+        server.runOk("rollout", "pause", "held", "-m", "latency is up");
+        commit("held", "2");
+        Files.writeString(checkout.resolve("held/banner"), "hello");
+
+        assertThat(apply(ExitCode.ROLLOUT_PAUSED, "--rollout", "--timeout", "5m"))
+                .contains("latency is up", "latchkey rollout abort held 1");
+        assertThat(apply(ExitCode.OK, "--rollout", "--dry-run")).contains("must resume or abort it");
+        commit("held", "2 # edited");
+        apply(ExitCode.ROLLOUT_PAUSED, "--no-rollout");
+        assertThat(server.rolloutState("held", 1)).isEqualTo("paused");
+
+        commit("held", "1");
+        apply(ExitCode.OK);
+        assertThat(server.rolloutState("held", 1)).isEqualTo("aborted");
+    }
+
+    @Test
+    void first_commit_of_an_overlay_follows_the_policy_of_its_base() throws Exception {
+        server.runOk("put", "base/max", "1");
+        assertThat(run(ExitCode.OK, "namespace", "base", "--steps", "1", "--hold", "1s", "--require-rollout", "true"))
+                .contains("--rollout-overlays true");
+        assertThat(run(ExitCode.OK, "put", "base-test/max", "1")).contains("--rollout-overlays true");
+        assertThat(run(ExitCode.OK, "namespace", "base", "--rollout-overlays", "true"))
+                .doesNotContain("WARNING");
+        connect("base-prod", 2, "web");
+
+        commit("base-prod", "bad");
+        assertThat(apply(ExitCode.ROLLOUT_ENDED, "--timeout", "5m")).contains("hold 1s");
+        assertThat(harmed).hasSize(1);
+
+        commit("base-prod", "2");
+        apply(ExitCode.OK, "--timeout", "5m");
+        assertThat(server.runOk("get", "base-prod/max")).isEqualTo("2\n");
     }
 }

@@ -51,7 +51,7 @@ record CheckedPlan(
         String namespace = write.namespace();
         boolean reviewRequired = NamespaceSettings.reviewingNamespace(before.tree(), namespace) != null;
         boolean rolloutRequired =
-                NamespaceSettings.of(before.tree(), namespace).rollouts().required();
+                NamespaceSettings.rolloutPolicy(before.tree(), namespace).required();
         if (change.by().approval().isOverridden()) {
             change.authority().require(Action.ADMINISTER, Resource.namespace(namespace));
         }
@@ -61,7 +61,10 @@ record CheckedPlan(
         boolean overrides = by.approval().isOverridden();
         NamespaceReset reset = write.reset(before);
         WritePlan plan = planAfter(
-                reset == null ? List.of() : stores.end(before, namespace, reset, by, nowMs), write, before, by);
+                reset == null ? write.prerequisites(before, by) : stores.end(before, namespace, reset, by, nowMs),
+                write,
+                before,
+                by);
         if (plan.requests().isEmpty()) {
             return new CheckedPlan(change, before, plan, null, null, null, reset);
         }

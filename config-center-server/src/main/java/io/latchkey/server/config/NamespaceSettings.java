@@ -10,6 +10,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,26 +94,48 @@ public record NamespaceSettings(
         if (of(tree, namespace).review().needed()) {
             return namespace;
         }
+        return namespace.isEmpty()
+                ? first(tree, settings -> settings.review.needed())
+                : baseOf(tree, namespace, settings -> settings.review.needed() && settings.review.overlays());
+    }
+
+    /** Returns the namespace whose settings require rollouts for this one, or null. Overlays are as for reviews. */
+    public static @Nullable String rolloutNamespace(DataTree tree, String namespace) {
+        return of(tree, namespace).rollouts.required()
+                ? namespace
+                : baseOf(tree, namespace, settings -> settings.rollouts.required() && settings.rollouts.overlays());
+    }
+
+    /** Returns whether another namespace requires rollouts for this one, which need not exist. */
+    public static boolean inheritsRollouts(DataTree tree, String namespace) {
+        String requiring = rolloutNamespace(tree, namespace);
+        return requiring != null && !requiring.equals(namespace);
+    }
+
+    /** Returns the rollout policy that applies to a namespace, which an overlay may inherit. */
+    public static RolloutSettings rolloutPolicy(DataTree tree, String namespace) {
+        return of(tree, Objects.requireNonNullElse(rolloutNamespace(tree, namespace), namespace)).rollouts;
+    }
+
+    /** Returns the closest namespace with matching settings of which this one is an overlay, or null. */
+    public static @Nullable String baseOf(DataTree tree, String namespace, Predicate<NamespaceSettings> matches) {
         for (int end = namespace.length() - 1; end > 0; end--) {
-            if (SEPARATORS.indexOf(namespace.charAt(end)) >= 0 && reviewsOverlays(tree, namespace.substring(0, end))) {
+            if (SEPARATORS.indexOf(namespace.charAt(end)) >= 0 && matches.test(of(tree, namespace.substring(0, end)))) {
                 return namespace.substring(0, end);
             }
         }
-        boolean ofAll = namespace.equals(OF_ALL) || namespace.startsWith(OF_ALL + "-");
-        ZNode all = ofAll || namespace.isEmpty() ? tree.node(ROOT) : null;
+        return namespace.equals(OF_ALL) || namespace.startsWith(OF_ALL + "-") ? first(tree, matches) : null;
+    }
+
+    private static @Nullable String first(DataTree tree, Predicate<NamespaceSettings> matches) {
+        ZNode all = tree.node(ROOT);
         return all == null
                 ? null
                 : all.childNames().stream()
-                        .filter(name -> ofAll
-                                ? reviewsOverlays(tree, name)
-                                : of(tree, name).review().needed())
+                        .sorted()
+                        .filter(name -> matches.test(of(tree, name)))
                         .findFirst()
                         .orElse(null);
-    }
-
-    private static boolean reviewsOverlays(DataTree tree, String namespace) {
-        ReviewSettings review = of(tree, namespace).review();
-        return review.needed() && review.overlays();
     }
 
     public NamespaceSettings with(ReviewSettings otherReview, RolloutSettings otherRollouts) {

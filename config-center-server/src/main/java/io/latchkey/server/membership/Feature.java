@@ -43,6 +43,10 @@ public enum Feature {
     UNVERIFIED_ROLLOUTS(6, "allowing unverified rollouts"),
     /** An older server would not find the entry of a campaign that is retried there, and would queue it twice. */
     RANKED_CAMPAIGNS(6, "making Curator's latches wait for HTTP candidates"),
+    /** Older servers would publish directly to an overlay. */
+    ROLLOUT_OVERLAYS(6, "requiring rollouts in overlay namespaces"),
+    /** Older servers reject a change that is conditional on a claim. */
+    KEY_CLAIMS(6, "claiming keys"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
     TOKEN_ROTATION(6, "rotating an access token"),
     /** An older leader grants the lock again before the minimum hold has elapsed. */

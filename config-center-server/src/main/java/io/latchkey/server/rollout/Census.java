@@ -36,7 +36,8 @@ final class Census {
                 .max()
                 .orElse(0);
         RolloutPlan plan = rollout.spec().plan();
-        boolean hasWaited = rollout.events().stream().anyMatch(RolloutEvent::awaiting);
+        boolean hasWaited = rollout.events().stream()
+                .anyMatch(event -> event.type() == RolloutEvent.Transition.PAUSED && event.awaiting());
         // A fleet that has only just started is not made to wait.
         long steadyMs = Math.min(timeouts.steadyMs(), hasWaited ? plan.holdMs() : Math.max(0, oldestMs / 2));
 

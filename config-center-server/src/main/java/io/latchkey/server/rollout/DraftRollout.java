@@ -51,8 +51,7 @@ public record DraftRollout(
                 .findFirst()
                 .orElse(null);
         if (planned == null) {
-            RolloutSettings policy =
-                    NamespaceSettings.of(config.tree(), namespace()).rollouts();
+            RolloutSettings policy = NamespaceSettings.rolloutPolicy(config.tree(), namespace());
             boolean rolledOut =
                     byDefaultPlan && policy.isDefault() && drafts.stream().allMatch(draft -> draft.audience() == null);
             return rolledOut

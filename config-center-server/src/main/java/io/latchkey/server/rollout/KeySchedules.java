@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Orders the scheduled changes that share a key. Any change to a key cancels its schedules, except for one of theirs. */
@@ -91,8 +92,26 @@ final class KeySchedules {
                 .orElse(null);
     }
 
+    /** Returns the rollout in progress, or the waiting earlier schedule, for which a due schedule must wait; or null. */
+    @Nullable
+    Rollout blocker() {
+        Stream<Rollout> inProgress = rollout.spec().plan().steps().isEmpty() || runningPredecessor() != null
+                ? Stream.empty()
+                : store.all().stream().filter(other -> other.state().isActive() && !other.isScheduled());
+        Stream<Rollout> waiting = others.stream()
+                .filter(other -> other.latest().awaiting() && time(other).isBefore(time(rollout)));
+        return Stream.concat(inProgress, waiting).findFirst().orElse(null);
+    }
+
+    /** Checks a start again when it is committed, because one round can decide to start several schedules. */
+    boolean mayStart() {
+        return !isPreceded()
+                && blocker() == null
+                && (rollout.spec().plan().steps().isEmpty() || runningPredecessor() == null);
+    }
+
     /** Returns whether an earlier schedule must start first. After an outage, several can be due together. */
-    boolean isPreceded() {
+    private boolean isPreceded() {
         return others.stream()
                 .anyMatch(other ->
                         other.state() == RolloutState.SCHEDULED && time(other).isBefore(time(rollout)));

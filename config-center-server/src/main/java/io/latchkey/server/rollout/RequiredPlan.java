@@ -17,8 +17,7 @@ record RequiredPlan(RolloutPlan required) {
      * @throws ConfigWriteException if its plan is less careful than required
      */
     static void check(ConfigTree config, Rollout rollout) {
-        RolloutSettings policy =
-                NamespaceSettings.of(config.tree(), rollout.namespace()).rollouts();
+        RolloutSettings policy = NamespaceSettings.rolloutPolicy(config.tree(), rollout.namespace());
         RolloutSpec spec = rollout.spec();
         boolean applies = policy.required()
                 && policy.plan() != null

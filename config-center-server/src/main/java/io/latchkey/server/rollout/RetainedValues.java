@@ -12,16 +12,18 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The values that a namespace's latest failed rollout keeps for a retry. They are part of its record, so retaining them
+ * The values that a namespace's latest failed rollout and its latest cancelled schedules keep for a retry.
+ * They are part of the record, so retaining them
  * creates no znode that a full server could reject, and earlier releases ignore them.
  */
 record RetainedValues(RolloutStore store) {
     /** A record that the leader rejected as too large would prevent the rollback. */
     private static final int RECORD_BYTES_MAX = 1_000_000;
 
-    /** Returns whether a rollout that has started and has now ended can be retried. */
+    /** Returns whether an ended rollout can be retried. */
     static boolean hasFailed(Rollout ended) {
-        return ended.state() == RolloutState.ROLLED_BACK
+        return ended.state() == RolloutState.CANCELLED
+                || ended.state() == RolloutState.ROLLED_BACK
                 || (ended.state() == RolloutState.ABORTED && ended.latest().isRequested());
     }
 
@@ -61,7 +63,21 @@ record RetainedValues(RolloutStore store) {
     List<Request> discard() {
         return store.all().stream()
                 .filter(Rollout::isRetryable)
-                .map(failed -> store.update(failed.withRetained(List.of())))
+                .map(this::discard)
+                .toList();
+    }
+
+    Request discard(Rollout failed) {
+        return store.update(failed.withRetained(List.of()));
+    }
+
+    /** Returns the requests that discard older values. One publish can cancel all schedules, so as many keep theirs. */
+    List<Request> makeRoomFor(Rollout failed) {
+        boolean cancelled = failed.state() == RolloutState.CANCELLED;
+        return store.all().stream()
+                .filter(other -> other.isRetryable() && (other.state() == RolloutState.CANCELLED) == cancelled)
+                .skip(cancelled ? RolloutWrite.SCHEDULED_MAX - 1 : 0)
+                .map(this::discard)
                 .toList();
     }
 }

@@ -83,7 +83,7 @@ record RolloutContext(RolloutStore store) {
                     ending(rollout, reset, nowMs).withAuthor(by.author()).withReason("", by.comment()));
             int seen = config.writeCount(store.path(rollout.number()));
             requests.addAll(new RolloutWrite.Commit(new Decision(rollout.after(event)), seen)
-                    .plan(config, by)
+                    .plan(config, by, false)
                     .requests());
         }
         if (reset != NamespaceReset.RESTORED) {

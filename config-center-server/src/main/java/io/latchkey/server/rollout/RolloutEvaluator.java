@@ -7,6 +7,7 @@ import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriberPresence;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,9 @@ final class RolloutEvaluator {
 
         /** The last tree in which its keys and namespace were found unchanged. */
         private long checkedZxid;
+
+        /** The records of the namespace when the schedule was last found to be blocked. */
+        private @Nullable ZNode blockedIn;
         /** The disconnected clients that had no report in the last round. */
         private Set<Long> uninvolved = Set.of();
 
@@ -153,7 +157,34 @@ final class RolloutEvaluator {
             }
             state.checkedZxid = round.tree().zxid();
         }
-        return RolloutPolicy.decide(rollout, observe(round, store, rollout, state));
+        Decision decision = RolloutPolicy.decide(rollout, observe(round, store, rollout, state));
+        return decision != null && rollout.isScheduled() ? unlessBlocked(decision, store, rollout, state) : decision;
+    }
+
+    /** Replaces the start of a schedule with a wait, which is recorded once, while another rollout prevents it. */
+    @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
+    private static @Nullable Decision unlessBlocked(
+            Decision decision, RolloutStore store, Rollout rollout, Driven state) {
+        RolloutState next = decision.next().state();
+        ZNode records = store.tree().node(store.path());
+        if (next != RolloutState.RUNNING && next != RolloutState.COMPLETED) {
+            return decision;
+        } else if (records == state.blockedIn) {
+            return null;
+        }
+        Rollout blocker = new KeySchedules(store, rollout).blocker();
+        if (blocker == null) {
+            return decision;
+        } else if (rollout.latest().awaiting()) {
+            state.blockedIn = records;
+            return null;
+        }
+        return new Decision(rollout.after(RolloutEvent.of(
+                        RolloutEvent.Transition.SCHEDULED,
+                        decision.next().latest().timeMs(),
+                        0,
+                        "due, and waiting for rollout " + blocker.number())
+                .asAwaiting()));
     }
 
     private Observation observe(Round round, RolloutStore store, Rollout rollout, Driven state) {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param key the key concerned, or empty
  * @param reason the instance's reason or the user's comment, which may quote a value; or empty
  * @param reportedBy the identity of the instance whose report or crash caused the transition, or empty
- * @param awaiting whether this pause ends automatically when the missing evidence arrives
+ * @param awaiting whether this pause ends automatically when the missing evidence arrives, or this schedule is due
+ *     and waits for another rollout
  */
 public record RolloutEvent(
         Transition type,

@@ -14,6 +14,9 @@ record RolloutPolicy(Rollout rollout, Observation seen) {
     /** A scheduled change may be unwelcome after its maintenance window. */
     static final long LATE_MS_MAX = 10 * 60_000;
 
+    /** How long a due schedule waits for other rollouts. */
+    static final long WAIT_MS_MAX = 24 * 60 * 60_000;
+
     /** Returns null if nothing is to be done yet. */
     static @Nullable Decision decide(Rollout rollout, Observation seen) {
         RolloutPolicy policy = new RolloutPolicy(rollout, seen);
@@ -64,7 +67,9 @@ record RolloutPolicy(Rollout rollout, Observation seen) {
                 || lateMs < 0
                 || !seen.round().clockTrusted()) {
             return null;
-        } else if (lateMs > LATE_MS_MAX) {
+        } else if (rollout.latest().awaiting() && lateMs > WAIT_MS_MAX) {
+            return transition(event(Transition.CANCELLED, "it waited 24 hours for another rollout"));
+        } else if (!rollout.latest().awaiting() && lateMs > LATE_MS_MAX) {
             return transition(
                     event(Transition.CANCELLED, "the cluster could not start it within 10 minutes of its time"));
         } else if (!seen.round().supported()) {

@@ -11,11 +11,24 @@ import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.GrayRelease;
 import io.latchkey.zab.tree.Submission.Note;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** Starts a new rollout with the plan of a failed one, and takes over its {@link RetainedValues}. */
-public record RolloutRetry(String namespace, int number, long nowMs) implements ConfigWrite {
+/**
+ * Creates a rollout with the plan of a failed or cancelled one, and takes over its {@link RetainedValues}.
+ *
+ * @param overwrite whether a cancelled change may replace the values that were published after it was scheduled
+ * @param schedulesUnsupported see {@link RolloutWrite.Create}
+ */
+public record RolloutRetry(
+        String namespace,
+        int number,
+        boolean overwrite,
+        long nowMs,
+        @Nullable String schedulesUnsupported) implements ConfigWrite {
     @Override
     public Collection<String> keys(ConfigTree config) {
         return new RolloutStore(config.tree(), namespace).require(number).spec().keyNames();
@@ -36,7 +49,7 @@ public record RolloutRetry(String namespace, int number, long nowMs) implements 
                     "cannot retry " + failed + ": "
                             + (RetainedValues.hasFailed(failed)
                                     ? "its values are not retained; start a new rollout"
-                                    : "its state must be rolled-back or aborted, but is "
+                                    : "its state must be rolled-back, aborted or cancelled, but is "
                                             + EnumNames.of(failed.state())));
         }
         List<GrayRelease.Item> items = store.items(failed);
@@ -44,8 +57,13 @@ public record RolloutRetry(String namespace, int number, long nowMs) implements 
                 .filter(item -> item.base() != config.liveVersion(item.key()))
                 .map(item -> new KeyConflict(item.key().key(), config.liveVersion(item.key())))
                 .toList();
-        if (!conflicts.isEmpty()) {
-            throw ConfigWriteException.changedSince(conflicts, "Compare the values and start a new rollout");
+        boolean cancelled = failed.state() == RolloutState.CANCELLED;
+        if (!conflicts.isEmpty() && !(cancelled && overwrite)) {
+            throw ConfigWriteException.changedSince(
+                    conflicts,
+                    cancelled
+                            ? "Compare the values, then retry with \"overwrite\" (CLI: --overwrite)"
+                            : "Compare the values and start a new rollout");
         }
         List<KeyWrite> edits = items.stream()
                 .map(item -> new KeyWrite(item.key(), item.value(), WriteCondition.NONE))
@@ -54,10 +72,22 @@ public record RolloutRetry(String namespace, int number, long nowMs) implements 
                 by.author(), by.comment().isBlank() ? failed.spec().provenance().comment() : by.comment());
         Provenance retry =
                 new Provenance(note, by.actor(), RetainedValues.approval(failed).and(by.approval()), by.check());
-        return new WritePlan(new RetainedValues(store).discard())
-                .withRequests(new RolloutWrite.Create(
-                                namespace, edits, failed.spec().plan().startingNow(), nowMs, null)
+        return new WritePlan(List.of(new RetainedValues(store).discard(failed)))
+                .withRequests(new RolloutWrite.Create(namespace, edits, planOf(failed), nowMs, schedulesUnsupported)
                         .plan(config, retry)
                         .requests());
+    }
+
+    /** A cancelled change is never published before its time. A release has no steps to start, so it is due now. */
+    private RolloutPlan planOf(Rollout failed) {
+        RolloutPlan plan = failed.spec().plan();
+        Instant now = Instant.ofEpochMilli(nowMs);
+        if (failed.state() == RolloutState.CANCELLED
+                && Objects.requireNonNull(plan.at()).isAfter(now)) {
+            return plan;
+        }
+        return plan.steps().isEmpty()
+                ? RolloutPlan.decode(plan.json().put(RolloutPlan.AT, now.toString()))
+                : plan.startingNow();
     }
 }

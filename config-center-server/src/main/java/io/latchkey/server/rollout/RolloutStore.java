@@ -174,9 +174,14 @@ public record RolloutStore(DataTree tree, String namespace) {
             json.put("rosters", rosters);
         }
         if (rollout.isRetryable()) {
-            json.put("retained", new JsonArray(rollout.retained()));
+            json.put(retainedField(json), new JsonArray(rollout.retained()));
         }
         return spec.provenance().addTo(json).toBuffer().getBytes();
+    }
+
+    /** Hides the values of a schedule from earlier releases, whose retry would start it without its time or any step. */
+    private static String retainedField(JsonObject record) {
+        return EnumNames.of(RolloutState.CANCELLED).equals(record.getString("state")) ? "cancelledValues" : "retained";
     }
 
     private static JsonObject json(RolloutSpec.Key key) {
@@ -218,7 +223,7 @@ public record RolloutStore(DataTree tree, String namespace) {
                 canaries,
                 objects(json, "events").map(RolloutEvent::parse).toList(),
                 json.getInteger("eventCount"),
-                strings(json, "retained"));
+                strings(json, retainedField(json)));
     }
 
     static List<String> strings(JsonObject json, String field) {

@@ -85,6 +85,14 @@ public sealed interface RolloutWrite extends ConfigWrite {
             return KeyWrite.names(edits);
         }
 
+        /** Creates a new overlay, as the direct publish would that its inherited requirement rejects. */
+        @Override
+        public List<Request> prerequisites(ConfigTree config, Provenance by) {
+            return NamespaceSettings.inheritsRollouts(config.tree(), namespace)
+                    ? new CreateNamespace(namespace, false).plan(config, by).requests()
+                    : List.of();
+        }
+
         @Override
         public WritePlan plan(ConfigTree config, Provenance by) {
             config.requireNamespace(namespace);
@@ -177,6 +185,11 @@ public sealed interface RolloutWrite extends ConfigWrite {
 
         @Override
         public WritePlan plan(ConfigTree config, Provenance by) {
+            return plan(config, by, true);
+        }
+
+        /** @param retainsCancelled false if one transaction cancels all schedules, whose values could exceed its limit */
+        WritePlan plan(ConfigTree config, Provenance by, boolean retainsCancelled) {
             Rollout next = decision.next();
             RolloutStore store = new RolloutStore(config.tree(), next.namespace());
             String path = store.path(next.number());
@@ -184,9 +197,9 @@ public sealed interface RolloutWrite extends ConfigWrite {
             Rollout before = store.require(next.number());
             boolean completes = next.state() == RolloutState.COMPLETED;
             boolean starts = before.isScheduled() && (completes || next.state() == RolloutState.RUNNING);
-            if (starts && !next.latest().isRequested() && new KeySchedules(store, before).isPreceded()) {
+            if (starts && !next.latest().isRequested() && !new KeySchedules(store, before).mayStart()) {
                 throw new ConfigWriteException(
-                        ConfigFailureReason.CHANGED_SINCE, "an earlier schedule must start first");
+                        ConfigFailureReason.CHANGED_SINCE, "the schedule must wait for another change");
             }
 
             List<Request> ops = new ArrayList<>();
@@ -213,9 +226,15 @@ public sealed interface RolloutWrite extends ConfigWrite {
                         .plan(config, by)
                         .requests());
                 if (RetainedValues.hasFailed(next)) {
-                    ops.addAll(new RetainedValues(store).discard());
+                    ops.addAll(new RetainedValues(store).makeRoomFor(next));
                     next = RetainedValues.retain(next, store.items(before));
                 }
+            } else if (retainsCancelled
+                    && before.isScheduled()
+                    && next.state() == RolloutState.CANCELLED
+                    && !store.isOrphaned(next.number())) {
+                ops.addAll(new RetainedValues(store).makeRoomFor(next));
+                next = RetainedValues.retain(next, store.items(before));
             }
             GrayTargeting audience = decision.audience();
             if (audience != null) {
@@ -295,7 +314,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             }
             // Otherwise any writer could skip every hold by running one instance that never responds.
             boolean mayAccept =
-                    !NamespaceSettings.of(config.tree(), namespace).rollouts().required()
+                    !NamespaceSettings.rolloutPolicy(config.tree(), namespace).required()
                             || rollout.spec().provenance().approval().rolloutWaived();
             Rollout next = action.applyTo(rollout, by.note(), nowMs, mayAccept, mayExcuse);
             if (next != null && action == UserAction.PROMOTE && !by.approval().isOverridden()) {
@@ -317,7 +336,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
                 throw new ConfigWriteException(
                         ConfigFailureReason.REVIEW_NEEDED,
                         "this namespace requires review, and promoting departs from the approved plan" + advice);
-            } else if (NamespaceSettings.of(config.tree(), namespace).rollouts().required()) {
+            } else if (NamespaceSettings.rolloutPolicy(config.tree(), namespace).required()) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.ROLLOUT_NEEDED,
                         "this namespace requires a rollout, and promoting skips the remaining steps" + advice);

@@ -281,4 +281,18 @@ class ChangePipelineEdgesTest {
         ok(server.post("/api/v1/memory/free", JsonObject.of("namespace", "shop")));
         assertThat(server.tree().node("/latchkey/releases/shop")).isNull();
     }
+
+    @Test
+    void claims_and_the_overlay_rule_require_every_member_to_support_them() {
+        otherMemberHasLevel(5);
+
+        assertThat(server.post(SHOP + "/claims", new JsonObject()).body()).contains("feature level 6");
+        assertThat(server.put(SHOP + "/settings", "{\"rolloutOverlays\": true}", JSON)
+                        .body())
+                .contains("feature level 6");
+        assertThat(server.put(SHOP + "/settings", "{\"rolloutRequired\": true, \"rolloutOverlays\": false}", JSON)
+                        .body())
+                .contains("rolloutRequired")
+                .doesNotContain("rolloutOverlays", "rolloutWarning");
+    }
 }

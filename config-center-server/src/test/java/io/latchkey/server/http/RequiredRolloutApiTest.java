@@ -181,4 +181,15 @@ class RequiredRolloutApiTest extends RolloutApiTestBase {
         assertThat(counts.getBoolean("firstStepReachesAll")).isTrue();
         assertThat(objects(read("sized/rollouts"), "rollouts")).isEmpty();
     }
+
+    @Test
+    void only_a_dry_run_can_disregard_the_rollout_in_progress() {
+        publish("replaced", "max", "1");
+        ok(start("replaced", "'steps': ['1']"));
+
+        ok(start("replaced", "'steps': ['1'], 'replaces': 1, 'dryRun': true"));
+        assertProblem(start("replaced", "'steps': ['1'], 'replaces': 2, 'dryRun': true"), 409, "conflict");
+        assertThat(start("replaced", "'steps': ['1'], 'replaces': 1").statusCode())
+                .isEqualTo(400);
+    }
 }

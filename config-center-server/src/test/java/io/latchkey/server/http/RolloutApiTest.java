@@ -218,17 +218,16 @@ class RolloutApiTest extends RolloutApiTestBase {
     }
 
     @Test
-    void a_scheduled_rollout_starts_at_its_time_or_is_cancelled_with_the_reason() throws Exception {
+    void a_scheduled_rollout_starts_at_its_time_or_waits_for_the_one_in_progress() throws Exception {
         List<ConfigView> views = fleet("timed", 2);
         startSoon(time -> start("timed", "'steps': ['1'], " + LONG_HOLD + ", " + time));
         awaitHold("timed/rollouts/1");
         assertThat(count(views, "2")).isEqualTo(1);
 
         startSoon(time -> send("timed/rollouts", "'changes': [{'key': 'min', 'value': '2'}], 'steps': ['1'], " + time));
-        assertThat(awaitState("timed/rollouts/2", "cancelled")
-                        .getJsonObject("outcome")
-                        .getString("reason"))
-                .contains("rollout 1 is in progress");
+        await("timed/rollouts/2", json -> json.getBoolean("waiting", false) || !json.getBoolean("active"));
+        ok(send("timed/rollouts/1/abort", ""));
+        awaitState("timed/rollouts/2", "running");
     }
 
     private HttpResponse<String> draft(String key, String plan, String authorization) {

@@ -42,7 +42,7 @@ class RolloutRetryApiTest extends RolloutApiTestBase {
         assertThat(retried.getInteger("holdMs")).isEqualTo(3_600_000);
         assertThat(read("again/rollouts/1").getJsonArray("changes")).isEmpty();
         assertProblem(send("again/rollouts/1/retry", ""), 409, "conflict", "not retained");
-        assertProblem(send("again/rollouts/2/retry", ""), 409, "conflict", "rolled-back or aborted");
+        assertProblem(send("again/rollouts/2/retry", ""), 409, "conflict", "rolled-back, aborted or cancelled");
     }
 
     @Test

@@ -217,6 +217,12 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
                     of("changes", new JsonArray().add(change("retried").put("value", "newer"))));
             return send(HttpMethod.POST, rollout + "/retry", new JsonObject());
         });
+        add("POST", NS + "/claims", "verify", () -> {
+            int claim = done(HttpMethod.POST, API + "claims", of("keys", JsonArray.of(raced("claimed"))))
+                    .getInteger("claim");
+            done(HttpMethod.POST, API + "claims", new JsonObject());
+            return send(HttpMethod.POST, API + "claims", of("verify", claim));
+        });
         add("POST", NS + "/restore", "versions; without them, all keys, whatever came since", () -> {
             JsonObject seen = of(raced("restored"), 1);
             return send(HttpMethod.POST, API + "restore", of("at", "1").put("versions", seen));

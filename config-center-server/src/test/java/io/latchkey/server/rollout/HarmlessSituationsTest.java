@@ -198,7 +198,7 @@ class HarmlessSituationsTest {
         shop.start(STEPS).runToHold(3);
         shop.fleet.get(0).stop(false);
         assertThat(shop.runToOutcome().type().state).isEqualTo(RolloutState.ROLLED_BACK);
-        shop.commit(new RolloutRetry("shop", 1, shop.wallMs()));
+        shop.commit(new RolloutRetry("shop", 1, false, shop.wallMs(), null));
         assertCompletes(true);
     }
 }

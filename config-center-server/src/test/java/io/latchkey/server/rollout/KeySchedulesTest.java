@@ -136,4 +136,69 @@ class KeySchedulesTest {
         assertThat(schedule(KEY, "on", 1, "", "server 2 is too old")).isTrue();
         assertThat(schedule(KEY, "off", 2, "", "server 2 is too old")).isFalse();
     }
+
+    @Test
+    void due_changes_wait_in_order_for_an_unrelated_rollout() {
+        schedule(new ConfigKey("shop", "banner"), "sale", 1, "1,gate,all", null);
+        schedule(KEY, "on", 2, "1,all", null);
+        schedule("off", 3);
+
+        shop.run(20 * MINUTE_MS);
+        assertThat(states()).containsExactly(RolloutState.SCHEDULED, RolloutState.SCHEDULED, RolloutState.PAUSED);
+        shop.commit(new RolloutWrite.Control("shop", 1, UserAction.ABORT, -1, shop.wallMs()));
+        shop.run(5 * MINUTE_MS);
+
+        assertThat(states()).doesNotContain(RolloutState.CANCELLED);
+        assertThat(shop.published()).isEqualTo("off");
+    }
+
+    @Test
+    void wait_for_another_rollout_ends_after_a_day_with_the_values_retained() {
+        schedule(new ConfigKey("shop", "banner"), "sale", 1, "1,gate,all", null);
+        schedule(KEY, "on", 1, "1,all", null);
+        shop.run(5 * MINUTE_MS);
+        assertThat(states().get(0)).isEqualTo(RolloutState.SCHEDULED);
+
+        shop.nowMs += RolloutPolicy.WAIT_MS_MAX;
+        shop.run(MINUTE_MS);
+        assertThat(states().get(0)).isEqualTo(RolloutState.CANCELLED);
+        shop.commit(new RolloutWrite.Control("shop", 1, UserAction.ABORT, -1, shop.wallMs()));
+
+        assertThat(retry(2, false)).isTrue();
+        shop.run(5 * MINUTE_MS);
+        assertThat(shop.published()).isEqualTo("on");
+    }
+
+    private boolean retry(int number, boolean overwrite) {
+        return shop.commit(new RolloutRetry("shop", number, overwrite, shop.wallMs(), null));
+    }
+
+    @Test
+    void retry_of_a_cancelled_change_keeps_a_future_time_and_overwrites_only_on_request() {
+        schedule("on", 1);
+        schedule("off", 10);
+        shop.publish("manual");
+        shop.run(2 * MINUTE_MS);
+
+        assertThat(retry(1, false)).isFalse();
+        assertThat(retry(1, true)).isTrue();
+        assertThat(retry(2, true)).isTrue();
+
+        shop.run(MINUTE_MS);
+        assertThat(shop.published()).isEqualTo("on");
+        shop.run(10 * MINUTE_MS);
+        assertThat(shop.published()).isEqualTo("off");
+    }
+
+    @Test
+    void only_the_latest_cancelled_changes_retain_their_values() {
+        for (int i = 0; i <= RolloutWrite.SCHEDULED_MAX; i++) {
+            schedule("on", 10);
+            shop.publish("manual " + i);
+            shop.run(5_000);
+        }
+
+        assertThat(retry(1, true)).isFalse();
+        assertThat(retry(2, true)).isTrue();
+    }
 }

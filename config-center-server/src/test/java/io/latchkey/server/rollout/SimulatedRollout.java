@@ -278,7 +278,7 @@ final class SimulatedRollout {
 
     void requireRollouts() {
         commit(new NamespaceSettingsWrite(
-                "shop", NamespaceSettings.DEFAULT, null, null, any -> new RolloutSettings(null, true), -1, ""));
+                "shop", NamespaceSettings.DEFAULT, null, null, any -> new RolloutSettings(null, true, false), -1, ""));
     }
 
     /** Starts a process of the application in each period, and passes it to {@code end} after its lifetime. */

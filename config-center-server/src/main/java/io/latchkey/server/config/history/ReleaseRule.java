@@ -126,7 +126,7 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
         }
         boolean rolloutOnly = NamespaceSettings.reviewingNamespace(before, namespace) == null
                 && (stored.rolloutWaived()
-                        || NamespaceSettings.of(before, namespace).rollouts().required());
+                        || NamespaceSettings.rolloutPolicy(before, namespace).required());
         return stored.and(
                 Approval.override(RequestAttribution.of(context.caller()).principal())
                         .limitedTo(!rolloutOnly, rolloutOnly));

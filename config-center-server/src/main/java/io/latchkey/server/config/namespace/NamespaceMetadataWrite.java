@@ -254,8 +254,7 @@ public sealed interface NamespaceMetadataWrite extends ConfigWrite {
                 boolean stays = kind.equals(GRAY)
                         && (!withGrayReleases
                                 || NamespaceSettings.reviewingNamespace(tree, namespace) != null
-                                || NamespaceSettings.of(tree, namespace)
-                                        .rollouts()
+                                || NamespaceSettings.rolloutPolicy(tree, namespace)
                                         .required());
                 if (had != null && !stays && restoreIfAbsent(had, tree.node(path), path, move)) {
                     move.delete(had, archivePath(namespace) + "/" + name(kind));

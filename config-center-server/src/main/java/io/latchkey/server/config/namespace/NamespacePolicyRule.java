@@ -22,7 +22,6 @@ import io.vertx.core.Context;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ public final class NamespacePolicyRule implements WriteRule {
     private final ToLongFunction<DataTree> dataBytesMax;
     private final PendingStores stores;
     /** Cached by namespace, until any namespace's settings change. */
-    private final Map<String, String> reviewed = new HashMap<>();
+    private final Map<String, Requirements> cached = new HashMap<>();
 
     private @Nullable ZNode settings;
 
@@ -70,20 +69,16 @@ public final class NamespacePolicyRule implements WriteRule {
                 || ReleaseMetadata.of(context.caller()).reviewed()) {
             return null;
         }
-        String because = reviewingNamespace(before, namespace);
-        if (because.isEmpty()) {
-            return requiresRollout(before, namespace) ? rejectWithoutRollout(path, namespace) : null;
+        Requirements required = requirements(before, namespace);
+        String because = required.review();
+        if (because == null) {
+            return required.rollout() != null ? rejectWithoutRollout(path, required.rollout()) : null;
         }
         log.warn(
                 "review",
                 "rejected a write to " + path + ": namespace " + because
                         + " requires review; see 'latchkey drafts --help'");
         return ErrorCode.NO_AUTH;
-    }
-
-    private static boolean requiresRollout(DataTree tree, String namespace) {
-        return !namespace.isEmpty()
-                && NamespaceSettings.of(tree, namespace).rollouts().required();
     }
 
     private ErrorCode rejectWithoutRollout(@Nullable String path, String namespace) {
@@ -106,15 +101,15 @@ public final class NamespacePolicyRule implements WriteRule {
         if (namespace == null || checkedAt == RequestMetadata.NOT_VALIDATED) {
             return false;
         }
-        String reviewing = reviewingNamespace(before, namespace);
-        ZNode review = reviewing.isEmpty() ? null : before.node(NamespaceSettings.path(reviewing));
+        Requirements required = requirements(before, namespace);
+        ZNode review = settingsOf(before, required.review());
+        ZNode policy = settingsOf(before, required.rollout());
         ZNode rollouts = before.node(ReservedPath.ROLLOUTS + "/" + namespace);
-        ZNode own = before.node(NamespaceSettings.path(namespace));
         // An earlier operation of this transaction may have made the change.
         LongPredicate isUnseen = zxid -> zxid > checkedAt && zxid != context.zxid();
         return isUnseen.test(FormatSettings.changedAt(before, namespace))
                 || (review != null && isUnseen.test(review.mzxid()))
-                || (own != null && isUnseen.test(own.mzxid()) && requiresRollout(before, namespace))
+                || (policy != null && isUnseen.test(policy.mzxid()))
                 || (rollouts != null && isUnseen.test(rollouts.stat().pzxid()));
     }
 
@@ -149,19 +144,27 @@ public final class NamespacePolicyRule implements WriteRule {
         return false;
     }
 
-    /**
-     * Caches {@link NamespaceSettings#reviewingNamespace}, which may read the settings of all namespaces. Returns an empty
-     * string for none.
-     */
+    private static @Nullable ZNode settingsOf(DataTree tree, @Nullable String namespace) {
+        return namespace == null ? null : tree.node(NamespaceSettings.path(namespace));
+    }
+
+    /** The namespaces whose settings impose each requirement, or null. */
+    private record Requirements(
+            @Nullable String review, @Nullable String rollout) {}
+
+    /** Caches the result, because finding it may read the settings of all namespaces. */
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
-    private String reviewingNamespace(DataTree tree, String namespace) {
+    private Requirements requirements(DataTree tree, String namespace) {
         ZNode now = tree.node(NamespaceSettings.ROOT);
-        if (now != settings || reviewed.size() >= NAMES_MAX) {
-            reviewed.clear();
+        if (now != settings || cached.size() >= NAMES_MAX) {
+            cached.clear();
             settings = now;
         }
-        return reviewed.computeIfAbsent(
-                namespace, name -> Objects.requireNonNullElse(NamespaceSettings.reviewingNamespace(tree, name), ""));
+        return cached.computeIfAbsent(
+                namespace,
+                name -> new Requirements(
+                        NamespaceSettings.reviewingNamespace(tree, name),
+                        name.isEmpty() ? null : NamespaceSettings.rolloutNamespace(tree, name)));
     }
 
     /** Returns the path that the operation modifies, or null. */

@@ -42,6 +42,11 @@ public interface ConfigWrite {
      */
     WritePlan plan(ConfigTree config, Provenance by);
 
+    /** Returns requests that precede the plan in its transaction. {@link #plan} receives the tree that they leave. */
+    default List<Request> prerequisites(ConfigTree config, Provenance by) {
+        return List.of();
+    }
+
     /** Returns how this write replaces the namespace as a whole, or null if it does not. */
     default @Nullable NamespaceReset reset(ConfigTree config) {
         return null;

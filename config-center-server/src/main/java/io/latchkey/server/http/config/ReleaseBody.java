@@ -4,6 +4,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.draft.DraftVersion;
 import io.latchkey.server.config.draft.DraftWrite;
 import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.KeyClaims;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.ReleaseWrite;
 import io.latchkey.server.config.write.WriteCondition;
@@ -32,10 +33,11 @@ public final class ReleaseBody {
     private static final String DRAFTS = "drafts";
     public static final String OVERRIDE = "override";
     private static final String ROLLOUT = "rollout";
+    public static final String IF_CLAIM = "ifClaim";
     public static final String DRY_RUN = "dryRun";
     static final String VERSIONS = "versions";
     private static final Set<String> OF_RELEASE =
-            Set.of(AUTHOR, COMMENT, "changes", DRAFTS, OVERRIDE, DRY_RUN, ROLLOUT);
+            Set.of(AUTHOR, COMMENT, "changes", DRAFTS, OVERRIDE, DRY_RUN, ROLLOUT, IF_CLAIM);
     private static final Set<String> OF_CHANGE = Set.of("key", "value", "valueBase64", "delete", "ifVersion");
     /** The maximum size of a single value. */
     static final int VALUE_BYTES_MAX = 1_000_000;
@@ -72,6 +74,13 @@ public final class ReleaseBody {
                             + " objects");
         }
         return new DraftWrite.Publish(namespace, List.copyOf(seen.values()));
+    }
+
+    /** Makes a write conditional on the claim in the body, if there is one. */
+    public static ConfigWrite fenced(ConfigWrite write, JsonObject body) {
+        return body.containsKey(IF_CLAIM)
+                ? new KeyClaims.Fenced(write, BodyFields.number(body, IF_CLAIM, 1, Integer.MAX_VALUE, 0))
+                : write;
     }
 
     /** Returns whether drafts without a plan are rolled out if that is the default of their namespace. */

@@ -115,7 +115,7 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
                                     planned(ReleaseBody.release(namespace, body), ReleaseBody.followsPolicy(body));
                             return new PublishRequest(
                                     ConfigWriteService.provenance(request, body),
-                                    write,
+                                    ReleaseBody.fenced(write, body),
                                     BodyFields.isTrue(body, ReleaseBody.DRY_RUN));
                         },
                         false)

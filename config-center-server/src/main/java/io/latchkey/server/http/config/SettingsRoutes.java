@@ -23,6 +23,7 @@ import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -43,10 +44,17 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String SCHEMA = "schema";
     private static final String VERSION = BodyFields.VERSION;
     private static final String BECAUSE_OF = "reviewedBecauseOf";
+    private static final String ROLLOUT_BECAUSE_OF = "rolloutRequiredBecauseOf";
+    private static final String INHERITED_PLAN = "inheritedRolloutPlan";
+    private static final String ROLLOUT_WARNING = "rolloutWarning";
     private static final Set<String> FIELDS = NamespaceSettings.DEFAULT
             .json()
             .putNull(VERSION)
             .putNull(BECAUSE_OF)
+            .putNull(ROLLOUT_BECAUSE_OF)
+            .putNull(INHERITED_PLAN)
+            .putNull(ROLLOUT_WARNING)
+            .putNull(RolloutSettings.OVERLAYS)
             .putNull(RolloutSettings.PLAN)
             .putNull(RolloutSettings.REQUIRED)
             .putNull(ReleaseBody.OVERRIDE)
@@ -68,21 +76,58 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
 
     private void get(ApiRequest request) {
         String namespace = request.namespace();
-        loop.read(request, tree -> ApiResponse.ok(json(request, ConfigRoutes.requireNamespace(tree, namespace))));
+        loop.read(request, tree -> {
+            // The first change to an overlay must already follow the plan that it inherits.
+            ConfigTree config = NamespaceSettings.inheritsRollouts(tree, namespace)
+                    ? new ConfigTree(tree)
+                    : ConfigRoutes.requireNamespace(tree, namespace);
+            return ApiResponse.ok(json(request, config));
+        });
     }
 
-    /** Includes the version for conditional updates, and the namespace that imposes review if it is a different one. */
-    private static JsonObject json(ApiRequest request, ConfigTree config) {
+    /** Includes the version for conditional updates, and the requirements that other namespaces impose. */
+    private JsonObject json(ApiRequest request, ConfigTree config) {
         String namespace = request.namespace();
         JsonObject json = NamespaceSettings.of(config.tree(), namespace)
                 .json()
                 .put(VERSION, config.writeCount(NamespaceSettings.path(namespace)));
         String because = NamespaceSettings.reviewingNamespace(config.tree(), namespace);
-        if (because == null || because.equals(namespace)) {
-            return json;
+        if (because != null && !because.equals(namespace)) {
+            json.put(BECAUSE_OF, visibleName(request, because));
         }
-        boolean known = request.caller().canReadAnyUnder(Resource.namespace(because));
-        return json.put(BECAUSE_OF, known ? because : "another namespace");
+        String base = NamespaceSettings.rolloutNamespace(config.tree(), namespace);
+        if (base != null && !base.equals(namespace)) {
+            JsonObject plan =
+                    NamespaceSettings.of(config.tree(), base).rollouts().plan();
+            json.put(ROLLOUT_BECAUSE_OF, visibleName(request, base));
+            return plan == null ? json : json.put(INHERITED_PLAN, plan.copy());
+        }
+        String warning = overlayWarning(request, config.tree());
+        // Clients send the settings back, and earlier servers reject unknown fields.
+        return warning == null || loop.unsupportedReason(Feature.ROLLOUT_OVERLAYS) != null
+                ? json
+                : json.put(ROLLOUT_WARNING, warning);
+    }
+
+    private static String visibleName(ApiRequest request, String namespace) {
+        return request.caller().canReadAnyUnder(Resource.namespace(namespace)) ? namespace : "another namespace";
+    }
+
+    /** Describes how an overlay bypasses a rollout requirement, for either of the two namespaces; or returns null. */
+    private static @Nullable String overlayWarning(ApiRequest request, DataTree tree) {
+        String namespace = request.namespace();
+        RolloutSettings own = NamespaceSettings.of(tree, namespace).rollouts();
+        String base = own.required()
+                ? (own.overlays() ? null : namespace)
+                : NamespaceSettings.baseOf(
+                        tree, namespace, settings -> settings.rollouts().required());
+        if (base == null || !request.caller().canReadAnyUnder(Resource.namespace(base))) {
+            return null;
+        }
+        return "the rollout requirement of '" + base + "' does not cover overlays such as '"
+                + (own.required() ? base + "-prod" : namespace)
+                + "', which its Spring and Apollo clients can also read; to cover them, run 'latchkey namespace " + base
+                + " --rollout-overlays true'";
     }
 
     /** Omitted fields are reset to their defaults, except for the safety controls, which must not be disabled by accident. */
@@ -144,13 +189,19 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
         JsonObject plan = given == null ? null : plans.validateDefault((JsonObject) given);
         boolean replacesPlan = body.containsKey(RolloutSettings.PLAN);
         Boolean required = optionalBoolean(body, RolloutSettings.REQUIRED);
-        UnaryOperator<RolloutSettings> update = now ->
-                new RolloutSettings(replacesPlan ? plan : now.plan(), required == null ? now.required() : required);
+        Boolean overlays = optionalBoolean(body, RolloutSettings.OVERLAYS);
+        UnaryOperator<RolloutSettings> update = now -> new RolloutSettings(
+                replacesPlan ? plan : now.plan(),
+                required == null ? now.required() : required,
+                overlays == null ? now.overlays() : overlays);
 
         RolloutSettings current = NamespaceSettings.of(loop.latest(), namespace).rollouts();
         RolloutSettings next = update.apply(current);
         if (next.isDefault() && !next.equals(current)) {
             loop.require(Feature.ROLLOUT_POLICIES);
+        }
+        if (next.overlays() && !current.overlays()) {
+            loop.require(Feature.ROLLOUT_OVERLAYS);
         }
         return update;
     }

@@ -92,6 +92,9 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
         if (rollout.gray() != 0) {
             json.put("gray", rollout.gray());
         }
+        if (rollout.state() == RolloutState.SCHEDULED && rollout.latest().awaiting()) {
+            json.put("waiting", true);
+        }
         if (rollout.isRetryable()) {
             json.put("retryable", true);
         }

@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.write.ConfigWrite;
+import io.latchkey.server.config.write.KeyClaims;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.http.config.ConfigRoutes;
@@ -21,6 +22,7 @@ import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.rollout.RolloutPlan;
+import io.latchkey.server.rollout.RolloutReplacement;
 import io.latchkey.server.rollout.RolloutRetry;
 import io.latchkey.server.rollout.RolloutStore;
 import io.latchkey.server.rollout.RolloutWrite;
@@ -39,11 +41,15 @@ import java.util.stream.Stream;
 public record RolloutRoutes(HttpLoopContext loop) {
     private static final String ROLLOUTS = ConfigRoutes.NAMESPACE + "/rollouts";
     private static final String ONE = ROLLOUTS + "/{number}";
+    private static final String REPLACES = "replaces";
+    private static final String OVERWRITE = "overwrite";
 
     private static final Set<String> OF_START = Stream.concat(
                     RolloutPlanParser.FIELDS.stream(),
                     Stream.of(
                             "changes",
+                            REPLACES,
+                            ReleaseBody.IF_CLAIM,
                             ReleaseBody.AUTHOR,
                             ReleaseBody.COMMENT,
                             ReleaseBody.OVERRIDE,
@@ -52,13 +58,16 @@ public record RolloutRoutes(HttpLoopContext loop) {
     private static final Set<String> OF_CONTROL = Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, BodyFields.VERSION);
     private static final Set<String> OF_PROMOTE =
             Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, BodyFields.VERSION);
-    private static final Set<String> OF_RETRY = Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE);
+    private static final Set<String> OF_RETRY =
+            Set.of(ReleaseBody.AUTHOR, ReleaseBody.COMMENT, ReleaseBody.OVERRIDE, OVERWRITE);
 
     public List<Endpoint> endpoints() {
         RequiredPermission write = RequiredPermission.someKeys(Action.WRITE);
         return List.of(
                 Endpoint.read(ROLLOUTS, RequiredPermission.someKeys(), this::list),
                 Endpoint.of(POST, ROLLOUTS, write, this::start).withBody(RequestBodyType.VALUES),
+                Endpoint.of(POST, ConfigRoutes.NAMESPACE + "/claims", write, this::claim)
+                        .withBody(RequestBodyType.JSON),
                 Endpoint.read(ONE, RequiredPermission.someKeys(), this::get),
                 Endpoint.of(POST, ONE + "/pause", write, request -> control(request, UserAction.PAUSE)),
                 Endpoint.of(POST, ONE + "/resume", write, request -> control(request, UserAction.RESUME)),
@@ -106,8 +115,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
 
     /** @throws ProblemException if the plan is invalid, or the cluster does not support rollouts */
     static RolloutPlan requestedPlan(HttpLoopContext loop, String namespace, JsonObject body) {
-        RolloutPlan plan = RolloutPlanParser.parse(
-                body, NamespaceSettings.of(loop.latest(), namespace).rollouts());
+        RolloutPlan plan = RolloutPlanParser.parse(body, NamespaceSettings.rolloutPolicy(loop.latest(), namespace));
         String timeError = plan.timeError(loop.wallClockMs());
         if (timeError != null) {
             throw ProblemException.badRequest(timeError);
@@ -131,9 +139,15 @@ public record RolloutRoutes(HttpLoopContext loop) {
         JsonObject body = request.json(OF_START);
         List<KeyWrite> edits = ReleaseBody.edits(namespace, body);
         RolloutPlan plan = requestedPlan(loop, namespace, body);
-        ConfigWrite write = new RolloutWrite.Create(
+        ConfigWrite start = new RolloutWrite.Create(
                 namespace, edits, plan, loop.wallClockMs(), loop.unsupportedReason(Feature.KEY_SCHEDULES));
+        int replaced = body.containsKey(REPLACES) ? BodyFields.number(body, REPLACES, 1, Integer.MAX_VALUE, 0) : 0;
+        ConfigWrite write = ReleaseBody.fenced(replaced == 0 ? start : new RolloutReplacement(start, replaced), body);
         if (!BodyFields.isTrue(body, ReleaseBody.DRY_RUN)) {
+            if (replaced != 0) {
+                throw ProblemException.badRequest(
+                        "\"replaces\" requires \"dryRun\"; abort rollout " + replaced + " first");
+            }
             create(request, body, write);
             return;
         }
@@ -148,11 +162,36 @@ public record RolloutRoutes(HttpLoopContext loop) {
                 .compose(preview -> new ConfigWriteService(loop).dryRun(request, by, write, preview)));
     }
 
+    private void claim(ApiRequest request) {
+        String namespace = request.namespace();
+        JsonObject body = request.json(Set.of("keys", "verify"));
+        List<String> keys = body.containsKey("keys") ? BodyFields.texts(body, "keys") : null;
+        int verified = body.containsKey("verify") ? BodyFields.number(body, "verify", 1, Integer.MAX_VALUE, 0) : 0;
+        if (verified == 0) {
+            loop.require(Feature.KEY_CLAIMS);
+        }
+        new ConfigWriteService(loop)
+                .applyAndRespond(
+                        request,
+                        new JsonObject(),
+                        new KeyClaims.Claim(namespace, keys, verified),
+                        done -> ApiResponse.ok(JsonObject.of(
+                                "claim", verified == 0 ? new KeyClaims(namespace).latest(done.after()) : verified)));
+    }
+
     private void retry(ApiRequest request) {
         int number = request.number("number", "the rollout number");
         JsonObject body = request.json(OF_RETRY);
         loop.require(Feature.ROLLOUTS);
-        create(request, body, new RolloutRetry(request.namespace(), number, loop.wallClockMs()));
+        create(
+                request,
+                body,
+                new RolloutRetry(
+                        request.namespace(),
+                        number,
+                        BodyFields.isTrue(body, OVERWRITE),
+                        loop.wallClockMs(),
+                        loop.unsupportedReason(Feature.KEY_SCHEDULES)));
     }
 
     private void create(ApiRequest request, JsonObject body, ConfigWrite write) {

@@ -249,6 +249,7 @@ final class DraftOperations {
             GrayOperations.predictStart(attempt.delivers(changes, origin), changes);
         } else if (plan != null) {
             RolloutOperations.predictStart(attempt, changes, origin, plan);
+            attempt.rejectIf(plan.atMs() != 0 && plan.atMs() <= attempt.run.server.clock.wallMs(), Rejection.CONFLICT);
         } else {
             attempt.delivers(changes, origin);
         }

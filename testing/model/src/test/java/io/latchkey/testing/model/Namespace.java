@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The reference model of one namespace. In a map of changes, a null value is a deletion. */
@@ -34,11 +35,14 @@ final class Namespace {
     /** The rollouts that the current request has ended or made obsolete, in their final state. */
     final Map<Integer, Rollout> endings = new TreeMap<>();
 
-    /** The rollouts that were rolled back or aborted. */
+    /** The rollouts that were rolled back, aborted or cancelled. */
     final TreeMap<Integer, Rollout> failed = new TreeMap<>();
 
     /** The failed rollout whose values are retained, or 0. */
     int retained;
+
+    /** The cancelled schedules whose values are retained. */
+    final TreeSet<Integer> cancelled = new TreeSet<>();
 
     /** Whether a backup has been restored since the last round of the rollout driver. */
     boolean restored;
@@ -223,6 +227,7 @@ final class Namespace {
 
         copy.failed.putAll(failed);
         copy.retained = retained;
+        copy.cancelled.addAll(cancelled);
         copy.restored = restored;
         copy.archive = archive;
         copy.purgedUpTo = purgedUpTo;
@@ -344,6 +349,20 @@ final class Namespace {
         if (!before.isEmpty()) {
             releases.add(new Release(origin, rollback, before, values()));
         }
+    }
+
+    /** Returns the ended rollouts and schedules whose values are retained. */
+    Set<Integer> retryable() {
+        Set<Integer> all = new TreeSet<>(cancelled);
+        if (retained != 0) {
+            all.add(retained);
+        }
+        return all;
+    }
+
+    void discardRetained() {
+        retained = 0;
+        cancelled.clear();
     }
 
     /** Ends a rollout that was rolled back or aborted. */

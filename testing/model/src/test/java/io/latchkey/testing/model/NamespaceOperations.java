@@ -107,7 +107,7 @@ final class NamespaceOperations {
             return;
         }
         namespace.exists = false;
-        namespace.retained = 0;
+        namespace.discardRetained();
         run.endings.reset(namespace, "aborted");
         if (withSettings) {
             archive(namespace);
@@ -146,7 +146,7 @@ final class NamespaceOperations {
         if (!attempt.send("PUT", namespace.path() + "?withSettings=" + withSettings)) {
             return;
         } else if (withSettings && archived) {
-            namespace.retained = 0;
+            namespace.discardRetained();
             run.endings.reset(namespace, "aborted");
         }
         namespace.exists = true;
@@ -184,7 +184,9 @@ final class NamespaceOperations {
             return;
         }
         namespace.archive = Namespace.Archive.EMPTY;
-        namespace.retained = body.getBoolean("oldVersions") ? 0 : namespace.retained;
+        if (body.getBoolean("oldVersions")) {
+            namespace.discardRetained();
+        }
         namespace.versions.keySet().removeIf(key -> namespace.value(key) == null);
         namespace.purgedUpTo = namespace.releases.size();
         if (!namespace.exists

@@ -17,6 +17,7 @@ final class Operations {
                     GrayOperations.ALL,
                     RolloutOperations.ALL,
                     RolloutControlOperations.ALL,
+                    GitOpsOperations.ALL,
                     NamespaceOperations.ALL,
                     ReadOperations.ALL,
                     JavaSubscriber.ALL,

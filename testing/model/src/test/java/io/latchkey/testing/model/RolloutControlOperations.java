@@ -124,7 +124,7 @@ final class RolloutControlOperations {
     private static void retry(Run run, Random random) {
         Attempt attempt = run.attempt(random).mayOverride(random).maySetCheck(random);
         Namespace namespace = attempt.namespace;
-        if (namespace.retained == 0) {
+        if (namespace.retryable().isEmpty()) {
             RolloutOperations.startIfNone(run, random, namespace);
             control(
                     new Attempt(run, Actor.ANN, namespace),
@@ -136,20 +136,32 @@ final class RolloutControlOperations {
             send(attempt.writes(Set.of()).rejectIf(true, Rejection.NOT_FOUND), 99_999, "retry");
             return;
         }
-        int number = random.nextInt(6) == 0 || namespace.retained == 0
+        int number = random.nextInt(6) == 0 || namespace.retryable().isEmpty()
                 ? Run.pick(random, namespace.failed.keySet())
-                : namespace.retained;
+                : Run.pick(random, namespace.retryable());
         Namespace.Rollout failed = namespace.failed.get(number);
         Map<String, String> changes = failed.change().values();
-        Plan plan = failed.plan().at(0);
+        boolean cancelled = namespace.cancelled.contains(number);
+        boolean overwrite = random.nextBoolean();
+        long nowMs = run.server.clock.wallMs();
+        Plan plan = cancelled && failed.plan().atMs() > nowMs
+                ? failed.plan()
+                : failed.plan().at(failed.plan().steps().isEmpty() ? nowMs : 0);
         Origin origin = failed.change()
                 .origin()
                 .retriedBy(attempt.origin(), failed.plan().atMs() == 0);
-        attempt.rejectIf(number != namespace.retained || namespace.isOutdated(failed.change()), Rejection.CONFLICT)
-                .mayRejectIf(namespace.purgedUpTo >= 0 && number != namespace.retained, Rejection.NOT_FOUND);
+        attempt.rejectIf(
+                        !namespace.retryable().contains(number)
+                                || (namespace.isOutdated(failed.change()) && !(cancelled && overwrite)),
+                        Rejection.CONFLICT)
+                .mayRejectIf(namespace.purgedUpTo >= 0 && !namespace.retryable().contains(number), Rejection.NOT_FOUND);
         RolloutOperations.predictStart(attempt, changes, origin, plan);
-        if (send(attempt, number, "retry")) {
-            namespace.retained = 0;
+        if (attempt.send(
+                "POST",
+                namespace.path() + "/rollouts/" + number + "/retry",
+                new JsonObject().put("overwrite", overwrite))) {
+            namespace.retained = cancelled ? namespace.retained : 0;
+            namespace.cancelled.remove(number);
             RolloutOperations.started(
                     run,
                     namespace,
@@ -159,24 +171,24 @@ final class RolloutControlOperations {
         }
     }
 
-    /** Checks that only the latest failed rollout retains values, and that they are the ones it had. */
+    /** Checks that only the latest failed rollout and cancelled schedules retain values, and that they are the ones it had. */
     static void verifyRetained(Run run, Namespace namespace) {
         for (JsonObject listed : run.inspect(namespace.path() + "/rollouts").list("rollouts")) {
             int number = listed.getInteger("number");
             Invariant.RETAINED.checkEquals(
-                    number == namespace.retained,
+                    namespace.retryable().contains(number),
                     listed.getBoolean("retryable", false),
                     "retryable in rollout " + number + " of " + namespace.name);
         }
-        if (namespace.retained != 0) {
+        for (int number : namespace.retryable()) {
             Map<String, String> values = new TreeMap<>();
-            for (JsonObject change : run.inspect(namespace.path() + "/rollouts/" + namespace.retained)
-                    .list("changes")) {
+            for (JsonObject change :
+                    run.inspect(namespace.path() + "/rollouts/" + number).list("changes")) {
                 values.put(
                         change.getString("key"), change.getJsonObject("after").getString("value"));
             }
             Invariant.RETAINED.checkEquals(
-                    namespace.failed.get(namespace.retained).change().values(), values, "the retained values");
+                    namespace.failed.get(number).change().values(), values, "the retained values");
         }
     }
 }

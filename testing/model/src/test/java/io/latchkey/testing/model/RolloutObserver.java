@@ -114,6 +114,10 @@ final class RolloutObserver {
                         isObsolete(number, rollout)
                                 || (rollout.isScheduled() ? mayFail(rollout) : hasDueSuccessor(rollout)),
                         () -> what + " without a reason");
+                if (rollout.isScheduled()) {
+                    namespace.failed.put(number, namespace.rollouts.get(number));
+                    namespace.cancelled.add(number);
+                }
                 end(namespace, number);
             }
             case "running", "paused" -> followProgress(number, rollout, observed, what);
@@ -200,8 +204,10 @@ final class RolloutObserver {
                                 || !(change.origin().waived() || before.policy().accepts(rollout.plan()))
                                 || (!rollout.plan().steps().isEmpty()
                                         && namespace.grays.size() >= GrayOperations.RELEASES_MAX)
-                                || before.blocksGrayRelease(change.values().keySet(), true)
-                                || namespace.blocksGrayRelease(change.values().keySet(), true)));
+                                || before.grays.values().stream()
+                                        .anyMatch(gray -> gray.rollout() == 0
+                                                && rollout.changesAny(
+                                                        gray.change().values().keySet()))));
     }
 
     /** A schedule is checked again at its time. A rollout in progress keeps its plan. */

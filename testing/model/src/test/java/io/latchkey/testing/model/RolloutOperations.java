@@ -69,9 +69,7 @@ final class RolloutOperations {
         List<Namespace.Rollout> scheduled = namespace.rollouts.values().stream()
                 .filter(Namespace.Rollout::isScheduled)
                 .toList();
-        attempt.rejectIf(
-                plan.atMs() <= attempt.run.server.clock.wallMs() || scheduled.size() >= SCHEDULED_MAX,
-                Rejection.CONFLICT);
+        attempt.rejectIf(scheduled.size() >= SCHEDULED_MAX, Rejection.CONFLICT);
         for (Namespace.Rollout other : scheduled) {
             boolean collides = other.plan().atMs() == plan.atMs() && other.changesAny(changes.keySet());
             attempt.rejectIf(collides && !other.rewritten(), Rejection.CONFLICT)

@@ -39,7 +39,7 @@ final class Verifier {
                 verifyGrayReleases(namespace);
             }
             if (namespace.exists
-                    && hasChanged(tree, ReservedPath.ROLLOUTS + "/" + namespace.name, namespace.retained)) {
+                    && hasChanged(tree, ReservedPath.ROLLOUTS + "/" + namespace.name, namespace.retryable())) {
                 RolloutControlOperations.verifyRetained(run, namespace);
             }
         }
