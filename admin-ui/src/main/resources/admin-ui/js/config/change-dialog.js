@@ -33,7 +33,12 @@ const POLICY_S = 3600;
 
 async function loadPolicy(ns) {
   const [settings, { drafts }] = await Promise.all([api.settings(ns).catch(api.orIfAbsent({})), api.drafts(ns).catch(api.orIfAbsent({ drafts: [] }))]);
-  return { review: Boolean(settings.review || settings.reviewedBecauseOf), required: Boolean(settings.rolloutRequired), plan: settings.rolloutPlan, drafts };
+  const inherited = Boolean(settings.rolloutRequiredBecauseOf);
+  return {
+    review: Boolean(settings.review || settings.reviewedBecauseOf), required: inherited || Boolean(settings.rolloutRequired),
+    plan: inherited ? settings.inheritedRolloutPlan : settings.rolloutPlan, drafts,
+    uncovered: Boolean(settings.rolloutWarning) && !settings.rolloutRequired && !settings.rolloutPlan,
+  };
 }
 
 /** Returns the latest concurrent change to one of the keys, if it has not been loaded into the steps. */
@@ -159,6 +164,7 @@ function Confirmation({ change, rollouts, onResult }) {
     ${concurrent && !busy && html`<div class="banner warn" role="alert">${t('publish.meanwhile', { n: concurrent.version, key: concurrent.key })}</div>`}
     ${failure && html`<div class="banner bad" role="alert">${failure.body?.findings ? html`${t('change.invalid')}<${FindingList} findings=${failure.body.findings} withKeys />` : failure.message}</div>`}
     ${!stored?.approves && html`
+      ${!restore && policy?.uncovered && html`<p class="banner warn" id="uncovered">${t('publish.uncovered')}</p>`}
       ${((policy?.review && stored?.needsOverride?.(policy) !== false) || rolloutRequired) && html`<p class="banner plain" id="policy">${policy.review && t('publish.review')} ${rolloutRequired && t('publish.rollout')}
         ${administers ? html`<label class="choice"><input type="checkbox" name="override" checked=${override} onChange=${e => setOverride(e.target.checked)} />
           ${t(policy.review ? 'publish.override' : 'publish.override.rollout')}</label>` : blocked && t('publish.override.denied')}</p>`}

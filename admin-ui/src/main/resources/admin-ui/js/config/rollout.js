@@ -55,6 +55,7 @@ const EXPLAINED = new Set(['no-evidence', 'failed', 'cancelled', 'superseded', '
 export function RolloutEvent({ event, unstarted = false }) {
   const { type, cause, key = '', instances = [], reason } = event;
   if (unstarted && type === 'paused') return html`<span>${t('rollout.event.held')} <span lang="en">(${escapeInvisible(event.summary)})</span></span>`;
+  if (type === 'scheduled' && event.awaiting) return html`<span>${t('rollout.queued')}</span>`;
   const harm = cause && type !== 'resumed' && type !== 'scheduled';
   const values = { step: event.step, n: formatNumber(event.count ?? 0), all: formatNumber(event.total ?? 0), names: instances.join(', '), author: event.author };
   return html`<span>${cause !== 'gate' || !harm ? t(harm && type === 'paused' ? 'rollout.event.halted' : `rollout.event.${type}`, values) : ''}${harm && html` <${RolloutCause} event=${event} />`}${
@@ -104,11 +105,12 @@ const promotionOf = (ns, rollout) => ({
 /** Only an unedited retry keeps the approval of the failed rollout. @return {Promise<import('./change.js').Change>} */
 async function retryOf(ns, rollout, editable) {
   const { steps, holdMs, onHarm, exclude, allowUnverified } = rollout;
-  const plan = { steps, holdMs, onHarm, exclude, allowUnverified };
+  const later = rollout.state === 'cancelled' && Date.parse(rollout.at) > Date.now();
+  const plan = { steps, holdMs, onHarm, exclude, allowUnverified, ...(later && { at: rollout.at }) };
   const send = async signed => ({ rollout: (await api.controlRollout(ns, rollout.number, 'retry', signed)).number });
   return {
     ns, editable, title: t('rollout.retry.title', { name: rolloutName(rollout) }), form: { comment: rollout.comment, plan: formOf(plan) },
-    steps: await stepsTo(ns, rollout.changes.map(({ key, after }) => [key, contentOf(after)])), stored: editable ? undefined : { send, plan: () => plan },
+    steps: await stepsTo(ns, rollout.changes.map(({ key, after }) => [key, contentOf(after)])), stored: editable ? undefined : { send, plan: () => (steps.length || later ? plan : undefined) },
   };
 }
 
@@ -172,7 +174,7 @@ export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, o
   return html`<div class="rollout" data-state=${state}>
     <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${focus}>
       <span class="row" role="status"><strong>${name}</strong> <${RolloutState} rollout=${rollout} />${started && html` <span>${t('rollout.step', { n: Math.max(1, rollout.step), all: steps.length })}</span>`}</span>
-      ${state === 'scheduled' ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${formatZonedTime(Date.parse(rollout.at))}</span></span>
+      ${state === 'scheduled' ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${rollout.waiting ? t('rollout.queued') : formatZonedTime(Date.parse(rollout.at))}</span></span>
         <button type="button" name="details" class="plain" aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>${t('rollout.details')}</button>` : html`<span class="spacer"></span>`}
       ${rollout.retryable && rollout.changes && mayWrite && [false, true].map(edit => html`<button type="button" name=${edit ? 'edit' : 'retry'}
         onClick=${() => confirmChange(retryOf(ns, rollout, edit))}>${t(edit ? 'rollout.retry.edit' : 'rollout.retry')}</button>`)}

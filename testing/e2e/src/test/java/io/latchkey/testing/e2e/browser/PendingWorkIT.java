@@ -241,7 +241,10 @@ class PendingWorkIT extends FleetTestBase {
         browser.click("dialog input[name=planned]");
         browser.fill("dialog input[name=steps]", "1, gate, 50%");
         browser.click("dialog input[name=required]");
+        browser.see("#uncovered", "without a rollout");
         checkAccessibility("settings-plan");
+        browser.click("dialog input[name=rolloutOverlays]");
+        browser.awaitAbsent("#uncovered", "");
         browser.click("dialog button[type=submit]");
         browser.see(".toast", "were saved");
 
