@@ -61,7 +61,7 @@ final class Application {
         Build build = deployment.build();
         ProcessBuilder builder = deployment.process(command(build));
         builder.environment().put("PYTHONPATH", build.sources() + "/integrations/python");
-        if (build.rotatesTokens()) {
+        if (!build.isReleased()) {
             builder.environment().put("LATCHKEY_TOKEN_FILE", TOKEN_FILE);
         } else {
             String token = Files.readString(deployment.directory.resolve(TOKEN_FILE));
@@ -91,6 +91,8 @@ final class Application {
                         "io.latchkey.samples.orders.OrdersApplication",
                         dedicatedLock(),
                         "--latchkey.servers=" + deployment.connectString(),
+                        "--rehearsal.clock-lag=" + (name.endsWith("1") ? "50ms" : "450ms"),
+                        "--latchkey.scope=", // The released sample has none, and must use the same locks.
                         "--latchkey.tls.ca=ca.crt");
             case JAVA -> java(build, PlainApplication.class.getName(), dedicatedLock(), deployment.connectString());
             case PYTHON -> List.of("python3", "-B", module + "/src/main/python/application.py", dedicatedLock());

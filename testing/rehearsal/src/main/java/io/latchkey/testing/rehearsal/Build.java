@@ -28,9 +28,9 @@ record Build(Path sources, Path archive, Distribution servers) {
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
     }
 
-    /** Returns whether this version's clients read their access token from a file, as its rotation guide describes. */
-    boolean rotatesTokens() {
-        return Files.exists(sources.resolve("docs/run/rotation.md"));
+    /** Returns whether this is {@link #RELEASED} or older, without token files, minimum holds and a lock history. */
+    boolean isReleased() {
+        return Files.notExists(sources.resolve("docs/run/rotation.md"));
     }
 
     /** Builds {@link #RELEASED} from the history of the clone, unless an earlier run has, and returns its sources. */

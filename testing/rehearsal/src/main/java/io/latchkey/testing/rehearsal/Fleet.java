@@ -64,6 +64,13 @@ final class Fleet {
         }
     }
 
+    /** Waits until one of the applications has run the scheduled job. */
+    void awaitJob(long since) throws InterruptedException {
+        if (!transcript.await(since, TIMEOUT, seen -> seen.kind() == Kind.RAN)) {
+            invariants.recovery.violation(since, "the scheduled job did not run within " + TIMEOUT.toSeconds() + " s");
+        }
+    }
+
     /** Waits until every application has given up the lock that the cluster can no longer confirm. */
     void awaitLoss(long since) throws InterruptedException {
         for (Application application : withLocks()) {

@@ -27,6 +27,8 @@ final class Invariants {
 
     final CheckResult recovery = new CheckResult("recovery");
 
+    final HistoryComparison history = new HistoryComparison();
+
     private final List<Publication> publications = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final Duration interruptionMax;
@@ -50,7 +52,7 @@ final class Invariants {
         CheckResult tokens = new CheckResult("fencing tokens");
         LockCheck.check(holds(observations), exclusion, tokens);
         return new Analysis(
-                List.of(values(observations), exclusion, tokens, availability(observations), reporting, recovery),
+                List.of(values(observations), exclusion, tokens, availability(observations), job(observations), history.result, reporting, recovery),
                 problems);
     }
 
@@ -76,7 +78,7 @@ final class Invariants {
         return result;
     }
 
-    private static List<LockHold> holds(List<Observation> observations) {
+    static List<LockHold> holds(List<Observation> observations) {
         Map<List<Object>, LockHold> holds = new HashMap<>();
         for (Observation seen : observations) {
             List<Object> id = List.of(seen.application(), seen.subject(), seen.start());
@@ -123,6 +125,30 @@ final class Invariants {
         result.verified("operations", checked.size(), 0);
         result.verified("ms longest wait", TimeUnit.NANOSECONDS.toMillis(longest), 0);
         return result;
+    }
+
+    /** Every tick after the first run has exactly one run, unless a mishap interrupts calls at that time. */
+    private CheckResult job(List<Observation> observations) {
+        CheckResult result = new CheckResult("once per tick");
+        List<Observation> runs =
+                observations.stream().filter(seen -> seen.kind() == Kind.RAN).toList();
+        for (int i = 1; i < runs.size(); i++) {
+            Observation previous = runs.get(i - 1);
+            Observation run = runs.get(i);
+            if (Long.parseLong(run.detail()) != Long.parseLong(previous.detail()) + 1
+                    && !wasInterrupted(previous.end(), run.end())) {
+                result.violation(run.end(), "'" + run + "' follows '" + previous + "'");
+            }
+        }
+        result.verified("runs", runs.size(), 0);
+        return result;
+    }
+
+    private boolean wasInterrupted(long from, long to) {
+        return steps.stream()
+                .anyMatch(step -> step.operation().impact.compareTo(Impact.INTERRUPTION) >= 0
+                        && step.start() <= to
+                        && step.end() >= from);
     }
 
     private static boolean isAllowed(Observation failure, Impact impact) {

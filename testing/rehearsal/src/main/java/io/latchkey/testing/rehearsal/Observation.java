@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** One line of an application's output. Times are nanoseconds since the start of the run. */
 record Observation(String application, Kind kind, long start, long end, String subject, String detail) {
-    private static final Pattern LINE = Pattern.compile("@ (READ|WROTE|HELD|LOST|FAILED) (\\d+) (\\d+) (\\S+) (.*)");
+    private static final Pattern LINE = Pattern.compile("@ (READ|WROTE|HELD|LOST|RAN|FAILED) (\\d+) (\\d+) (\\S+) (.*)");
 
     enum Kind {
         /** The subject is the values in use, and the detail is the state of the view. */
@@ -16,6 +16,8 @@ record Observation(String application, Kind kind, long start, long end, String s
         HELD,
         /** As {@link #HELD}, but the lease was no longer valid at the end. */
         LOST,
+        /** The scheduled job ran. The detail is the number of the tick. */
+        RAN,
         /** A call on the subject threw the exception in the detail. */
         FAILED,
         /** The client library logged the detail. */

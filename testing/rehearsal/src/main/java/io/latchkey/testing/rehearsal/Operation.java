@@ -10,6 +10,7 @@ import java.util.Random;
 enum Operation {
     UPGRADE(Impact.UNANSWERED_PUBLISH),
     PUBLISH(Impact.NONE),
+    ROLL_OUT(Impact.NONE),
     ROLL_BACK(Impact.NONE),
     DELETE_KEY(Impact.NONE),
     DEPLOY(Impact.NONE),

@@ -2,7 +2,12 @@ package io.latchkey.testing.rehearsal;
 
 import static io.latchkey.testing.rehearsal.Deployment.SERVERS;
 
+import io.latchkey.testing.faults.history.LockHold;
+import io.latchkey.testing.rehearsal.application.Workload;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,6 +81,7 @@ final class Operator {
             switch (operation) {
                 case UPGRADE -> upgrade(servers);
                 case PUBLISH -> change(++lastSize, "latchkey put orders/pool.max-size " + lastSize + " --wait 30s");
+                case ROLL_OUT -> rollOut();
                 case ROLL_BACK -> change(101, "latchkey rollback orders/pool.max-size 1");
                 case DELETE_KEY -> change(10, "latchkey rm orders/pool.max-size");
                 case DEPLOY -> deploy(fleet.applications.get(random.nextInt(fleet.applications.size())));
@@ -101,9 +107,24 @@ final class Operator {
                 case START_EMPTY -> loseDataAndRestore();
             }
             verify();
+            if (!latest.isReleased()) {
+                fleet.awaitJob(transcript.now() - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
+                compareHistory(start, operation == Operation.UPGRADE || operation == Operation.START_EMPTY);
+            }
         } finally {
             invariants.performed(operation, start, transcript.now(), Set.copyOf(deployed));
         }
+    }
+
+    private void compareHistory(long since, boolean allowGaps) throws IOException, InterruptedException {
+        Instant origin = Instant.now().minusNanos(transcript.now());
+        List<LockHold> observed = Invariants.holds(transcript.observations()).stream()
+                .filter(hold -> hold.end() >= since)
+                .toList();
+        Instant from = origin.plusNanos(since).minusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+        cluster.run("latchkey locks history --since " + from + " --limit 100000 -o json >history.json");
+        invariants.history.compare(
+                observed, Files.readString(cluster.directory.resolve("history.json")), origin, allowGaps);
     }
 
     /** Returns the server that suffers a fault. It is the leader in two of three cases. */
@@ -126,6 +147,18 @@ final class Operator {
             deploy(application);
             fleet.awaitCalls(transcript.now());
         }
+    }
+
+    /** Applies a commit as a CI job does, under a policy that requires evidence from every application. */
+    private void rollOut() throws IOException, InterruptedException {
+        cluster.run("""
+                latchkey namespace orders --steps 1,all --hold 2s --require-rollout true
+                latchkey tokens create ci --role publisher:orders --expires 1h >ci.token
+                mkdir -p git/orders
+                printf 30s >git/orders/pool.timeout
+                printf %d >git/orders/pool.max-size""".formatted(++lastSize));
+        change(lastSize, "latchkey apply -f git --prune --timeout 90s --token-file ci.token");
+        cluster.run("latchkey namespace orders --require-rollout false --no-plan");
     }
 
     private void deploy(Application application) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.testing.faults.check.CheckResult;
 import io.latchkey.testing.faults.check.Verdict;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,6 +29,9 @@ class InvariantsTest {
             a loss with a quorum    | FILL_DISK     | LOST 1 2 dispatcher 1                          | availability
             a loss without a quorum | STOP_MAJORITY | LOST 1 2 dispatcher 1                          |
             a long interruption     | KILL_SERVER   | HELD 1 2 dispatcher 1; HELD 60 61 dispatcher 2 | availability
+            a tick that ran twice   | DEPLOY        | RAN 1 1 job 7; RAN 2 2 job 7                   | once per tick
+            a missed tick           | DEPLOY        | RAN 1 1 job 7; RAN 2 2 job 9                   | once per tick
+            a tick without a quorum | STOP_MAJORITY | RAN 1 1 job 7; RAN 2 2 job 9                   |
             """)
     void reports_exactly_the_violated_invariant(String name, Operation operation, String lines, String violated) {
         invariants.published(0, "old");
@@ -42,6 +46,18 @@ class InvariantsTest {
                 .filteredOn(result -> result.verdict() == Verdict.INVALID)
                 .extracting(CheckResult::name)
                 .isEqualTo(Stream.ofNullable(violated).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 1000, 2000, VALID", "8, 1000, 2000, INVALID", "7, 1500, 2000, INVALID", "7, 1000, 1500, INVALID"})
+    void history_must_cover_each_observed_hold(int token, int startMs, int endMs, Verdict verdict) throws Exception {
+        Observation held = Observation.parse("java", "@ HELD 1000000000 2000000000 job 7", 0);
+        String json = """
+                {"holds": [{"name": "job", "token": "%d", "startMs": %d, "endMs": %d}]}""".formatted(token, startMs, endMs);
+
+        invariants.history.compare(Invariants.holds(List.of(held)), json, Instant.EPOCH, true);
+
+        assertThat(invariants.history.result.verdict()).isEqualTo(verdict);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.latchkey.testing.rehearsal.application;
 
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.FencingToken;
+import java.time.Instant;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -19,6 +20,8 @@ public final class Workload {
     public static final String SHARED_LOCK = "orders/report";
     public static final String ELECTION = "dispatcher";
     public static final String PUBLISH = "publish";
+    public static final String JOB = "orders/job";
+    public static final int TICK_SECONDS = 6;
 
     private static final long CHECK_MILLIS = 50;
     private static final long REPEAT_MILLIS = 200;
@@ -54,6 +57,12 @@ public final class Workload {
                     .get();
             record("WROTE", start, System.nanoTime(), PUBLISH, key);
         });
+    }
+
+    /** Records a run of the scheduled job, with the number of the current tick. */
+    public static void runJob() {
+        long now = System.nanoTime();
+        record("RAN", now, now, JOB, Instant.now().getEpochSecond() / TICK_SECONDS);
     }
 
     /** Records the values in use, and whether the client considers them current. */
