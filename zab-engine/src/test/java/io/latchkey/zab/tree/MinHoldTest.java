@@ -52,7 +52,7 @@ class MinHoldTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"release", "multi", "close", "expire"})
-    void tombstone_inherits_the_minimum_hold_and_needs_no_more_memory(String how) {
+    void tombstone_inherits_the_minimum_hold_without_growing_the_tree(String how) {
         DataTree before = leader.tree();
         end(how);
         assertThat(leader.tree().tombstones()).containsExactly(TOMBSTONE);
