@@ -142,7 +142,9 @@ final class LockTracker {
         for (String name : queue.first(queue.grantedCount())) {
             String entry = ZPath.child(path, name);
             ZNode node = tree.node(entry);
-            if (node != null && node.kind() != NodeKind.TOMBSTONE && LeaderLatches.latchBefore(tree, path, name) == null) {
+            if (node != null
+                    && node.kind() != NodeKind.TOMBSTONE
+                    && LeaderLatches.latchBefore(tree, path, name) == null) {
                 holds.put(entry, hold(path, entry, node, Long.MAX_VALUE, Hold.Outcome.HELD));
             }
         }
@@ -317,7 +319,8 @@ final class LockTracker {
         return entry != null && !entry.shared();
     }
 
-    private void ended(String path, Change.Deleted deleted, DataTree before, Committed committed, @Nullable ReleaseCause end) {
+    private void ended(
+            String path, Change.Deleted deleted, DataTree before, Committed committed, @Nullable ReleaseCause end) {
         held--;
         if (deleted.was().kind() == NodeKind.TOMBSTONE) {
             return;
@@ -332,7 +335,8 @@ final class LockTracker {
         if (hold.startMs() != Hold.UNOBSERVED) {
             holdTimes.record(hold.endMs() - hold.startMs());
         }
-        if (!LeaderLatches.isShared(before, path) || LeaderLatches.latchBefore(before, path, ZPath.name(deleted.path())) == null) {
+        if (!LeaderLatches.isShared(before, path)
+                || LeaderLatches.latchBefore(before, path, ZPath.name(deleted.path())) == null) {
             onEnded.accept(hold);
         }
     }

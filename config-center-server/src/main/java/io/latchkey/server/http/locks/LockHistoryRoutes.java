@@ -109,7 +109,8 @@ public record LockHistoryRoutes(HttpLoopContext loop) {
 
     private static boolean isUnsupported(DataTree tree, @Nullable String path) {
         return path != null
-                && (path.length() > Hold.PATH_LENGTH_MAX || LeaderLatches.isShared(tree, path)
+                && (path.length() > Hold.PATH_LENGTH_MAX
+                        || LeaderLatches.isShared(tree, path)
                         || (tree.queue(path).size() == 0 && LockInspector.hasUnknownLayout(tree, path)));
     }
 
