@@ -5,6 +5,7 @@ import static io.latchkey.server.EmbeddedNodes.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ClientOptions;
@@ -27,6 +28,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +97,19 @@ class RemovedLockRuleTest {
             var stat = inspector.exists(path, false);
             return (stat == null ? 0 : stat.getNumChildren()) == count;
         });
+    }
+
+    @Test
+    void lock_permission_does_not_allow_ending_a_minimum_hold() throws Exception {
+        LockLease lease = other.lock("job")
+                .tryAcquire(AcquireOptions.waitForever().withMinHold(Duration.ofHours(1)))
+                .orElseThrow();
+        get(lease.releaseAsync());
+        String tombstone = "/locks/job/" + inspector.getChildren("/locks/job", false).get(0);
+
+        inspector.addAuthInfo("latchkey", token.getBytes(UTF_8));
+
+        assertThatThrownBy(() -> inspector.delete(tombstone, -1)).isInstanceOf(KeeperException.NoAuthException.class);
     }
 
     @Test
