@@ -102,7 +102,7 @@ class PlantedMistakesTest {
                 mistake(
                         "znode writes bypass a required rollout",
                         "config/namespace/NamespacePolicyRule",
-                        "requiresRollout(before, namespace) ? rejectWithoutRollout(path, namespace) : null",
+                        "required.rollout() != null ? rejectWithoutRollout(path, required.rollout()) : null",
                         "null"),
                 mistake(
                         "a less careful plan is accepted",
@@ -113,7 +113,7 @@ class PlantedMistakesTest {
                 mistake(
                         "the schedules of a key start in any order",
                         "rollout/RolloutWrite",
-                        "new KeySchedules(store, before).isPreceded()",
+                        "!new KeySchedules(store, before).mayStart()",
                         "false"),
                 mistake("a purge leaves the releases", "config/history/NamespacePurge", "ReservedPath.RELEASES,", ""),
                 new Mistake(
