@@ -809,14 +809,19 @@ def _is_recycled(status: object) -> bool:
 
 def _before_immediate_exit(status: object) -> None:
     global _recycled
-    _recycled = threading.current_thread() is threading.main_thread() and _is_recycled(status)
-    _report_exit("" if _recycled else _status_failure(status))
+    recycled = threading.current_thread() is threading.main_thread() and _is_recycled(status)
+    _recycled |= recycled
+    failure = "" if recycled else _status_failure(status)
+    try:
+        _report_exit(failure)
+    except SystemExit:  # Celery also sends SIGTERM to an exiting worker, which must not change its status
+        _report_exit(failure)
 
 
 def _before_exit(status: object = None) -> None:
     global _exit_call, _recycled
     if threading.current_thread() is threading.main_thread():
-        _recycled = _is_recycled(status)
+        _recycled |= _is_recycled(status)
         frame = inspect.currentframe()
         while frame and frame.f_back:
             frame = frame.f_back

@@ -355,6 +355,7 @@ def terminate(number):
             f"def task(): start(); sys.exit(0)\n{pool}": False,
             f"def task(): start(); os._exit(0)\n{pool}": False,
             f"start(); {celery}": True,
+            f"start()\ntry: {celery.replace('os._exit', 'os.sys.exit')}\nfinally: os._exit(-241)": True,
             "worker('fork', start)": False,
         }.items():
             requests = []
