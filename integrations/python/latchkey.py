@@ -1258,7 +1258,7 @@ class Lease:
             # the queue position on any server, so a paused server delays the grant only briefly.
             wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
             timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
-            body = {"lease": self._session, "attempt": "1", "owner": self._client.owner, **options}
+            body: Dict[str, Any] = {"lease": self._session, "attempt": "1", "owner": self._client.owner, **options}
             body["waitMs"] = math.ceil(1000 * wait)
             name = quote(self._client._scope_prefix + self.name, safe="")
             request = _Request("POST", path + name, body, binding=self._binding)

@@ -79,7 +79,8 @@ final class AdminKeyFile {
             lastRead = text;
             alerts.clear(ALERT);
         } catch (IOException e) {
-            String warning = "cannot reload the admin key, so the previous key stays valid: " + (e instanceof FileSystemException ? e : e.getMessage());
+            String warning = "cannot reload the admin key, so the previous key stays valid: "
+                    + (e instanceof FileSystemException ? e : e.getMessage());
             if (alerts.raise(ALERT, warning)) {
                 log.warn("{}", warning);
             }

@@ -5,7 +5,6 @@ import static io.latchkey.server.EmbeddedNodes.until;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.ClientOptions;
@@ -28,7 +27,6 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
-import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
@@ -105,7 +103,8 @@ class RemovedLockRuleTest {
                 .tryAcquire(AcquireOptions.waitForever().withMinHold(Duration.ofHours(1)))
                 .orElseThrow();
         get(lease.releaseAsync());
-        String tombstone = "/locks/job/" + inspector.getChildren("/locks/job", false).get(0);
+        String tombstone =
+                "/locks/job/" + inspector.getChildren("/locks/job", false).get(0);
 
         inspector.addAuthInfo("latchkey", token.getBytes(UTF_8));
 

@@ -80,7 +80,8 @@ final class ListTokensCommand extends AdminCommand {
     static String validity(JsonNode overlap) {
         String first = Table.time(overlap.path("untilMs"));
         String last = Table.time(overlap.path("lastUntilMs"));
-        return "valid until " + first + (first.equals(last) ? "" : " (secrets from later rotations until " + last + ")");
+        return "valid until " + first
+                + (first.equals(last) ? "" : " (secrets from later rotations until " + last + ")");
     }
 
     private static String creator(JsonNode token) {

@@ -1,7 +1,6 @@
 package io.latchkey.cli.files;
 
 import io.latchkey.cli.config.RemoteValues;
-import io.latchkey.cli.support.ProblemResponseException;
 import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiOptions;
@@ -10,6 +9,7 @@ import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.ProblemResponseException;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.UncheckedIOException;

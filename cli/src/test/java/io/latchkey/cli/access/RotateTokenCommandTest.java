@@ -28,9 +28,19 @@ class RotateTokenCommandTest {
             server.runOk("tokens", "end-overlap", id, "--token-file", key);
             assertThat(server.runOk("tokens", "list", "--token-file", key)).doesNotContain("PREVIOUS SECRET");
 
-            String parent = server.runOk("tokens", "create", "ci", "--role", "admin", "--expires", "never", "--token-file", key);
+            String parent = server.runOk(
+                    "tokens", "create", "ci", "--role", "admin", "--expires", "never", "--token-file", key);
             Path parentFile = Files.writeString(dir.resolve("parent"), parent);
-            server.runOk("tokens", "create", "job", "--role", "viewer", "--expires", "never", "--token-file", parentFile.toString());
+            server.runOk(
+                    "tokens",
+                    "create",
+                    "job",
+                    "--role",
+                    "viewer",
+                    "--expires",
+                    "never",
+                    "--token-file",
+                    parentFile.toString());
             server.runOk("tokens", "rotate", "ci", "--expires", "1h", "--token-file", key);
             assertThat(server.runOk("tokens", "list", "--token-file", key).lines())
                     .as("a token expires with its parent")

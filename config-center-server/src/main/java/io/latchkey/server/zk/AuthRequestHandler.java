@@ -217,7 +217,8 @@ final class AuthRequestHandler {
         if (own) {
             String text = new String(auth.credentials(), StandardCharsets.UTF_8);
             int colon = text.indexOf(':');
-            uncheckedUser = authentication != null ? null : text.substring(0, colon > ID_BYTES ? 0 : Math.max(0, colon));
+            uncheckedUser =
+                    authentication != null ? null : text.substring(0, colon > ID_BYTES ? 0 : Math.max(0, colon));
         }
         Caller named = own ? caller : proved(auth);
         return named == null || authentication == null ? named : authenticatedCaller(named, authentication);

@@ -126,7 +126,11 @@ public record TokenRoutes(HttpLoopContext loop) {
     }
 
     private static @Nullable JsonObject overlap(Token token) {
-        return token.previous().isEmpty() ? null : new JsonObject().put("untilMs", token.previous().get(0).untilMs()).put("lastUntilMs", token.overlapUntilMs());
+        return token.previous().isEmpty()
+                ? null
+                : new JsonObject()
+                        .put("untilMs", token.previous().get(0).untilMs())
+                        .put("lastUntilMs", token.overlapUntilMs());
     }
 
     private record ListedToken(Token token, long endMs, UnusedTokenFinder.TokenUsage state) {}

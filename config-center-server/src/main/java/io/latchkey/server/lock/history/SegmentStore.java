@@ -95,7 +95,7 @@ final class SegmentStore {
 
     /** Thread-safe. */
     Manifest manifest() {
-        return manifest.get();
+        return Objects.requireNonNull(manifest.get());
     }
 
     /** Thread-safe. */

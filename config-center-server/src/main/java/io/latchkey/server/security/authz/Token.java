@@ -2,8 +2,8 @@ package io.latchkey.server.security.authz;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -117,7 +117,9 @@ public record Token(
     public long inheritedExpiryMs(AccessPolicy policy) {
         long earliest = deadline(expiresMs);
         Set<String> seen = new HashSet<>();
-        for (Token above = policy.token(source); above != null && seen.add(above.id); above = policy.token(above.source)) {
+        for (Token above = policy.token(source);
+                above != null && seen.add(above.id);
+                above = policy.token(above.source)) {
             earliest = Math.min(earliest, deadline(above.expiresMs));
         }
         return earliest == Long.MAX_VALUE ? 0 : earliest;

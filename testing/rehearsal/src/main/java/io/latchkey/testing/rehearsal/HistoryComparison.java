@@ -43,7 +43,8 @@ final class HistoryComparison {
                     && history.path("gaps").valueStream().anyMatch(gap -> overlaps(gap, hold, origin))) {
                 result.verified("in declared gaps", ++inGaps, 0);
             } else {
-                result.violation(hold.start(), "the history has " + (entry == null ? "nothing" : entry) + " for " + hold);
+                result.violation(
+                        hold.start(), "the history has " + (entry == null ? "nothing" : entry) + " for " + hold);
             }
         }
     }
@@ -61,6 +62,7 @@ final class HistoryComparison {
     }
 
     private static long time(JsonNode node, String field, Instant origin) {
-        return Duration.between(origin, Instant.ofEpochMilli(node.path(field).asLong())).toNanos();
+        return Duration.between(origin, Instant.ofEpochMilli(node.path(field).asLong()))
+                .toNanos();
     }
 }

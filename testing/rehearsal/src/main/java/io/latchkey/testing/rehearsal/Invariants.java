@@ -52,7 +52,15 @@ final class Invariants {
         CheckResult tokens = new CheckResult("fencing tokens");
         LockCheck.check(holds(observations), exclusion, tokens);
         return new Analysis(
-                List.of(values(observations), exclusion, tokens, availability(observations), job(observations), history.result, reporting, recovery),
+                List.of(
+                        values(observations),
+                        exclusion,
+                        tokens,
+                        availability(observations),
+                        job(observations),
+                        history.result,
+                        reporting,
+                        recovery),
                 problems);
     }
 

@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /** One line of an application's output. Times are nanoseconds since the start of the run. */
 record Observation(String application, Kind kind, long start, long end, String subject, String detail) {
-    private static final Pattern LINE = Pattern.compile("@ (READ|WROTE|HELD|LOST|RAN|FAILED) (\\d+) (\\d+) (\\S+) (.*)");
+    private static final Pattern LINE =
+            Pattern.compile("@ (READ|WROTE|HELD|LOST|RAN|FAILED) (\\d+) (\\d+) (\\S+) (.*)");
 
     enum Kind {
         /** The subject is the values in use, and the detail is the state of the view. */

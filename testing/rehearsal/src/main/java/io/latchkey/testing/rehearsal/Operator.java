@@ -6,9 +6,9 @@ import io.latchkey.testing.faults.history.LockHold;
 import io.latchkey.testing.rehearsal.application.Workload;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -108,7 +108,8 @@ final class Operator {
             }
             verify();
             if (!latest.isReleased()) {
-                fleet.awaitJob(transcript.now() - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
+                fleet.awaitJob(transcript.now()
+                        - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
                 compareHistory(start, operation == Operation.UPGRADE || operation == Operation.START_EMPTY);
             }
         } finally {
