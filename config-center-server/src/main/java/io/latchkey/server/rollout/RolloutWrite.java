@@ -103,7 +103,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             Rollout rollout = Rollout.create(namespace, store.newest() + 1, spec(items, by), nowMs);
             RequiredPlan.check(config, rollout);
             // Reject now what the final release would reject.
-            ReleaseWrite.requests(config, rollout.isScheduled() ? checkableNow(config, store, rollout) : edits, by);
+            ReleaseWrite.requests(config, schedule.at() != null ? checkableNow(config, store, rollout) : edits, by);
             GrayWrite.checkSize(items);
 
             List<Rollout> earlier = store.all();

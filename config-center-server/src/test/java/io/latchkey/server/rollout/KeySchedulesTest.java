@@ -201,4 +201,15 @@ class KeySchedulesTest {
         assertThat(retry(1, true)).isFalse();
         assertThat(retry(2, true)).isTrue();
     }
+
+    @Test
+    void immediate_rollout_cannot_delete_a_key_that_only_a_schedule_creates() {
+        ConfigKey banner = new ConfigKey("shop", "banner");
+        schedule(banner, "sale", 10, "", null);
+        List<KeyWrite> deletion = List.of(new KeyWrite(banner, null, WriteCondition.NONE));
+        RolloutPlan now = shop.plan("1,all", false, Duration.ofMinutes(1)).startingNow();
+
+        assertThat(shop.commit(new RolloutWrite.Create("shop", deletion, now, shop.wallMs(), null)))
+                .isFalse();
+    }
 }
