@@ -208,7 +208,7 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         for (EndpointPermissions.Group group : EndpointPermissions.read()) {
             for (String request : group.requests()) {
                 String path = request.substring(request.indexOf(' ') + 1)
-                        .replaceFirst("/(value|history)$", "/$1?key=first")
+                        .replaceFirst("(?<!/locks)/(value|history)$", "/$1?key=first")
                         .replace("{namespace}", "orders")
                         .replaceAll("\\{\\w+}", "first");
                 if (!request.startsWith("GET") || group.rule().isEmpty() || path.matches("/metrics|/commands.*")) {

@@ -10,10 +10,11 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import io.latchkey.client.testing.Waiting;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,6 +149,9 @@ class DeliveryCommandTest {
             String api = cluster.api(1);
             CliRun.of("put", "orders/pool.max", "20", "--api", api);
             awaitDelivery(api, "2 applied");
+            Waiting.until(
+                    "both peers have reported their feature level",
+                    () -> !CliRun.of("status", "-o", "json", "--api", api).out().matches("(?s).*\"featureLevel\" ?: ?0.*"));
 
             assertThat(gray(api, "start orders/pool.max 50 --instance shop@host --instance typo --dry-run"))
                     .contains("not connected or do not match: typo");
