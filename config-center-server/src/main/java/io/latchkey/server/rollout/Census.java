@@ -99,6 +99,8 @@ final class Census {
                 recycles = true;
             } else if (process.tentative() && (recent || !process.isConnected())) {
                 loads++;
+            } else if (process.isConnected() && !process.tentative() && !process.acknowledging() && forMs < timeouts.steadyMs()) {
+                mayConnect = true;
             } else if (process.isConnected()) {
                 running++;
                 ageMs = Math.max(ageMs, forMs);

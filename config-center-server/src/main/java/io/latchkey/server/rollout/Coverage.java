@@ -59,8 +59,8 @@ public record Coverage(Map<String, Role> roles, boolean closed, List<String> blo
     }
 
     /** Returns the coverage with which the first step starts. */
-    Coverage closedWith(List<String> required) {
-        return new Coverage(roles, roles.keySet().containsAll(required), List.of(), required.isEmpty());
+    Coverage closedWith(List<String> required, boolean anyMissing) {
+        return new Coverage(roles, roles.keySet().containsAll(required), List.of(), required.isEmpty() || anyMissing);
     }
 
     Coverage blockedBy(List<String> applications) {

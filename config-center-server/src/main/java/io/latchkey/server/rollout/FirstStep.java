@@ -4,7 +4,9 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.zab.tree.ZNode;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The conditions under which a rollout may expose its values for the first time. */
 record FirstStep(Rollout rollout, Observation seen) {
@@ -39,6 +41,36 @@ record FirstStep(Rollout rollout, Observation seen) {
                         .filter(each -> !Collections.disjoint(each.keys(), rollout.keys()))
                         .limit(1)
                         .anyMatch(each -> each.latest().cause() == RolloutEvent.Cause.CRASHED);
+    }
+
+    /**
+     * Returns the applications that an unsuccessful rollout of these keys required, and that are not running steadily
+     * now. Its values may have stopped them, and running the job again must not remove them from the required set.
+     */
+    List<String> missing() {
+        Coverage now = seen.evidence().coverage();
+        return new RolloutStore(seen.round().tree(), rollout.namespace())
+                .all().stream()
+                        .filter(each -> !each.state().isActive() && !Collections.disjoint(each.keys(), rollout.keys()))
+                        .takeWhile(each -> each.state() != RolloutState.COMPLETED)
+                        .filter(each -> each.step() > 0)
+                        .flatMap(each -> each.canaries().coverage().roles().entrySet().stream())
+                        .filter(each -> each.getValue() == Role.REQUIRED)
+                        .map(Map.Entry::getKey)
+                        .filter(name -> now.roleOf(name) != Role.REQUIRED
+                                && !rollout.spec().plan().exclude().contains(name))
+                        .distinct()
+                        .sorted()
+                        .toList();
+    }
+
+    /** Returns whether a user has resumed an automatic pause, and so accepted the {@link #missing} applications. */
+    boolean wasResumed() {
+        List<RolloutEvent> events = rollout.events();
+        return IntStream.range(1, events.size())
+                .anyMatch(i -> events.get(i).type() == RolloutEvent.Transition.RESUMED
+                        && events.get(i).isRequested()
+                        && events.get(i - 1).awaiting());
     }
 
     /** Explains why no application can give evidence. */

@@ -127,7 +127,7 @@ record Need(
                 || application.size() == 0
                 || application.any(ProcessEvidence::supervisor)) {
             summary = (exited.isEmpty() ? "a process of " + application.describe() : exited.get(0))
-                    + " has exited, and no process has taken its place";
+                    + " has exited, and no process has taken its place; the new values may be the cause";
         } else {
             summary = "no canary of " + application.describe() + " uses the values, and no other can be selected";
         }

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  *     cannot
  * @param selected whether the rollout's gray release includes it
  * @param tentative whether it may only be loading the values for an application that is starting; see {@link StartupFilter}
+ * @param acknowledging whether it has acknowledged any values. An HTTP client that exits immediately after loading them
+ *     has not, and stays listed as connected for a while
  * @param parent whether it has forked, and so may only supervise the processes that use the values
  * @param recycled whether it has exited because its pool replaces it on schedule
  * @param sinceMs see {@link DeliveryAck#sinceMs}
@@ -49,6 +51,7 @@ public record ProcessReport(
         boolean observable,
         boolean selected,
         boolean tentative,
+        boolean acknowledging,
         boolean parent,
         boolean recycled,
         long sinceMs,
@@ -94,7 +97,7 @@ public record ProcessReport(
                 true,
                 false,
                 false,
-                false,
+                false, false,
                 0,
                 SubscriberPresence.LOST,
                 Status.OFFLINE,
@@ -154,7 +157,8 @@ public record ProcessReport(
         ConfigSubscriber subscriber = entry.subscriber();
         DeliveryAck ack = entry.receipt();
         boolean selected = gray.audience().matches(subscriber, gray.number());
-        boolean connected = ack.presence() == SubscriberPresence.CONNECTED;
+        SubscriberPresence presence = hasCrashedEarlier(ack, gray) ? SubscriberPresence.LOST : ack.presence();
+        boolean connected = presence == SubscriberPresence.CONNECTED;
         boolean current = selected && connected && ack.zxid() >= gray.zxid();
         Status status =
                 !connected ? Status.OFFLINE : !selected ? Status.WAITING : current ? Status.APPLIED : Status.PENDING;
@@ -185,19 +189,29 @@ public record ProcessReport(
                 subscriber.isPush(),
                 selected,
                 subscriber.isPush() && subscriber.feed() != HttpSubscribers.FEED && ack.zxid() == 0,
+                ack.zxid() > 0,
                 subscriber.labels().containsKey(PARENT_LABEL),
                 ack.presence() == SubscriberPresence.LEFT
                         && ack.refused().stream()
                                 .anyMatch(each ->
                                         DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.RECYCLED),
                 ack.sinceMs(),
-                ack.presence(),
+                presence,
                 status,
                 decisive == null ? "" : decisive.key(),
                 decisive == null
                         ? ""
                         : decisive.reason()
                                 .substring(status == Status.UNHEALTHY ? HealthReport.UNHEALTHY.length() : 0));
+    }
+
+    /** An HTTP client stays listed as connected for a while after reporting its crash, and must not become a canary. */
+    private static boolean hasCrashedEarlier(DeliveryAck ack, GrayRelease gray) {
+        return ack.presence() == SubscriberPresence.CONNECTED
+                && ack.refused().stream()
+                        .anyMatch(each -> each.version() != gray.version()
+                                && each.version() != RejectedValue.GONE
+                                && each.reason().startsWith(HealthReport.UNHEALTHY + HealthReport.CRASHED));
     }
 
     private static Status statusOf(RejectedValue entry, @Nullable DeliveryRemark remark) {
@@ -225,6 +239,7 @@ public record ProcessReport(
                 observable || other.observable,
                 selected,
                 tentative && other.tentative,
+                acknowledging || other.acknowledging,
                 parent,
                 (recycled || other.recycled) && presence == other.presence,
                 Math.min(sinceMs, other.sinceMs),
@@ -257,6 +272,7 @@ public record ProcessReport(
                 observable,
                 selected,
                 false,
+                acknowledging,
                 parent,
                 recycled,
                 sinceMs,

@@ -103,6 +103,12 @@ final class StepPolicy {
         FirstStep first = new FirstStep(rollout, seen);
         if (first.isUndecided()) {
             return null;
+        }
+        List<String> missing = first.missing();
+        if (!missing.isEmpty() && !first.wasResumed()) {
+            String summary = "application '" + missing.get(0) + "' is not running steadily, and the values of an earlier"
+                    + " rollout of these keys may have stopped it";
+            return isWithinGrace() ? null : await(summary, List.of(), missing);
         } else if (judged.isEmpty()
                 && !rollout.isUnverified()
                 && !rollout.isStepAccepted()
@@ -113,7 +119,7 @@ final class StepPolicy {
         }
         Decision start = advance();
         Coverage closed = evidence.coverage()
-                .closedWith(judged.stream().map(ApplicationEvidence::name).toList());
+                .closedWith(judged.stream().map(ApplicationEvidence::name).toList(), !missing.isEmpty());
         return new Decision(start.next().withCoverage(closed), start.audience());
     }
 

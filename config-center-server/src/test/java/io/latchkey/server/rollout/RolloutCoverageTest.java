@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import io.latchkey.server.delivery.HttpSubscribers;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which applications must give evidence in a required rollout, and how a publisher continues without it. */
 class RolloutCoverageTest {
@@ -133,6 +135,37 @@ class RolloutCoverageTest {
         shop.start("1,all").runToOutcome();
         shop.start("1,all").run(20 * HOLD_MS);
         assertOutcome(RolloutState.PAUSED, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rerun_waits_for_an_application_that_exited_during_an_aborted_rollout(boolean anotherApplication) {
+        if (anotherApplication) {
+            shop.add("other", "other-1");
+        }
+        service(1);
+        shop.allowUnverified = true;
+        shop.reactions = subscriber -> subscriber.application().equals("app") ? Reaction.EXITS : Reaction.APPLIES;
+        shop.start("1,all").runToOutcome();
+        shop.act(UserAction.ABORT);
+
+        shop.start("1,all").run(20 * HOLD_MS);
+        assertOutcome(RolloutState.PAUSED, false);
+
+        shop.act(UserAction.RESUME);
+        assertOutcome(RolloutState.COMPLETED, true);
+    }
+
+    @Test
+    void process_that_crashed_after_loading_but_is_still_listed_is_not_a_canary() {
+        shop.run(120_000);
+        Instance dead = shop.add("app", "dead", HttpSubscribers.FEED);
+        dead.loader = true;
+        shop.allowUnverified = true;
+        shop.start("1,all").run(14_000);
+        dead.stop(false);
+
+        assertOutcome(RolloutState.COMPLETED, true);
     }
 
     @Test

@@ -154,7 +154,7 @@ final class Operator {
     private void rollOut() throws IOException, InterruptedException {
         cluster.run("""
                 latchkey namespace orders --steps 1,all --hold 2s --require-rollout true
-                latchkey tokens create ci --role publisher:orders --expires 1h >ci.token
+                latchkey tokens create ci --role editor:orders --expires 1h >ci.token
                 mkdir -p git/orders
                 printf 30s >git/orders/pool.timeout
                 printf %d >git/orders/pool.max-size""".formatted(++lastSize));
