@@ -1358,7 +1358,7 @@ class Lock:
         self.name = name
         self._client = client
         self._timeout = _seconds("timeout", timeout)
-        if not 0 <= min_hold < math.inf:
+        if not isinstance(min_hold, (int, float)) or not 0 <= min_hold < math.inf:
             raise ValueError(f"min_hold must be a finite, non-negative number of seconds, but is {min_hold}")
         self._options: Dict[str, Any] = {"shared": shared}
         if min_hold:  # earlier servers reject the field

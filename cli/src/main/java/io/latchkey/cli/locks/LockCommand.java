@@ -135,7 +135,8 @@ public final class LockCommand extends ClientCommand {
             throw e;
         }
         if (granted.isEmpty()) {
-            printNote("another client holds " + what() + "; the command was not run");
+            printNote("another client holds " + what()
+                    + (minHold.isZero() ? "" : ", or its minimum hold has not elapsed") + "; the command was not run");
             return ExitCode.NOT_GRANTED;
         }
         return runs.run(command, granted.get());

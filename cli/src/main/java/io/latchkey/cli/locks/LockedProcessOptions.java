@@ -11,6 +11,7 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.protocol.ZPath;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -220,5 +221,14 @@ final class LockedProcessOptions {
             }
             throw new IllegalStateException(e.getCause());
         }
+    }
+
+    /** Adds the scope to the variables of the command, so that its own locks are in the same scope. */
+    Map<String, String> withScope(Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(variables);
+        if (!scope.value().isEmpty()) {
+            all.put("LATCHKEY_SCOPE", scope.value());
+        }
+        return all;
     }
 }

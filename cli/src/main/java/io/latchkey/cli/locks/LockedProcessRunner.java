@@ -100,8 +100,8 @@ public final class LockedProcessRunner implements AutoCloseable {
             if (terminating) {
                 return null;
             }
-            ChildCommand child =
-                    ChildCommand.start(command, held.variables(), options.killAfter, options.killAfterDeath());
+            ChildCommand child = ChildCommand.start(
+                    command, options.withScope(held.variables()), options.killAfter, options.killAfterDeath());
             running = new Running(child, held);
             return child;
         } finally {

@@ -139,6 +139,9 @@ public final class LocksCommand extends ApiCommand {
         if (problem != null) {
             throw usageError(problem);
         }
+        if (name == null && !scope.value().isEmpty()) {
+            printNote("the scope applies only to NAME; showing the locks of all scopes that you may read");
+        }
         if (history) {
             return history();
         } else if (deadlocks) {

@@ -10,11 +10,10 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import io.latchkey.client.testing.Waiting;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +150,9 @@ class DeliveryCommandTest {
             awaitDelivery(api, "2 applied");
             Waiting.until(
                     "both peers have reported their feature level",
-                    () -> !CliRun.of("status", "-o", "json", "--api", api).out().matches("(?s).*\"featureLevel\" ?: ?0.*"));
+                    () -> !CliRun.of("status", "-o", "json", "--api", api)
+                            .out()
+                            .matches("(?s).*\"featureLevel\" ?: ?0.*"));
 
             assertThat(gray(api, "start orders/pool.max 50 --instance shop@host --instance typo --dry-run"))
                     .contains("not connected or do not match: typo");

@@ -158,8 +158,11 @@ public final class LockInspector {
     /** Describes one entry of a lock queue. */
     public static LockQueueEntry entry(String name, ZNode node) {
         LockMode mode = node.kind() == NodeKind.TOMBSTONE ? LockMode.DELAY : mode(name);
-        return new LockQueueEntry(
-                name, mode, node.owner(), node.czxid(), node.stat().ctime(), owner(node), MinHold.of(node));
+        MinHold minHold = MinHold.of(node);
+        long sinceMs = mode == LockMode.DELAY && minHold != null
+                ? minHold.sinceMs()
+                : node.stat().ctime();
+        return new LockQueueEntry(name, mode, node.owner(), node.czxid(), sinceMs, owner(node), minHold);
     }
 
     private static LockMode mode(String name) {

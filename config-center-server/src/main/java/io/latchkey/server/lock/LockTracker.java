@@ -11,9 +11,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.EntryQueue;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockTracker {
     /** The marker that Latchkey clients write to an entry before deleting it at the maximum hold time. */
-    private static final byte[] MAX_HOLD = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
+    private static final String MAX_HOLD = "__MAX_HOLD__";
 
     private static final int TOP = 10;
     /** The maximum number of grant times retained. Beyond it, the start of a hold that had to wait is unknown. */
@@ -326,8 +324,10 @@ final class LockTracker {
             return;
         }
         long owner = deleted.was().owner();
-        ReleaseCause byOwner =
-                Arrays.equals(MAX_HOLD, deleted.was().data()) ? ReleaseCause.MAX_HOLD : ReleaseCause.RELEASED;
+        ReleaseCause byOwner = deleted.was().version() > 0
+                        && LockInspector.owner(deleted.was()).startsWith(MAX_HOLD)
+                ? ReleaseCause.MAX_HOLD
+                : ReleaseCause.RELEASED;
         ReleaseCause how = end != null ? end : committed.txn().sessionId() == owner ? byOwner : ReleaseCause.REMOVED;
         ended.merge(how, 1L, Long::sum);
         Hold hold = hold(path, deleted.path(), deleted.was(), committed.txn().timeMs(), how.outcome);

@@ -99,7 +99,10 @@ final class Census {
                 recycles = true;
             } else if (process.tentative() && (recent || !process.isConnected())) {
                 loads++;
-            } else if (process.isConnected() && !process.tentative() && !process.acknowledging() && forMs < timeouts.steadyMs()) {
+            } else if (process.isConnected()
+                    && !process.tentative()
+                    && !process.acknowledging()
+                    && forMs < timeouts.steadyMs()) {
                 mayConnect = true;
             } else if (process.isConnected()) {
                 running++;

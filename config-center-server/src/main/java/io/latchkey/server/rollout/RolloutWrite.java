@@ -331,7 +331,8 @@ public sealed interface RolloutWrite extends ConfigWrite {
 
         /** An approval covers the steps and the time, and an earlier override covers only the request that had it. */
         private void requireNoPolicy(ConfigTree config) {
-            String advice = "; nothing was changed. Users with administer permission can override this with a reason (CLI: --override -m REASON)";
+            String advice =
+                    "; nothing was changed. Users with administer permission can override this with a reason (CLI: --override -m REASON)";
             if (NamespaceSettings.reviewingNamespace(config.tree(), namespace) != null) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.REVIEW_NEEDED,

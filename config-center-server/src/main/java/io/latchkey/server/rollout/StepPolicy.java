@@ -106,8 +106,9 @@ final class StepPolicy {
         }
         List<String> missing = first.missing();
         if (!missing.isEmpty() && !first.wasResumed()) {
-            String summary = "application '" + missing.get(0) + "' is not running steadily, and the values of an earlier"
-                    + " rollout of these keys may have stopped it";
+            String summary =
+                    "application '" + missing.get(0) + "' is not running steadily, and the values of an earlier"
+                            + " rollout of these keys may have stopped it";
             return isWithinGrace() ? null : await(summary, List.of(), missing);
         } else if (judged.isEmpty()
                 && !rollout.isUnverified()

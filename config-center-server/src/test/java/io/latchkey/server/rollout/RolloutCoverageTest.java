@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.config.write.WritePlan;
 import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.SimulatedRollout.Instance;
 import io.latchkey.server.rollout.SimulatedRollout.Reaction;
@@ -15,8 +16,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.latchkey.server.delivery.HttpSubscribers;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which applications must give evidence in a required rollout, and how a publisher continues without it. */

@@ -74,7 +74,7 @@ public @interface Locked {
     String waitAtMost() default "";
 
     /**
-     * The {@link io.latchkey.client.AcquireOptions#withMinHold minimum hold}, in the syntax of {@link #waitAtMost}. The
+     * The {@link io.latchkey.client.AcquireOptions#withMinHold minimum hold}, with a unit, such as {@code 30s}. The
      * lock stays unavailable this long after its grant, even if the method returns or the instance crashes. For a
      * scheduled job, it must exceed the difference between the instances' start times and be shorter than the period. A
      * call that reenters a lock keeps the minimum hold of the outer call. Default: none.

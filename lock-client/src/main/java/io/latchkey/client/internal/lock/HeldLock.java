@@ -19,6 +19,7 @@ import io.latchkey.client.session.Loop;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,7 +35,7 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
     }
 
     /** Written to an entry before its deletion to record the reason. */
-    private static final byte[] MAX_HOLD_MARKER = "__MAX_HOLD__".getBytes(StandardCharsets.UTF_8);
+    private static final String MAX_HOLD_MARKER = "__MAX_HOLD__";
 
     final LockQueues queues;
     /** The entry, or several entries that were created and are deleted together. */
@@ -289,8 +290,11 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
         if (state.get() == State.HELD) {
             lose(LossReason.MAX_HOLD);
             // Servers count how holds end. If this write is lost, they count a release.
+            // The tombstone of a minimum hold inherits the data, which must therefore still name the owner.
+            String owner = Objects.requireNonNullElse(options.ownerInfo(), queues.core.owner());
+            byte[] marker = (MAX_HOLD_MARKER + (minHold == null ? "" : " " + owner)).getBytes(StandardCharsets.UTF_8);
             for (String entry : entries) {
-                queues.session().submit(ZkRequest.writeNode(entry, MAX_HOLD_MARKER, -1), ownerSession, outcome -> {});
+                queues.session().submit(ZkRequest.writeNode(entry, marker, -1), ownerSession, outcome -> {});
             }
             queues.leave(entries, ownerSession);
         }

@@ -182,6 +182,9 @@ final class LockedMethod {
     }
 
     private static LockOptions withMinHold(AcquireOptions options, String text) {
+        if (text.matches("0*[1-9]\\d*")) { // Spring would take it for milliseconds.
+            throw new IllegalArgumentException("minHold must have a unit, such as " + text + "s, but is " + text);
+        }
         try {
             return options.withMinHold(text.isEmpty() ? Duration.ZERO : DurationStyle.detectAndParse(text));
         } catch (IllegalArgumentException e) {
