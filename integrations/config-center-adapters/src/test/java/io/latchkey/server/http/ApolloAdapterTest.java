@@ -226,7 +226,7 @@ class ApolloAdapterTest {
     void rollout_reaches_only_clients_that_long_poll() throws Exception {
         server.publish("rolled", "x", "1");
         JsonObject rollout = new JsonObject("""
-                {"steps": ["all"], "holdMs": 3600000, "changes": [{"key": "x", "value": "2"}]}""");
+                {"steps": ["all"], "holdMs": 3600000, "allowUnverified": true, "changes": [{"key": "x", "value": "2"}]}""");
         assertThat(server.post("/api/v1/namespaces/rolled/rollouts", rollout).statusCode())
                 .isEqualTo(201);
         only(poll("rolled", "application", -1));

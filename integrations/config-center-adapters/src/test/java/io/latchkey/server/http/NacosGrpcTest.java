@@ -221,7 +221,7 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
         publish("read", "1");
         try (GrpcConnection client = connect("canary", "read orders/").setUp()) {
             JsonObject rollout = new JsonObject("""
-                    {"steps": ["all"], "holdMs": 3600000,
+                    {"steps": ["all"], "holdMs": 3600000, "allowUnverified": true,
                      "changes": [{"key": "listened", "value": "2"}, {"key": "read", "value": "2"}]}""");
             assertThat(post("/api/v1/namespaces/orders/rollouts", rollout, admin)
                             .statusCode())

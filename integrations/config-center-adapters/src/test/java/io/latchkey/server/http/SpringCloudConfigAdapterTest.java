@@ -202,7 +202,7 @@ class SpringCloudConfigAdapterTest {
     void rollout_reaches_only_watching_clients() throws Exception {
         server.publish("rolled", "x", "1");
         JsonObject rollout = new JsonObject("""
-                {"steps": ["all"], "holdMs": 3600000, "changes": [{"key": "x", "value": "2"}]}""");
+                {"steps": ["all"], "holdMs": 3600000, "allowUnverified": true, "changes": [{"key": "x", "value": "2"}]}""");
         assertThat(server.post("/api/v1/namespaces/rolled/rollouts", rollout).statusCode())
                 .isEqualTo(201);
 

@@ -19,7 +19,7 @@ class RecordCodecsTest {
             audit.AuditRecord
             config.draft.Draft config.draft.DraftStore config.draft.DraftVersions
             config.validation.FormatSettings config.JsonHeaderCodec
-            config.NamespaceSettings config.release.Release config.Revision
+            config.NamespaceSettings config.release.Release config.Revision config.write.KeyClaims
             delivery.GrayEvent delivery.GrayReleaseStore
             lock.ForcedRelease
             rollout.RolloutStore
