@@ -69,6 +69,14 @@ class GoldenRecordsTest {
                         .toList());
         assertMeaning("OVERRIDE");
         assertTokenRotates();
+        assertKeysCanBeClaimed();
+    }
+
+    /** Earlier releases store no data in the rollout folder. */
+    private void assertKeysCanBeClaimed() throws Exception {
+        int claim = ann.ok("POST", SHOP + "claims", "{\"keys\":[\"limit\"]}").getInteger("claim");
+        EmbeddedNodes.until("the claim is visible", () -> records().containsKey("/latchkey/rollouts/shop"));
+        assertThat(records()).containsEntry("/latchkey/rollouts/shop", "{\"6234bbb\":" + claim + "}");
     }
 
     /** Earlier releases ignore the added fields, and so accept only the new secret. */
