@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -343,7 +344,25 @@ final class StepPolicy {
                 .withInstances(selected, total);
     }
 
+    /** Records the processes of new canaries with their selection, because a new leader may find only the survivors. */
+    private void countAddedProcesses() {
+        Set<String> added = Set.copyOf(selection.added());
+        for (ApplicationEvidence application : judged) {
+            Map<String, Integer> counts = new HashMap<>();
+            application.processes().stream()
+                    .filter(each -> each.isConnected() && each.report().observable() && added.contains(each.name()))
+                    .forEach(each -> counts.merge(each.name(), 1, Integer::sum));
+            counts.values().removeIf(count -> count == 1);
+            if (!counts.isEmpty()) {
+                Roster roster = rosters.getOrDefault(application.name(), application.roster());
+                counts.putAll(roster.processes());
+                rosters.put(application.name(), roster.withCounts(roster.expected(), counts));
+            }
+        }
+    }
+
     private Decision withSelection(Rollout next) {
+        countAddedProcesses();
         GrayTargeting wanted = selection.audience();
         return new Decision(
                 next.withCanaries(

@@ -25,6 +25,12 @@ class FleetSimulationTest {
         assertThat(violations("17726")).isEmpty();
     }
 
+    /** The cluster restarts just after an instance is selected, and its workers exit before the new leader sees them. */
+    @Test
+    void step_does_not_pass_on_a_parent_process_that_was_selected_before_a_restart() {
+        assertThat(violations("15128")).isEmpty();
+    }
+
     /** Select other seeds with {@code -Dfleet.seeds=FIRST-LAST}. */
     @Test
     @Tag("long")
