@@ -130,7 +130,7 @@ function Confirmation({ change, rollouts, onResult }) {
     return result;
   }, result => {
     if (!result) return;
-    const quiet = stored?.approves ? 'drafts.done.approve' : result.drafts ? policy.review ? 'carry.proposed' : 'carry.drafted'
+    const quiet = stored?.approves ? 'drafts.done.approve' : result.drafts ? policy?.review ? 'carry.proposed' : 'carry.drafted'
       : !result.rollout && !result.gray && (!result.zxid || (recipients.known && !recipients.subscribers.length)) && 'carry.done';
     if (quiet) toast(t(quiet, { n: formatNumber(keys.length), to: ns }));
     onResult(quiet ? null : result);

@@ -10,6 +10,9 @@ const REFUSED_S = 60;
 /**
  * Polls `load` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
  * discarded. A null `load` disables polling. `at` is the time of the response.
+ * @template [T=any]
+ * @param {(() => Promise<T>)|null} load @param {number} seconds @param {unknown[]} deps
+ * @return {{answer: T|null, error: (Error & {status?: number})|null, at: number|undefined, refresh: () => void}}
  */
 export function usePolled(load, seconds, deps = []) {
   const depsKey = JSON.stringify(deps);
