@@ -126,6 +126,13 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
+      <!-- Spring Boot's parser, as the reference for YAML 1.1 scalars. -->
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+      <version>2.4</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

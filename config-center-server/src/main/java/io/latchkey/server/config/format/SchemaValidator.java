@@ -144,8 +144,7 @@ public final class SchemaValidator {
             case YAML ->
                 new Load(LoadSettings.builder()
                                 .setCodePointLimit(Integer.MAX_VALUE)
-                                .setSchema(new Yaml11AmbiguityCheck()) // Parse as applications do, including <<
-                                // merges.
+                                .setSchema(new Yaml11Schema())
                                 .build())
                         .loadAllFromString(text);
             case TOML -> List.of(JSON.convertValue(SyntaxValidator.TomlSyntax.TOML.readTree(text), Map.class));

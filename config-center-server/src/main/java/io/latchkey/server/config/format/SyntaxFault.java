@@ -9,12 +9,12 @@ package io.latchkey.server.config.format;
  * @param message the error message
  */
 public record SyntaxFault(int line, int column, String path, String message) {
-    static SyntaxFault at(int line, int column, String message) {
+    public static SyntaxFault at(int line, int column, String message) {
         return new SyntaxFault(Math.max(1, line), Math.max(1, column), "", message);
     }
 
     /** Creates a fault at a 0-based character index. */
-    static SyntaxFault at(String text, int index, String message) {
+    public static SyntaxFault at(String text, int index, String message) {
         int to = Math.min(index, text.length());
         int line = 1;
         int begin = 0;

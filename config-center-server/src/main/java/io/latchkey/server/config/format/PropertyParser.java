@@ -1,0 +1,63 @@
+package io.latchkey.server.config.format;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Parses a YAML, properties or JSON value into properties, as Spring Boot does. Time and memory are bounded. */
+public final class PropertyParser {
+    /** The property name of a YAML or JSON document that is not a mapping. */
+    static final String ROOT = "document";
+
+    private PropertyParser() {}
+
+    /** The top level of a document. */
+    public enum Shape {
+        MAPPING,
+        SEQUENCE,
+        /** In a properties file: a single entry whose name is followed by neither {@code =} nor {@code :}. */
+        SCALAR
+    }
+
+    /** @param properties in file order, including those that a later one with the same name overrides */
+    public record Document(Shape shape, List<Property> properties) {
+        public Document {
+            properties = List.copyOf(properties);
+        }
+
+        /** Returns the last value of each name. */
+        public Map<String, String> values() {
+            Map<String, String> values = new LinkedHashMap<>();
+            properties.forEach(property -> values.put(property.name(), property.value()));
+            return values;
+        }
+    }
+
+    public static boolean supports(ValueFormat format) {
+        return format == ValueFormat.YAML || format == ValueFormat.PROPERTIES || format == ValueFormat.JSON;
+    }
+
+    /**
+     * Returns the documents of a value, without empty YAML documents.
+     *
+     * @throws MalformedValueException if the value is not well-formed UTF-8 text, or expands beyond the limits
+     */
+    public static List<Document> parse(ValueFormat format, byte[] value) throws MalformedValueException {
+        SyntaxFault fault = SyntaxValidator.fault(format, value);
+        if (fault != null) {
+            throw new MalformedValueException(fault);
+        }
+        String text = Objects.requireNonNull(SyntaxValidator.text(value));
+        return switch (format) {
+            case YAML -> YamlFlattener.parse(text);
+            case JSON -> List.of(JsonFlattener.parse(text));
+            case PROPERTIES -> PropertiesScanner.parse(text);
+            default -> throw new IllegalArgumentException(format + " has no properties");
+        };
+    }
+
+    static String childName(String path, String name) {
+        return path.isEmpty() || name.startsWith("[") ? path + name : path + "." + name;
+    }
+}
