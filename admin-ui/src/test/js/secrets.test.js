@@ -9,6 +9,14 @@ test('recognizes secret names in any spelling', () => {
   for (const name of ['pool.max', 'bypass', 'max-tokens', 'routing-key', 'author', 'keyboard']) assert.ok(!isSecretName(name), name);
 });
 
+test('does not mask the settings that describe a secret', () => {
+  for (const name of ['auth.token.ttl', 'jwt.accessTokenValiditySeconds', 'password.min-length', 'provider.okta.token-uri', 'okta.authorization-grant-type', 'allow-credentials']) assert.ok(!isSecretName(name), name);
+  for (const name of ['auth.token.value', 'ttl.token', 'vault.secret-id', 'secrets/webhook-url', 'secrets/token-url', 'authorization.header', 'db.password.prod']) assert.ok(isSecretName(name), name);
+  assert.equal(masked('token:\n  ttl: 30m\n  value: x\n  issuer: shop'), 'token:\n  ttl: 30m\n  ••••••\n  issuer: shop');
+  assert.equal(masked('token: |\n  ttl: 30m'), 'token: ••••••\n  ••••••');
+  assert.equal(masked('<password encryption="enabled">x</password>'), '<password encryption="enabled">••••••</password>');
+});
+
 test('masks the whole value of a secret key, and numbers different values', () => {
   assert.deepEqual(maskSecrets('db/password', ['one', 'two\nlines', 'one', '']), ['••••••', '••••••(2)', '••••••', '']);
 });

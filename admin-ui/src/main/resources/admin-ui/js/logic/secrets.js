@@ -9,15 +9,27 @@ const SECRET_WORDS = new RegExp([
   '(?:api|access|private|signing|encrypt(?:ion)?|master|license|account|client|auth|app|ssh|tls|jwt|hmac|aes) ?keys?\\b',
 ].join('|'));
 
+/** The last word of a setting that describes a secret, as in `auth.token.ttl`. */
+const ATTRIBUTE = new RegExp(` (?:${[
+  'ttl|timeout|expiry|expiration|expires?(?: in| after)?|validity|lifetime|duration|interval|period|time|time to live|max age|skew',
+  'ms|millis|seconds|minutes|hours|days|length|size|count|limit|attempts|retries|strength|iterations',
+  'enabled|disabled|required|type|algorithm|encoder|(?:header|cookie|parameter) name|allow credentials',
+].join('|')})$`);
+/** Public OAuth settings. Any other URL with a secret name may be the secret itself, as a webhook's is. */
+const OAUTH_SETTING = /\b(?:token|authorization) (?:ur[il]|endpoint|issuer|audience)$/;
+
 /** Whether a key or property name suggests a secret, such as `db/password` or `apiKey`. @param {string} name */
-export const isSecretName = name => /\.(?:pem|key)$/i.test(name)
-  || SECRET_WORDS.test(name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase().replace(/[^\p{L}\d]+/gu, ' '));
+export function isSecretName(name) {
+  const words = ` ${name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase().replace(/[^\p{L}\d]+/gu, ' ')}`;
+  return /\.(?:pem|key)$/i.test(name) || (!ATTRIBUTE.test(words) && SECRET_WORDS.test(words.replace(OAUTH_SETTING, '')));
+}
 
 /** @typedef {(name: string, secret: string) => string} Mask */
 
 /** A property name and its separator, in properties, YAML, TOML, JSON, XML attributes or URL parameters. */
 const PROPERTY = /(?<![\p{L}\w.[\]-])([\p{L}\w.[\]-]{1,200})["']?[ \t]{0,40}[:=][ \t]*/gu;
 const FIRST_IN_LINE = /^\s*(?:[-#]\s*|export )?["']?$/;
+const SIMPLE_PROPERTY = /^\s*"?([\w.-]{1,200})"?: +[^\s,{[]+,?$/;
 const QUOTED = /^(?:"(?:[^"\\]|\\.)*"|'[^']*')/;
 const XML_ELEMENT = /(<([\w.:-]{1,100}(?:\s[^<>]{0,200})?)>)(<!\[CDATA\[[^<]*|[^<]+)/g;
 const URL_PASSWORD = /(:\/\/[^\s:/@]{0,200}:)([^\s/]{1,500})(?=@)/g;
@@ -45,6 +57,8 @@ function maskProperties(text, mask) {
   let previous = '';
   /** The last `name` property, which applies to a following `value` property. */
   let label = '';
+  /** The secret property whose nested properties follow, if any. */
+  let parent = '';
 
   /** @param {string} line */
   const maskLine = line => {
@@ -57,7 +71,7 @@ function maskProperties(text, mask) {
       if (!isSecretName(name)) continue;
       const rest = line.slice(from);
       const first = FIRST_IN_LINE.test(line.slice(0, match.index));
-      if (first) continues = continuation(line, rest);
+      if (first) [continues, parent] = [continuation(line, rest), /^\{?$/.test(rest) ? name : ''];
       const quoted = /^("""|''')/.test(rest) ? undefined : QUOTED.exec(rest)?.[0];
       const secret = quoted ?? (first || /^["'{[]/.test(rest) ? rest : rest.slice(0, rest.search(/[\s&;"'<]|$/)));
       result += line.slice(done, from) + (quoted ? quoted[0] + mask(name, quoted.slice(1, -1)) + quoted[0] : mask(name, secret));
@@ -69,8 +83,10 @@ function maskProperties(text, mask) {
   return text.replace(/[^\r\n]+/g, line => {
     const continued = continues?.(line, previous);
     previous = line;
+    const child = continued && parent && SIMPLE_PROPERTY.exec(line)?.[1];
+    if (child && !isSecretName(`${parent}.${child}`) && !line.includes('=')) return line;
     if (continued) return line.slice(0, indentOf(line)) + mask(`${indentOf(line)}`, line.trim());
-    continues = null;
+    [continues, parent] = [null, ''];
     const masked = maskLine(line);
     const pem = masked.search(/(?<=PRIVATE KEY-----)/);
     if (pem < 0) return masked;
