@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { detectExporter } from '../../main/resources/admin-ui/js/logic/plan.js';
+import { basedOn, detectExporter, mergeStep, stepOf, withValue } from '../../main/resources/admin-ui/js/logic/plan.js';
 
 test('detects Nacos and Apollo exports', () => {
   assert.equal(detectExporter(['DEFAULT_GROUP/app.yaml', 'PAY/limits']), 'Nacos');
@@ -8,4 +8,18 @@ test('detects Nacos and Apollo exports', () => {
   assert.equal(detectExporter(['ann/shop/app.metadata', 'ann/shop/PRO/shop+default+application.properties']), 'Apollo');
   assert.equal(detectExporter(['shop\\PRO\\shop+default+application.properties']), 'Apollo');
   assert.equal(detectExporter(['db/url', 'a+b+c', 'app.yaml']), null);
+});
+
+/** @param {string} value */
+const text = value => ({ value, encoding: 'utf-8' });
+const late = basedOn(stepOf('file', { ...text('A\nb\nc\n'), version: 2 }, text('a\nb\nC\n')), 1);
+
+test('editing a late step does not resolve its conflict', () => {
+  assert.equal(withValue(late, text('x')).late, true);
+});
+
+test('a late step merges only with a retained base and without conflicting lines', () => {
+  assert.deepEqual(mergeStep(late, text('a\nb\nc\n')), stepOf('file', late.before, text('A\nb\nC\n')));
+  assert.equal(mergeStep(late, text('x\nb\nc\n')), null);
+  assert.equal(mergeStep(late, null), null);
 });

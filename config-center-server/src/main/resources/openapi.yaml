@@ -4072,6 +4072,7 @@ components:
                 required: [key, before, after]
                 properties:
                   key: {type: string}
+                  base: {type: integer, description: "The version that the change is based on, or 0 for a new key"}
                   before: {$ref: "#/components/schemas/ProposedValue"}
                   after: {$ref: "#/components/schemas/ProposedValue"}
             instances:

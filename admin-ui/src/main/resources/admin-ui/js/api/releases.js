@@ -100,5 +100,9 @@ export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, k
 export const approve = (ns, seen) => call('POST', `${namespacePath(ns)}/approvals`, json({ drafts: seen }));
 export const decline = (ns, seen, comment) => call('POST', `${namespacePath(ns)}/declines`, json({ drafts: seen, comment }));
 
-/** During a rolling upgrade, a load balancer can route the request to a server without this endpoint, which sets `unknown`. @param {string} [namespace] */
+/**
+ * During a rolling upgrade, a load balancer can route the request to a server without this endpoint, which sets `unknown`.
+ * @param {string} [namespace]
+ * @return {Promise<import('./types.js').Result<'listAttention'> & {unknown?: boolean}>}
+ */
 export const attention = namespace => call('GET', `/attention${query({ namespace })}`).catch(orIfAbsent({ rollouts: [], rejected: [], reviews: [], unknown: true }));

@@ -15,5 +15,5 @@ export const previewRollout = (ns, keys, request) => {
   return call('POST', rolloutsPath(ns), { headers: { ...headers, 'Latchkey-Check': 'warn' }, body });
 };
 
-/** @param {'pause'|'resume'|'abort'|'promote'|'retry'} action */
+/** @param {'pause'|'resume'|'abort'|'promote'|'retry'} action @return {Promise<import('./types.js').Result<'getRollout'>>} */
 export const controlRollout = (ns, number, action, request) => call('POST', `${rolloutsPath(ns)}/${number}/${action}`, json(request));

@@ -3,15 +3,12 @@ import { signal } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { contentOf } from '../components/value.js';
 import { t } from '../i18n.js';
-import { stepOf } from '../logic/plan.js';
+import { basedOn, stepOf } from '../logic/plan.js';
 import { toast } from '../state.js';
 
 /** @typedef {import('../logic/plan.js').Step} Step */
 /** @typedef {{author: string, comment: string, override?: boolean}} Signed */
-/**
- * What the user has entered in the dialog. `saved` is the draft that the edit is based on.
- * @typedef {{comment?: string, choice?: import('../logic/audience.js').Choice|null, plan?: import('../logic/rollout.js').PlanForm, saved?: any}} Form
- */
+/** @typedef {import('../logic/confirmation.js').Form} Form */
 /**
  * @typedef {object} Change
  * @property {string} ns
@@ -19,12 +16,13 @@ import { toast } from '../state.js';
  * @property {Step[]} steps
  * @property {Form} [form]
  * @property {string} [note] a further consequence
+ * @property {boolean} [endsRollouts] whether it ends all rollouts and schedules of the namespace
  * @property {boolean} [selectable] whether keys can be left out
  * @property {boolean} [editable] whether the values can be edited
  * @property {(signed: Signed, steps: Step[]) => Promise<any>} [restore] publishes earlier values, which need no validation or rollout
  * @property {import('./submit-change.js').Stored} [stored] set if the server already has the values
  * @property {(form: Form) => void} [onForm]
- * @property {(theirs: any) => void} [onConflict] resolves a concurrent update of the only key, instead of the dialog
+ * @property {(theirs: any) => void} [onConflict] resolves a concurrent update instead of the dialog; receives the first key's version
  * @property {(result: import('./submit-change.js').Result) => void} [onDone] called when the server has accepted the change
  */
 
@@ -42,29 +40,31 @@ export function confirmChange(change) {
   }, e => toast(e.message, 'bad'));
 }
 
-/** Returns the steps from the current values to these. @param {string} ns @param {[key: string, after: Step['after']][]} values */
+/**
+ * Returns the steps from the current values to these. A key that is no longer at its base version is marked as late.
+ * @param {string} ns @param {[key: string, after: Step['after'], base: number][]} values `base`: the version from which the user started, or 0 for no key
+ */
 export async function stepsTo(ns, values) {
   const current = await api.valuesOf(ns, values.map(([key]) => key));
-  return values.map(([key, after]) => stepOf(key, current.get(key) ?? null, after));
+  return values.map(([key, after, base]) => basedOn(stepOf(key, current.get(key) ?? null, after), base));
 }
 
 /** @return {Promise<Change>} */
 export async function rollbackOf(ns, n, onDone) {
   const { changes } = await api.release(ns, n);
   if (changes.some(change => !change.before.kept)) throw new Error(t('releases.gone'));
-  const steps = await stepsTo(ns, changes.map(change => [change.key, contentOf(change.before)]));
   return {
     ns, onDone, title: t('releases.undo.title', { n, ns }), form: { comment: t('releases.undo.comment', { n }) },
-    steps: steps.map((step, i) => ({ ...step, late: (step.before?.version ?? 0) !== (changes[i].kind === 'DELETE' ? 0 : changes[i].version) })),
+    steps: await stepsTo(ns, changes.map(({ key, before, kind, version }) => [key, contentOf(before), kind === 'DELETE' ? 0 : version])),
     restore: (signed, shown) => api.undoRelease(ns, n, { ...signed, versions: api.versionsOf(shown) }),
   };
 }
 
-/** @return {Promise<Change>} */
-export async function restoreOf(ns, key, n, onDone) {
+/** @param base the displayed version of the key @return {Promise<Change>} */
+export async function restoreOf(ns, key, n, base, onDone) {
   return {
     ns, onDone, title: t('history.restore.title', { name: `${ns}/${key}`, n }), form: { comment: t('history.comment', { n }) },
-    steps: await stepsTo(ns, [[key, contentOf(await api.revision(ns, key, n))]]),
+    steps: await stepsTo(ns, [[key, contentOf(await api.revision(ns, key, n)), base]]),
     restore: (signed, [{ before }]) => api.rollback(ns, key, before?.version ?? 0, { ...signed, version: n }),
   };
 }

@@ -12,7 +12,7 @@ import { ABSENT } from '../logic/draft.js';
 import { environmentsOf } from '../logic/environments.js';
 import { matches } from '../logic/filter.js';
 import { escapeInvisible } from '../logic/invisible.js';
-import { stepOf } from '../logic/plan.js';
+import { basedOn, stepOf } from '../logic/plan.js';
 import { route, setQuery } from '../state.js';
 import { confirmChange } from './change.js';
 import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
@@ -83,7 +83,8 @@ function Table({ names, rows, onCopied }) {
   const kinds = useMemo(() => kindsOf(names), []);
   const kind = Object.keys(kinds).find(one => one === query.get('kind')) ?? '';
   const wanted = query.get('find') ?? '';
-  const [chosen, setChosen] = useState(/** @type {Set<string>} */ (new Set()));
+  /** The rows as they were when the user selected them. */
+  const [chosen, setChosen] = useState(/** @type {Map<string, Row>} */ (new Map()));
   const [from, setFrom] = useState(0);
   const [open, setOpen] = useState('');
   const mayWrite = names.map(name => name.includes('/') || usePermission('write', `config:${name}`).some); // `names` is constant, so the hook order is stable; remote clusters check permissions on write
@@ -92,8 +93,8 @@ function Table({ names, rows, onCopied }) {
   const offered = shown.filter(row => row.differs);
   const picked = offered.filter(row => chosen.has(row.key));
   const choose = (some, on) => setChosen(old => {
-    const next = new Set(old);
-    for (const { key } of some) { if (on) next.add(key); else next.delete(key); }
+    const next = new Map(old);
+    for (const row of some) { if (on) next.set(row.key, row); else next.delete(row.key); }
     return next;
   });
   const steps = names.slice(1).map((_, i) => [i, i + 1]);
@@ -103,7 +104,8 @@ function Table({ names, rows, onCopied }) {
   const last = Math.min(shown.length, from + PAGE);
   const copy = way => confirmChange({
     ns: names[way.to], title: t('sides.copy.title', { n: formatNumber(way.rows.length), from: names[way.from], to: names[way.to] }), form: { comment: t('sides.comment', { from: names[way.from] }) },
-    steps: way.rows.map(row => stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null)), onDone: () => { setChosen(new Set()); onCopied(); },
+    steps: way.rows.map(row => basedOn(stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null), (chosen.get(row.key) ?? row).entries[way.to]?.version ?? 0)),
+    onDone: () => { setChosen(new Map()); onCopied(); },
   });
   return html`
     <div class="row" role="group" aria-label=${t('sides.kinds')}>${Object.keys(kinds).map(one => [one, rows.filter(kinds[one]).length]).filter(([one, n]) => n || !one || one === kind).map(([one, n]) => html`<button type="button" class="kind" aria-pressed=${String(one === kind)}

@@ -15,7 +15,7 @@ export function DeletedKeys({ ns, mayWrite }) {
   const { answer, refresh } = usePolled(() => api.deletedKeys(ns, SHOWN), POLL_S, [ns]);
   if (!answer) return null;
   if (!answer.keys.length) return html`<p class="empty">${t('deleted.none')}</p>`;
-  const restore = ({ key, version }) => confirmChange(restoreOf(ns, key, version - 1, refresh));
+  const restore = ({ key, version }) => confirmChange(restoreOf(ns, key, version - 1, 0, refresh));
   return html`<section class="panel scroll" id="deleted" tabindex="0" aria-label=${t('deleted.title')}>
     <table><thead><tr><th>${t('deleted.key')}</th><th>${t('deleted.when')}</th><th>${t('deleted.by')}</th><th>${t('deleted.why')}</th>
         <th><span class="unseen">${t('deleted.restore')}</span></th></tr></thead>

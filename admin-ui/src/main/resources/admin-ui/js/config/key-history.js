@@ -49,7 +49,7 @@ function VersionDetails({ ns, name, revisions, version, against, newest, mayWrit
       <${VersionSelect} name="version" label=${t('history.to')} value=${version} revisions=${revisions} onChange=${n => setQuery({ version: n, against: '' }, true)} />
       <button type="button" id="lines" aria-pressed=${String(lines)} onClick=${() => setQuery({ lines: lines ? '' : '1' }, true)}>${t('history.lines')}</button>
       <span class="spacer"></span>
-      ${canRestore && html`<button type="button" id="restore" onClick=${() => confirmChange(restoreOf(ns, name, back.version))}>
+      ${canRestore && html`<button type="button" id="restore" onClick=${() => confirmChange(restoreOf(ns, name, back.version, newest.version))}>
         <${Icon} name="undo" />${t('history.restore', { n: back.version, ns })}</button>`}</div>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${lines ? html`<${Blame} ns=${ns} name=${name} revisions=${revisions.filter(one => one.version <= version)} />`

@@ -3,6 +3,7 @@ import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
 import { Skeleton } from '../components/skeleton.js';
+import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { formatOf } from '../logic/formats.js';
 import { escapeInvisible } from '../logic/invisible.js';
@@ -11,7 +12,8 @@ import { isScheduled } from '../logic/rollout.js';
 import { link, route } from '../state.js';
 import { confirmChange, stepsTo } from './change.js';
 import { flagsOf } from './namespaces.js';
-import { EditableValue } from './row-edits.js';
+import { rowEdits, stage } from './row-edits.js';
+import { EditableValue, OmittedValue } from './row-value.js';
 import { PREVIEW_BYTES_MAX, useValuePreviews } from './value-previews.js';
 
 const PAGE = 200;
@@ -31,41 +33,45 @@ const badgesOf = ({ draft, gray, rollouts, rejected }) => [
   rollouts.some(isScheduled) && ['', 'wait', t('rollout.state.scheduled')],
 ].filter(Boolean);
 
-function ValueColumn({ ns, one, previews, edits, mayWrite }) {
+function ValueColumn({ ns, one, previews, step, mayWrite }) {
   const size = { n: formatNumber(one.bytes) };
   const current = previews.valueOf(one);
   const omitted = previews.audited ? t('brief.audited') : one.bytes > PREVIEW_BYTES_MAX && t('brief.large', size);
-  return html`<td class="brief" title=${t('key.size', size)}><div>${omitted ? html`<span class="quiet cut">${omitted}</span>`
-    : current && html`<${EditableValue} ns=${ns} current=${current} edits=${edits} mayWrite=${mayWrite} />`}</div></td>`;
+  return html`<td class="brief" title=${t('key.size', size)}><div>${omitted && !step ? html`<${OmittedValue} ns=${ns} name=${one.key} reason=${omitted} mayWrite=${mayWrite} />`
+    : (step || current) && html`<${EditableValue} name=${one.key} current=${current} step=${step} mayWrite=${mayWrite} />`}</div></td>`;
 }
 
 /** Reuses its content while nothing in it changes, because the table re-renders after every poll and URL change. */
-function Row({ ns, one, nsState, previews, edits, mayWrite, selected, onSelect }) {
+function Row({ ns, one, nsState, previews, step, mayWrite, selected, onSelect }) {
   const badges = badgesOf(flagsOf(nsState, one.key));
   const format = formatOf(one.key, nsState.formats);
-  const inputs = [one, format, String(badges), previews.audited, previews.valueOf(one), edits.steps.get(one.key), mayWrite, selected];
-  return useMemo(() => html`<tr class=${edits.steps.has(one.key) ? 'edited' : ''}>
-    ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected} onChange=${e => onSelect(one.key, e.target.checked)} /></td>`}
+  const inputs = [one, format, String(badges), previews.audited, previews.valueOf(one), step, mayWrite, selected];
+  return useMemo(() => html`<tr class=${step ? 'edited' : ''}>
+    ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected} onChange=${e => onSelect(one, e.target.checked)} /></td>`}
     <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${format} /> ${escapeInvisible(one.key)}</a></th>
-    <td>${badges.map(([tone, icon, text]) => html`<span class="badge ${tone}"><${Icon} name=${icon} />${text}</span> `)}</td><${ValueColumn} ns=${ns} one=${one} previews=${previews} edits=${edits} mayWrite=${mayWrite} />
+    <td>${badges.map(([tone, icon, text]) => html`<span class="badge ${tone}"><${Icon} name=${icon} />${text}</span> `)}</td><${ValueColumn} ns=${ns} one=${one} previews=${previews} step=${step} mayWrite=${mayWrite} />
     <td class="num">${formatNumber(one.version)}</td>
     <td>${one.timeMs ? html`<${Age} ms=${one.timeMs} />` : '–'}</td><td class="cut" title=${one.comment}>${one.author ?? ''}</td></tr>`, inputs);
 }
 
-/** Deletes the selected keys in one release, after showing their values. */
-function SelectionBar({ ns, keys, onClear }) {
-  const remove = () => confirmChange(stepsTo(ns, keys.map(key => [key, null]))
+/** Deletes the selected keys in one release, either now or together with the other edits. */
+function SelectionBar({ ns, keys, versions, onClear }) {
+  const load = () => stepsTo(ns, keys.map(key => [key, null, versions.get(key)]));
+  const mark = useSubmit(load, steps => { stage(steps); onClear(); });
+  const remove = () => confirmChange(load()
     .then(steps => ({ ns, title: t('keys.remove', { n: formatNumber(keys.length), ns }), steps, onDone: onClear })));
   return html`<div class="banner plain" id="chosen">${t('keys.chosen', { n: formatNumber(keys.length) })}
-    <button type="button" class="danger" onClick=${remove}>${t('key.delete')}</button>
+    ${!rowEdits.value.size && html`<button type="button" class="danger" onClick=${remove}>${t('key.delete')}</button>`}
+    <button type="button" id="mark-deleted" onClick=${mark.submit}>${t('edits.delete')}</button>${mark.error && html`<span role="alert">${mark.error.message}</span>`}
     <button type="button" class="plain" onClick=${onClear}>${t('keys.none.chosen')}</button></div>`;
 }
 
-/** @param keys the result of `useKeys` @param edits the result of `useRowEdits` */
-export function KeyTable({ ns, keys: { names, details }, nsState, edits, mayWrite, onNewKey }) {
+/** @param keys the result of `useKeys` */
+export function KeyTable({ ns, keys: { names, details }, nsState, mayWrite, onNewKey }) {
   const filter = route.value.query.get('filter') ?? '';
   const [page, setPage] = useState(0);
-  const [selected, setSelected] = useState(/** @type {Set<string>} */ (new Set()));
+  /** The version at which each key was selected. */
+  const [selected, setSelected] = useState(/** @type {Map<string, number>} */ (new Map()));
   const sorted = useMemo(() => sortNaturally(names ?? []), [names]);
   const matching = useMemo(() => filterKeys(sorted, filter), [sorted, filter]);
   const from = Math.min(page, Math.max(0, Math.ceil(matching.length / PAGE) - 1)) * PAGE;
@@ -73,7 +79,7 @@ export function KeyTable({ ns, keys: { names, details }, nsState, edits, mayWrit
   const rows = matching.slice(from, from + PAGE).map(name => byKey.get(toKey(name))).filter(Boolean);
   const previews = useValuePreviews(ns, rows);
   useEffect(() => setPage(0), [filter]);
-  useEffect(() => setSelected(new Set()), [filter, from]);
+  useEffect(() => setSelected(new Map()), [filter, from]);
   if (!names) return html`<${Skeleton} />`;
   if (!names.length) {
     return html`<div class="empty"><p>${t('keys.first')}</p>
@@ -82,11 +88,11 @@ export function KeyTable({ ns, keys: { names, details }, nsState, edits, mayWrit
   if (!rows.length) return html`<p class="empty">${t('keys.nomatch')}</p>`;
   const visible = rows.map(one => one.key);
   const picked = visible.filter(key => selected.has(key));
-  const select = (key, on) => setSelected(old => new Set(on ? [...old, key] : [...old].filter(other => other !== key)));
+  const select = ({ key, version }, on) => setSelected(old => new Map(on ? [...old, [key, version]] : [...old].filter(([other]) => other !== key)));
   return html`
     <div class="scroll" tabindex="0" role="group" aria-label=${t('keys.label')}><table id="keys">
-      <${Head} all=${rows.length} selected=${picked.length} onAll=${mayWrite && (on => setSelected(new Set(on ? visible : [])))} />
-      <tbody>${rows.map(one => html`<${Row} key=${one.key} ns=${ns} one=${one} nsState=${nsState} previews=${previews} edits=${edits} mayWrite=${mayWrite}
+      <${Head} all=${rows.length} selected=${picked.length} onAll=${mayWrite && (on => setSelected(new Map(on ? rows.map(one => [one.key, one.version]) : [])))} />
+      <tbody>${rows.map(one => html`<${Row} key=${one.key} ns=${ns} one=${one} nsState=${nsState} previews=${previews} step=${rowEdits.value.get(one.key)} mayWrite=${mayWrite}
         selected=${selected.has(one.key)} onSelect=${select} />`)}</tbody>
     </table></div>
     ${previews.error && html`<div class="banner bad" role="alert">${previews.error.message}</div>`}
@@ -94,5 +100,5 @@ export function KeyTable({ ns, keys: { names, details }, nsState, edits, mayWrit
       <button type="button" disabled=${!from} onClick=${() => setPage(from / PAGE - 1)}>${t('page.previous')}</button>
       <button type="button" disabled=${from + PAGE >= matching.length} onClick=${() => setPage(from / PAGE + 1)}>${t('page.next')}</button>
       <span class="quiet">${t('sides.part', { from: formatNumber(from + 1), to: formatNumber(from + rows.length), all: formatNumber(matching.length) })}</span></div>`}
-    ${picked.length > 0 && html`<${SelectionBar} ns=${ns} keys=${picked} onClear=${() => setSelected(new Set())} />`}`;
+    ${picked.length > 0 && html`<${SelectionBar} ns=${ns} keys=${picked} versions=${selected} onClear=${() => setSelected(new Map())} />`}`;
 }

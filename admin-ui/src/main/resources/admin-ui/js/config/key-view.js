@@ -1,5 +1,5 @@
 // The page of one key: editor, versions and delivery status.
-import { html, useEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
+import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
@@ -64,7 +64,8 @@ function useDraft(newest, editor) {
     setDraft(next);
     if (editor.current) editor.current.value = next.value;
   };
-  useEffect(() => {
+  // A layout effect, so that no keystroke can arrive between the check and the replacement.
+  useLayoutEffect(() => {
     if (!newest || (draft && (isEdited(draft) || newest.version === draft.base.version))) return;
     setDraft(draftOf(newest));
     editor.current?.receive(newest.value);
@@ -73,6 +74,14 @@ function useDraft(newest, editor) {
     toast(newest.version ? t('key.arrived', { n: newest.version }) : t('key.vanished'));
   }, [newest]);
   return { draft, put, type: text => setDraft(old => old && withContent(old, { value: text, encoding: 'utf-8' })), own };
+}
+
+/** Receives the keystrokes until the value has loaded. */
+function TypeAhead({ name, typed }) {
+  const field = useRef(/** @type {any} */ (null));
+  useLayoutEffect(() => field.current.focus(), []);
+  return html`<textarea ref=${field} class="mono" spellcheck=${false} aria-label=${t('key.editor', { name })} placeholder=${t('loading')}
+    onInput=${e => { typed.current = e.target.value; }}></textarea>`;
 }
 
 const Breadcrumb = ({ ns, name }) => html`<div class="where"><${NamespaceLink} ns=${ns} /><span aria-hidden="true">/</span>
@@ -96,11 +105,14 @@ export function KeyView({ ns, name, names, nsState }) {
   const { findings } = useFindings(ns, useMemo(() => (dirty && isText(draft) ? [stepOf(name, null, draft)] : []), [dirty, draft?.value]));
   /** Shows what the server has after a change: the new version, or the base if a draft, gray release or rollout holds the value. */
   const settle = (base, content) => result => {
-    if (!result.zxid) return put(draftOf(base));
+    // The user can continue typing while the dialog loads, and after closing it during the request.
+    const value = content && isText(content) && editor.current?.isConnected ? editor.current.value : content?.value;
+    const show = shown => put(value === content?.value ? draftOf(shown) : withContent(draftOf(shown), { value, encoding: 'utf-8' }));
+    if (!result.zxid) return show(base);
     const version = content ? { ...result, value: content.value, encoding: content.encoding, version: result.changes[0].version } : { ...ABSENT, zxid: result.zxid };
     own.current = version.version;
     learn(version);
-    return put(draftOf(version));
+    return show(version);
   };
   const review = (edit, more = {}) => confirmChange({
     ns, title: t('publish.title', { name: `${ns}/${name}` }), steps: [stepOf(name, edit.base.version ? edit.base : null, edit)], form: { ...form.current, ...more },
@@ -113,17 +125,20 @@ export function KeyView({ ns, name, names, nsState }) {
   useEffect(() => { if (!dirty) form.current = {}; }, [dirty]);
   /** The `edit` parameter focuses the editor. */
   const edits = newest && draft && route.value.query.get('edit');
-  useEffect(() => {
+  const typed = useRef('');
+  useLayoutEffect(() => {
     if (!edits) return;
     setQuery({ edit: '' }, true);
+    if (typed.current) editor.current?.typeAhead(typed.current);
+    typed.current = '';
     editor.current?.focus();
   }, [Boolean(edits)]);
 
   const taken = newest && draft && route.value.query.get('take');
   const take = async () => {
-    if (unsavedWork.guard && !unsavedWork.guard()) return;
     const { loadDraft } = await import('./load-draft.js');
     const loaded = await loadDraft(ns, name, newest);
+    if (unsavedWork.guard && !unsavedWork.guard()) return;
     put(loaded.draft);
     if (!isEdited(loaded.draft)) return;
     const { saved } = loaded;
@@ -136,7 +151,8 @@ export function KeyView({ ns, name, names, nsState }) {
   }, [Boolean(taken)]);
 
   const refused = refusal && html`<div class="banner bad" role="alert">${refusal.message}</div>`;
-  if (!draft || !newest) return html`<${Breadcrumb} ns=${ns} name=${name} />${refused || html`<${Skeleton} />`}`;
+  const placeholder = route.value.query.get('edit') ? html`<${TypeAhead} name=${name} typed=${typed} />` : html`<${Skeleton} />`;
+  if (!draft || !newest) return html`<${Breadcrumb} ns=${ns} name=${name} />${refused || placeholder}`;
 
   const fixed = !write.allowed && write.because !== '';
   const { draft: proposed, gray, rollouts } = flagsOf(nsState, name);

@@ -13,8 +13,8 @@ import { toast } from '../state.js';
 export async function loadDraft(ns, name, newest) {
   const saved = await api.draft(ns, name);
   const { base, after, author } = saved;
-  // if the base version is no longer retained, compare with the current version
-  const seen = base === newest.version ? newest : base ? await api.revision(ns, name, base).catch(() => newest) : ABSENT;
+  // if the base version is no longer retained, an empty one makes every difference a conflict
+  const seen = base === newest.version ? newest : base ? await api.revision(ns, name, base).catch(api.orIfAbsent({ ...ABSENT, version: base })) : ABSENT;
   const draft = withContent(draftOf(seen), after);
   if (seen.version === newest.version || !canMerge(draft, newest)) return { draft, saved };
   const { draft: merged, conflicts } = mergeBoth(draft, newest, { theirs: versionLabel(newest), mine: t('flag.draft') });

@@ -13,7 +13,8 @@ import { link, route, toast } from '../state.js';
 import { ActiveRollouts } from './active-rollouts.js';
 import { KeyTable } from './key-table.js';
 import { colorOf, loadNamespaces, namespaces } from './namespaces.js';
-import { RowEditsBar, useRowEdits } from './row-edits.js';
+import { RowEditsBar } from './row-edits-bar.js';
+import { rowEdits } from './row-edits.js';
 import { TimePicker } from './time-picker.js';
 
 const DeletedKeys = lazy(() => import('./deleted-keys.js').then(m => m.DeletedKeys));
@@ -32,7 +33,6 @@ const TABS = ['keys', 'releases', 'drafts', 'clients', 'compare', 'deleted'];
 /** @param {{ns: string, keys: ReturnType<typeof import('../hooks/live-values.js').useKeys>, nsState: import('./namespaces.js').NamespaceState, onNewKey: () => void}} props */
 export function NamespaceView({ ns, keys, nsState, onNewKey }) {
   const { names } = keys;
-  const edits = useRowEdits(ns);
   const [dialog, setDialog] = useState(/** @type {'import'|'settings'|'remove'|null} */ (null));
   const close = () => setDialog(null);
   const write = usePermission('write', `config:${ns}`).some;
@@ -48,7 +48,7 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
     location.hash = link('config');
   };
   // A deleted namespace still has releases and deleted keys.
-  if (namespaces.value && !known && names?.length === 0 && shown === 'keys') {
+  if (namespaces.value && !known && names?.length === 0 && shown === 'keys' && !rowEdits.value.size) {
     return html`<div class="empty"><h1>${t('namespace.absent', { ns })}</h1><p>${t('namespace.absent.text')}</p><a href=${`${link('config', ns)}?tab=deleted`}>${t('deleted.title')}</a></div>`;
   }
   return html`
@@ -70,14 +70,14 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>
     <div class="fill" role="tabpanel" id=${`panel-${shown}`} aria-labelledby=${`tab-${shown}`}>
       ${shown === 'keys' && at && html`<${PointInTimeView} key=${at} ns=${ns} at=${at} gray=${nsState.gray} mayWrite=${write} />`}
-      ${shown === 'keys' && !at && html`<${KeyTable} ns=${ns} keys=${keys} edits=${edits} nsState=${nsState} mayWrite=${write} onNewKey=${onNewKey} />`}
+      ${shown === 'keys' && !at && html`<${KeyTable} ns=${ns} keys=${keys} nsState=${nsState} mayWrite=${write} onNewKey=${onNewKey} />`}
       ${shown === 'releases' && html`<${Releases} ns=${ns} mayWrite=${write} />`}
       ${shown === 'drafts' && html`<${Drafts} ns=${ns} nsState=${nsState} review=${Boolean(known?.review)} />`}
       ${shown === 'clients' && html`<${Subscribers} ns=${ns} example=${names?.length ? toKey(names[0]) : 'key'} />`}
       ${shown === 'compare' && html`<${CompareNamespaces} ns=${ns} />`}
       ${shown === 'deleted' && html`<${DeletedKeys} ns=${ns} mayWrite=${write} />`}
     </div>
-    <${RowEditsBar} ns=${ns} edits=${edits} />
+    <${RowEditsBar} ns=${ns} names=${names} formats=${nsState.formats} onNewKey=${onNewKey} />
     ${dialog === 'import' && html`<${ImportDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'settings' && html`<${SettingsDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'remove' && html`<${ConfirmDialog} danger title=${t('namespace.remove.title', { ns })} text=${t('namespace.remove.text')}

@@ -1,25 +1,34 @@
 // Preview of the changes to one or more keys.
-import { html, useState } from '../../vendor/ui.js';
+import { html, useEffect, useState } from '../../vendor/ui.js';
 import { ValueDiff, versionLabel } from '../components/value-diff.js';
-import { ValueChange } from '../components/value.js';
+import { useValues, ValueChange } from '../components/value.js';
 import { formatNumber, t } from '../i18n.js';
 import { lineEnd } from '../logic/content.js';
 import { ABSENT, isText } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
+import { withValue } from '../logic/plan.js';
 
 const PAGE = 500;
 
-/** A text area reports every line break as a line feed. */
-const ValueField = ({ step: { key, after }, onEdit }) => html`<textarea class="mono" rows=${Math.min(8, after.value.split('\n').length)} spellcheck=${false}
-  aria-label=${t('key.editor', { name: key })} defaultValue=${after.value}
-  onInput=${e => onEdit(key, { value: e.target.value.replaceAll('\n', lineEnd(after.value)), encoding: 'utf-8' })}></textarea>`;
+/** A value that contains a secret becomes editable when it is revealed. A text area reports every line break as a line feed. */
+function ValueField({ step, expanded, onEdit }) {
+  const { key, before, after } = step;
+  const { values, masked } = useValues(key, [before, after]);
+  const [hidden, setHidden] = useState(masked);
+  const onInput = e => onEdit([withValue(step, { value: e.target.value.replaceAll('\n', lineEnd(after.value)), encoding: 'utf-8' })]);
+  return html`<div class="change">${!expanded && html`${values[0]} → ${hidden && values[1]} `}${hidden
+    ? html`<button type="button" class="plain reveal" aria-label=${`${t('change.reveal')} ${key}`} onClick=${() => setHidden(false)}>${t('change.reveal')}</button>`
+    : html`<textarea class="mono" rows=${Math.min(8, after.value.split('\n').length)} spellcheck=${false} aria-label=${t('key.editor', { name: key })}
+        value=${after.value.replaceAll('\r\n', '\n')} onInput=${onInput}></textarea>`}</div>`;
+}
 
 /**
- * @param {{steps: import('../logic/plan.js').Step[], open?: string, left?: string[], onLeft?: any, onEdit?: any, linkOf?: any}} props `open`: initially expanded key;
+ * @param {{steps: import('../logic/plan.js').Step[], open?: string, left?: string[], onLeft?: any, onEdit?: any, linkOf?: any}} props `open`: the key to expand;
  *   `left`: keys that the user excluded
  */
 export function PlanTable({ steps, open = '', left = [], onLeft, onEdit, linkOf }) {
   const [seen, setSeen] = useState(open);
+  useEffect(() => { if (open) setSeen(open); }, [open]);
   const [shown, setShown] = useState(PAGE);
   const diff = ({ key, before, after }) => html`<tr key="seen"><td colspan="5"><${ValueDiff} name=${key} before=${before ?? ABSENT} after=${after ?? ABSENT}
     labels=${[before && !before.version ? t('history.now') : versionLabel(before), t(after ? 'publish.after' : 'publish.deleted')]} /></td></tr>`;
@@ -27,8 +36,8 @@ export function PlanTable({ steps, open = '', left = [], onLeft, onEdit, linkOf 
       ${onLeft && steps.length > 1 && html`<td><input type="checkbox" aria-label=${step.key} checked=${!left.includes(step.key)}
         onChange=${e => onLeft(e.target.checked ? left.filter(key => key !== step.key) : [...left, step.key])} /></td>`}
       <th scope="row" class="mono long">${linkOf?.(step.key) ?? escapeInvisible(step.key)}</th><td><span class="badge flat ${step.after ? '' : 'bad'}">${t(`import.${step.kind}`)}</span></td>
-      <td class="plan-change">${onEdit && step.after && isText(step.after) ? html`<${ValueField} step=${step} onEdit=${onEdit} />`
-        : html`<${ValueChange} name=${step.key} before=${step.before} after=${step.after} />`}</td>
+      <td class="plan-change">${onEdit && step.after && isText(step.after) ? html`<${ValueField} step=${step} expanded=${seen === step.key} onEdit=${onEdit} />`
+        : seen !== step.key && html`<${ValueChange} name=${step.key} before=${step.before} after=${step.after} />`}</td>
       <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(seen === step.key)} aria-label=${`${t('releases.see')} ${step.key}`}
         onClick=${() => setSeen(seen === step.key ? '' : step.key)}>${t('releases.see')}</button></td></tr>
     ${seen === step.key && diff(step)}`)}</tbody></table>

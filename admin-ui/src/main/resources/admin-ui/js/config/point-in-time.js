@@ -110,7 +110,7 @@ export function PointInTimeView({ ns, at, gray, mayWrite }) {
     return next;
   });
   const restore = () => confirmChange({
-    ns, title: t('past.restore.title', { ns, time }), form: { comment: t('past.comment', { time }) }, note: back.length === different.length ? t('past.restore.ends') : '',
+    ns, title: t('past.restore.title', { ns, time }), form: { comment: t('past.comment', { time }) }, endsRollouts: back.length === different.length,
     steps: back.map(({ key, entries }) => stepOf(key, entries[1] ?? null, entries[0] ?? null)), onDone: () => { setChosen(new Set()); refresh(); },
     restore: (signed, steps) => inParts(steps, part => api.restore(ns, { ...signed, at, versions: api.versionsOf(part) })),
   });

@@ -95,7 +95,7 @@ export function Recipients({ of, withNames = true }) {
     ${of.audience ? html`<${GrayMatches} of=${of} withNames=${withNames} />`
       : html`<p role="status">${of.subscribers.length ? t('recipients.count', { n: formatNumber(of.clients.length), all: formatNumber(of.subscribers.length) }) : t('delivery.nobody')}</p>
         <${InstanceNames} clients=${of.clients} />`}
-    ${of.gray.map(release => (of.audience && !release.rollout ? html`<p key=${release.number} class="banner warn">${t('recipients.overlap', { n: release.number, audience: describeAudience(release) })}</p>`
+    ${of.gray.filter(release => !release.rollout).map(release => (of.audience ? html`<p key=${release.number} class="banner warn">${t('recipients.overlap', { n: release.number, audience: describeAudience(release) })}</p>`
       : html`<${ActiveGrayWarning} key=${release.number} release=${release} keys=${of.keys} />`))}
   </div>`;
 }

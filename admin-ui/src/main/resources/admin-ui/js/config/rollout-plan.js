@@ -24,8 +24,9 @@ export function usePlanPreview(ns, keys, plan, override) {
   return { answer, error, ready: !stepped || Boolean(answer && !error) };
 }
 
-/** @param confirms whether a plan without a canary step requires confirmation */
-export function PlanPreview({ preview: { answer, error }, confirms }) {
+/** @param preview is `deferred` if the plan starts only after a review @param confirms whether a plan without a canary step requires confirmation */
+export function PlanPreview({ preview: { answer, error, deferred }, confirms }) {
+  if (error && deferred) return html`<p class="banner warn" role="status">${t('rollout.notNow', { reason: error.message })}</p>`;
   if (error) return html`<p class="banner bad" role="alert">${error.message}</p>`;
   if (!answer) return null;
   const { reach, holdMs } = answer;

@@ -11,7 +11,8 @@ const TONES = { running: 'ok', completed: 'ok', scheduled: '', paused: 'warn', '
 
 const stepLabel = step => (step === 'all' ? t('audience.all') : step === 'gate' ? t('rollout.gate') : step.endsWith('%') ? step : t('rollout.count', { n: formatNumber(Number(step)) }));
 
-export const rolloutName = ({ number, steps }) => t(steps.length ? 'rollout.name' : 'rollout.name.scheduled', { n: number });
+/** @param {{number: number, steps?: string[]}} rollout */
+export const rolloutName = ({ number, steps }) => t(steps?.length ? 'rollout.name' : 'rollout.name.scheduled', { n: number });
 
 /** States the hold exactly, because a reviewer approves it. */
 const holdLabel = ms => t(`rollout.duration.${unitOf(ms)}`, { n: formatNumber(ms / UNIT_MS[unitOf(ms)]) });

@@ -11,13 +11,14 @@ import { formatNumber, formatRecent, formatZonedTime, t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { naturalSortKey } from '../logic/keys.js';
 import { stepOf } from '../logic/plan.js';
-import { formatCountdown, formOf, isScheduled } from '../logic/rollout.js';
+import { formatCountdown, isScheduled } from '../logic/rollout.js';
 import { author } from '../state.js';
-import { confirmChange, stepsTo } from './change.js';
+import { confirmChange } from './change.js';
 import { Reason } from './delivery.js';
 import { ChangeList } from './gray-release.js';
 import { namespaceUrl } from './namespaces.js';
 import { InstanceNames } from './recipients.js';
+import { retryOf } from './retry.js';
 import { applicationNames, Coverage, describePlan, RolloutCause, rolloutName, RolloutState, Steps, toneOf } from './rollout-summary.js';
 
 const RUNNING_POLL_S = 1;
@@ -101,18 +102,6 @@ const promotionOf = (ns, rollout) => ({
     send: async signed => api.release(ns, (await api.controlRollout(ns, rollout.number, 'promote', { ...signed, version: rollout.version })).release),
   },
 });
-
-/** Only an unedited retry keeps the approval of the failed rollout. @return {Promise<import('./change.js').Change>} */
-async function retryOf(ns, rollout, editable) {
-  const { steps, holdMs, onHarm, exclude, allowUnverified } = rollout;
-  const later = rollout.state === 'cancelled' && Date.parse(rollout.at) > Date.now();
-  const plan = { steps, holdMs, onHarm, exclude, allowUnverified, ...(later && { at: rollout.at }) };
-  const send = async signed => ({ rollout: (await api.controlRollout(ns, rollout.number, 'retry', signed)).number });
-  return {
-    ns, editable, title: t('rollout.retry.title', { name: rolloutName(rollout) }), form: { comment: rollout.comment, plan: formOf(plan) },
-    steps: await stepsTo(ns, rollout.changes.map(({ key, after }) => [key, contentOf(after)])), stored: editable ? undefined : { send, plan: () => (steps.length || later ? plan : undefined) },
-  };
-}
 
 function describeResume({ step, steps, coverage }) {
   if (!step) return t('rollout.accept.first');

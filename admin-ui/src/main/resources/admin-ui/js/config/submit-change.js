@@ -25,7 +25,7 @@ export async function inParts(steps, send) {
   return result;
 }
 
-/** Saves drafts, replacing exactly those that the user was shown. */
+/** Saves drafts, replacing exactly those that the user was shown. @return {Promise<import('../api/types.js').Result<'saveDrafts'>>} */
 export const saveDrafts = (ns, { author, comment }, steps, { first, plan, replaced }) => inParts(steps, part => api.saveDrafts(ns, {
   author, comment, first, plan, changes: api.toChanges(part), versions: Object.fromEntries(replaced.map(draft => [draft.key, draft.version])),
 }));

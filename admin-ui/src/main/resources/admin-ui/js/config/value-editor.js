@@ -3,6 +3,7 @@ import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
 import { Download, Upload } from '../components/file-buttons.js';
 import { Icon } from '../components/icon.js';
 import { BinaryValue } from '../components/value-diff.js';
+import { indentsWithTab } from '../editor/code-editor.js';
 import { languageOf } from '../editor/preload.js';
 import { t } from '../i18n.js';
 import { isText } from '../logic/draft.js';
@@ -45,6 +46,7 @@ export function ValueEditor({ name, draft, editor, format, schema, fixed, mayWri
     <div class="row">
       ${isText(draft) && html`<${Tool} icon="search" label=${t('editor.find')} act=${() => editor.current.find()} />
         ${mayWrite && canFormat(format) && html`<${Tool} icon="format" id="format" label=${t('editor.format')} act=${tidy} />`}`}
+      ${mayWrite && isText(draft) && indentsWithTab(language) && html`<span class="quiet tab-hint">${t('editor.tab')}</span>`}
       <span class="spacer"></span>
       <${Download} id="download" name=${name} content=${draft} />
       ${mayWrite && html`<${Upload} onContent=${onContent} />`}

@@ -5,6 +5,9 @@ import { baseExtensions, CodeMirrorElement, createShadowRoot, isCodeMirrorLoaded
 
 const MARK = '\uFEFF';
 
+/** In other languages, Tab moves the focus. @param {string} language */
+export const indentsWithTab = language => ['yaml', 'yml', 'json', 'xml'].includes(language);
+
 /** A text area would normalize mixed line endings and hide deceptive characters. */
 const fitsTextArea = text => text.replace(/\r\n?|\n/g, lineEnd(text)) === text && escapeInvisible(text) === text;
 
@@ -48,6 +51,10 @@ export class CodeEditor extends CodeMirrorElement {
   #schema = '';
   #fixed = false;
   #awaited = false;
+  /** True while this element applies a value that its owner has set. */
+  #replacing = false;
+  /** The initial cursor position of a new view. */
+  #cursor = 0;
   /** @type {{line: number, column: number, message: string}[]} */
   #marks = [];
 
@@ -71,6 +78,14 @@ export class CodeEditor extends CodeMirrorElement {
   /** Applies a remote update without adding it to the undo history. */
   receive(text) { this.#replace(text, false); }
 
+  /** Inserts what the user typed before this element existed, and places the cursor after it. @param {string} typed */
+  typeAhead(typed) {
+    this.value = this.#start + typed.replaceAll('\n', lineEnd(this.#written)) + this.#written;
+    this.#cursor = typed.length;
+    this.#textArea?.setSelectionRange(typed.length, typed.length);
+    this.dispatchEvent(new CustomEvent('edit', { detail: this.value }));
+  }
+
   #replace(value, byUser) {
     const old = this.#written;
     this.#start = value.startsWith(MARK) ? MARK : '';
@@ -83,7 +98,12 @@ export class CodeEditor extends CodeMirrorElement {
       // CodeMirror counts a line separator as one position
       const changes = this.view.state.lineBreak === '\n' ? difference(old, text)
         : { from: 0, to: this.view.state.doc.length, insert: text };
-      this.view.dispatch({ changes, annotations: this.#undoable.of(byUser) });
+      this.#replacing = true;
+      try {
+        this.view.dispatch({ changes, annotations: this.#undoable.of(byUser) });
+      } finally {
+        this.#replacing = false;
+      }
     }
   }
 
@@ -148,6 +168,7 @@ export class CodeEditor extends CodeMirrorElement {
     const area = this.#textArea;
     const focused = area && this.shadowRoot?.activeElement === area;
     super.mount(m);
+    this.#cursor = 0;
     if (!focused) return;
     this.view.dispatch({ selection: { anchor: area.selectionStart, head: area.selectionEnd }, scrollIntoView: true });
     this.view.focus();
@@ -194,19 +215,19 @@ export class CodeEditor extends CodeMirrorElement {
     this.#completion = new m.Compartment();
     if (this.#schema) queueMicrotask(() => this.#complete());
     this.#undoable = m.Transaction.addToHistory;
-    const byUser = update => ['input', 'delete', 'undo', 'redo', 'move'].some(kind =>
-      update.transactions.some(tr => tr.isUserEvent(kind)));
     const changed = m.EditorView.updateListener.of(update => {
-      if (!update.docChanged || !byUser(update)) return;
+      if (!update.docChanged || this.#replacing) return;
       this.dispatchEvent(new CustomEvent('edit', { detail: this.#start + update.state.sliceDoc() }));
     });
+    const { run, shift } = m.indentWithTab;
+    const tab = { key: 'Tab', run: view => indentsWithTab(this.#language) && run(view), shift: view => indentsWithTab(this.#language) && shift(view) };
     if (this.#awaited) queueMicrotask(() => this.focus());
     return new m.EditorView({
-      doc: this.#text, root, parent: box,
+      doc: this.#text, selection: { anchor: Math.min(this.#cursor, this.#text.replaceAll(end, '\n').length) }, root, parent: box,
       extensions: [
         ...baseExtensions(m, end), specialCharacters(m, false), this.#colours.of(languageExtension(m, this.#language)), this.#completion.of([]), m.history(), m.indentOnInput(),
         m.foldGutter(), m.lintGutter(), m.highlightActiveLine(), m.search({ top: true }), typingOver(m),
-        m.keymap.of([...m.defaultKeymap, ...m.historyKeymap, ...m.foldKeymap, ...m.searchKeymap, ...m.lintKeymap]),
+        m.keymap.of([...m.defaultKeymap, ...m.historyKeymap, ...m.foldKeymap, ...m.searchKeymap, ...m.lintKeymap, tab]),
         m.EditorView.clipboardInputFilter.of(text => text.replace(/\r\n?|\n/g, end)),
         m.EditorView.contentAttributes.of({ 'aria-label': this.getAttribute('label') ?? '' }), changed,
         m.EditorState.readOnly.of(this.#fixed),

@@ -78,6 +78,7 @@ export function ConfigPage() {
   const close = () => setDialog(null);
   const all = namespaces ?? [];
   const change = pendingChange.value;
+  useEffect(() => (change ? nsState.refresh : undefined), [change]); // reloads when the dialog closes
   const newKey = () => setDialog('key');
   return html`<div class="config">
     <${Sidebar} ns=${ns} namespaces=${ns && !all.some(one => one.name === ns) ? [...all, { name: ns }] : all} names=${names} refusal=${keys.error}
@@ -87,8 +88,8 @@ export function ConfigPage() {
         : ns ? html`<${NamespaceView} key=${ns} ns=${ns} keys=${keys} nsState=${nsState} onNewKey=${newKey} />`
           : html`<${NoNamespaces} namespaces=${namespaces} onNewNamespace=${() => setDialog('namespace')} />`}
     </section>
-    ${change && html`<${ChangeDialog} key=${change.id} change=${change} rollouts=${nsState.rollouts} onChanged=${nsState.refresh} />`}
+    ${change && html`<${ChangeDialog} key=${change.id} change=${change} onChanged=${nsState.refresh} />`}
     ${dialog === 'namespace' && html`<${NewNamespaceDialog} onClose=${close} onMade=${name => loadNamespaces().then(() => go([name]))} />`}
-    ${dialog === 'key' && html`<${NewKeyDialog} names=${names} onClose=${close} onMade=${name => go([ns, name], { edit: 1 })} />`}
+    ${dialog === 'key' && html`<${NewKeyDialog} names=${names} besideTable=${!key} onClose=${close} onMade=${name => go([ns, name], { edit: 1 })} />`}
   </div>`;
 }

@@ -252,6 +252,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
                 store.items(rollout).stream().filter(item -> caller.canReadKey(item.key())),
                 item -> new JsonObject()
                         .put("key", item.key().key())
+                        .put("base", item.base())
                         .put("before", ApiJson.value(reader.published(item.key())))
                         .put("after", ApiJson.value(reader.value(item))));
     }

@@ -463,12 +463,16 @@ public final class Browser implements AutoCloseable {
                         .orElse(null));
     }
 
-    /** Waits until a diff shows a text on each side. */
+    /** Waits until a diff, or the summary that replaces it in a dialog, shows a text on each side. */
     void seeDiff(String before, String after) {
         await(() -> "no comparison of " + before + " and " + after, """
                 const shown = [...document.querySelectorAll('dialog[open]')].at(-1) ?? document;
                 const sides = [...shown.querySelectorAll('diff-view')].filter(e => shows(e, ''))
                   .flatMap(e => [...(e.shadowRoot?.querySelectorAll('.cm-content') ?? [])]);
+                if (!sides.length && shown !== document) {
+                  return [...shown.querySelectorAll('.plan .change')].map(e => e.innerText.split('→'))
+                    .some(texts => texts.length === 2 && texts.every((text, i) => text.includes(args[i])));
+                }
                 return sides.length === 2 && sides.every((side, i) => side.innerText.includes(args[i]));
                 """, before, after);
     }

@@ -135,7 +135,7 @@ class EditingIT extends BrowserTestBase {
         browser.click("#deleted button[aria-label='Restore… db/url']");
         browser.see("dialog h2", "Restore version 1 of lost/db/url");
         browser.click("#publish-now");
-        browser.see(".toast", "Published to lost");
+        browser.see(".toast", "Published 1 change to lost");
         browser.see("main .empty", "No deleted keys");
         assertThat(others.text("lost", "db/url")).isEqualTo("jdbc:one");
     }

@@ -89,6 +89,21 @@ class LoadingIT extends BrowserTestBase {
         assertThat(publish("size")).isEqualTo("120");
     }
 
+    @Test
+    void text_typed_before_the_value_loads_is_kept() throws Exception {
+        others.publish("early", "slow", "0");
+        proxy.hold("/keys/slow");
+        browser.open(proxy.address() + "/#/config/early/slow?edit=1");
+        browser.see("main textarea:focus");
+        browser.press("12");
+
+        proxy.release("/keys/slow");
+        browser.seeEditorText("120");
+        browser.press("3");
+
+        assertThat(publish("slow")).isEqualTo("1230");
+    }
+
     /** Publishes the edited value and returns what the server has stored. */
     private String publish(String key) throws Exception {
         browser.click("#publish");

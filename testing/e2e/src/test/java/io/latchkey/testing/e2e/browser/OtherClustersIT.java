@@ -47,7 +47,7 @@ class OtherClustersIT {
             browser.seeDiff("10", "20");
             browser.fill("dialog input[name=author]", "Ann");
             browser.click("#publish-now");
-            browser.see(".toast", "Published to orders");
+            browser.see(".toast", "Published 1 change to orders");
             assertThat(here.text("orders", "pool.max")).isEqualTo("20");
 
             here.publish("orders", "pool.max", "30");
@@ -56,7 +56,7 @@ class OtherClustersIT {
             browser.click(".copy-to", "Copy 1 to staging/orders");
             browser.seeDiff("20", "30");
             browser.click("dialog button[name=draft]");
-            browser.see(".toast", "Saved as drafts in staging/orders");
+            browser.see(".toast", "Saved 1 draft in staging/orders");
             browser.click("#sides input[aria-label='pool.max']");
             browser.click(".copy-to", "Copy 1 to staging/orders");
             browser.click("#publish-now");
@@ -87,7 +87,7 @@ class OtherClustersIT {
             browser.click(".copy-to", "Copy 1 to orders-prod");
             browser.fill("dialog input[name=author]", "Ann");
             browser.click("dialog button[name=draft]");
-            browser.see(".toast", "Saved as drafts in orders-prod");
+            browser.see(".toast", "Saved 1 draft in orders-prod");
 
             browser.open(cluster.api(1) + "/#/config/orders-prod?tab=drafts");
             browser.see("main", "twenty");

@@ -122,7 +122,7 @@ class PendingWorkIT extends FleetTestBase {
 
         browser.click("#arriving button[name=edit]");
         browser.fill("dialog textarea", "50");
-        browser.seeDiff("10", "50");
+        browser.see("dialog .plan", "10 →");
         browser.see("#publish-now:enabled");
         checkAccessibility("rollout-retry");
         browser.click("#publish-now", "Start rollout");
@@ -297,7 +297,7 @@ class PendingWorkIT extends FleetTestBase {
         browser.see("#findings.warn", "rates.json: Line 1");
         browser.click("#publish-now");
 
-        browser.see(".toast", "Published to pasted: 2");
+        browser.see(".toast", "Published 2 changes to pasted");
         assertThat(ann.text("pasted", "cert")).isEqualTo("-----BEGIN-----\nMIIB\n-----END-----");
     }
 

@@ -209,7 +209,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.screenshot("import");
         browser.fill("dialog input[name=author]", "Ann");
         browser.click("#publish-now");
-        browser.see(".toast", "Published to files: 2");
+        browser.see(".toast", "Published 2 changes to files");
         assertThat(others.text("files", "new.txt")).isEqualTo("你好");
         assertThat(others.text("files", "other.txt")).isEqualTo("after");
         browser.click("#tab-releases");
@@ -320,7 +320,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.see("dialog input[name=marked]:invalid");
         browser.click("dialog input[name=marked]");
         browser.click("dialog button[name=draft]");
-        browser.see(".toast", "Saved as drafts in marks: 1");
+        browser.see(".toast", "Saved 1 draft in marks");
         assertThat(others.text("marks", "pool")).isEqualTo("max=1\n");
         browser.click("#tab-drafts");
         browser.click("#drafts button[name=publish]");
@@ -351,7 +351,7 @@ class ReleasesIT extends BrowserTestBase {
         browser.click("#sides thead input");
         browser.click(".copy-to", "Copy 1 to till-production");
         browser.click("dialog button[name=draft]");
-        browser.see(".toast", "Saved as drafts in till-production: 1");
+        browser.see(".toast", "Saved 1 draft in till-production");
         assertThat(others.text("till-production", "pool.yaml")).isEqualTo("min: 1\nmax: 10\n");
     }
 }

@@ -248,7 +248,8 @@ class RolloutsIT extends BrowserTestBase {
         browser.click("dialog button", "Cancel");
         browser.write("15");
         browser.click("#publish");
-        browser.see("dialog .gray-remains", "Publishing one of these keys ends the rollout");
+        browser.see("dialog .change-warnings", "Publishing ends the rollout");
+        browser.click("dialog input[name=ended]");
         browser.click("#publish-now", "Publish to frozen");
         closeDialog();
         browser.see("main .outcome", "Superseded");

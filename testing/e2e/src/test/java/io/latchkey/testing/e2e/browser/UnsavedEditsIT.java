@@ -7,10 +7,12 @@ import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** Unpublished edits keep their target and survive conflicts, and names are displayed and filtered correctly. */
 @Tag("e2e")
@@ -50,6 +52,80 @@ class UnsavedEditsIT extends BrowserTestBase {
         browser.see("main .badge", "Version 2");
         assertThat(others.text("production", "pool")).isEqualTo("100");
         assertThat(others.text("staging", "pool")).isEqualTo("1");
+    }
+
+    @Test
+    void text_changed_by_editor_commands_is_published() throws Exception {
+        others.publish("commands", "app.yaml", "a:\nb: 2\nc: 3");
+        openKey("commands", "app.yaml");
+        browser.seeEditorText("c: 3");
+        browser.click("code-editor");
+        browser.pressWithControl(Keys.END.toString());
+        browser.press(Keys.UP, Keys.TAB, Keys.DOWN);
+        browser.pressWithControl("/");
+        browser.press(Keys.ESCAPE, Keys.TAB);
+        assertThat(browser.focusIsOn("code-editor")).isFalse();
+
+        browser.click("#publish");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.click("#publish-now");
+
+        browser.see("main .badge", "Version 2");
+        assertThat(others.text("commands", "app.yaml")).isEqualTo("a:\n  b: 2\n# c: 3");
+    }
+
+    @Test
+    void a_new_key_a_value_a_file_and_a_deletion_are_published_as_one_release() throws Exception {
+        others.publishTogether("mixed", List.of("pool", "old"));
+        others.publish("mixed", "app.yaml", "a: 1\r\nb: 2");
+        open("config/mixed");
+        browser.click("#new-key-here");
+        browser.fill("dialog input[name=name]", "fresh");
+        browser.click("dialog input[name=row]");
+        browser.press(Keys.ENTER);
+        browser.see("#new-rows textarea:focus");
+        browser.press("on", Keys.ENTER);
+        browser.click("#keys button[title='Edit pool']");
+        browser.fill("#keys textarea", "9");
+        browser.click("#keys button[title='Edit app.yaml']");
+        browser.see("dialog code-editor:focus-within");
+        browser.append("0");
+        new AccessibilityCheck(browser).checkBothThemes("file-edit");
+        browser.click("#file-done");
+        browser.click("#keys input[aria-label=old]");
+        browser.click("#mark-deleted");
+        browser.click("#new-key");
+        browser.fill("dialog input[name=name]", "dropped");
+        browser.press(Keys.ENTER);
+        browser.see("#new-rows textarea:focus");
+        browser.press(Keys.ENTER);
+        browser.click("button[title='Discard the edit of dropped']");
+        browser.see("#edits", "4 unpublished edits");
+        new AccessibilityCheck(browser).checkBothThemes("mixed-edits");
+
+        browser.click("#publish-edits");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.click("#publish-now");
+
+        browser.awaitAbsent("#edits", "");
+        assertThat(others.send("GET", "namespaces/mixed/releases/3", "").getJsonArray("changes"))
+                .hasSize(4);
+        assertThat(others.text("mixed", "fresh")).isEqualTo("on");
+        assertThat(others.text("mixed", "pool")).isEqualTo("9");
+        assertThat(others.text("mixed", "app.yaml")).isEqualTo("a: 1\r\nb: 20");
+        assertThat(others.has("mixed", "old")).isFalse();
+    }
+
+    @Test
+    void deleting_a_key_that_changed_after_its_selection_requires_confirmation() throws Exception {
+        others.publish("selected", "old", "unused");
+        open("config/selected");
+        browser.click("#keys input[aria-label=old]");
+        others.publish("selected", "old", "needed");
+
+        browser.click("#chosen button.danger");
+
+        browser.see("dialog .banner:has([name=overwrite]:invalid)", "Later changes by another user: old");
     }
 
     /** Opens the conflict dialog, after another user has changed the first line and several later ones. */
