@@ -8,8 +8,9 @@ import java.util.List;
  * A path under {@code /latchkey} and the permission that governs it. Unlisted paths require permission on the server.
  *
  * @param path the root of the reserved subtree
+ * @param holdsPendingValues whether it stores unpublished values that instances may receive
  */
-public record ReservedPath(String path, PermissionScope scope) {
+public record ReservedPath(String path, PermissionScope scope, boolean holdsPendingValues) {
     public static final String DELETED_KEYS = "/latchkey/deleted";
     public static final String NAMESPACE_SETTINGS = "/latchkey/namespaces";
     public static final String DRAFTS = "/latchkey/drafts";
@@ -36,17 +37,21 @@ public record ReservedPath(String path, PermissionScope scope) {
             new ReservedPath(HistoryKeyEncoder.ROOT, PermissionScope.KEY),
             new ReservedPath(DELETED_KEYS, PermissionScope.NAMESPACE),
             new ReservedPath(NAMESPACE_SETTINGS, PermissionScope.NAMESPACE),
-            new ReservedPath(DRAFTS, PermissionScope.KEY),
+            pending(DRAFTS, PermissionScope.KEY),
             new ReservedPath(RELEASES, PermissionScope.NAMESPACE),
-            new ReservedPath(GRAY_RELEASES, PermissionScope.NAMESPACE),
+            pending(GRAY_RELEASES, PermissionScope.NAMESPACE),
             new ReservedPath(GRAY_HISTORY, PermissionScope.NAMESPACE),
-            new ReservedPath(ROLLOUTS, PermissionScope.NAMESPACE),
+            pending(ROLLOUTS, PermissionScope.NAMESPACE),
             new ReservedPath(REMOVED_NAMESPACES, PermissionScope.NAMESPACE),
             new ReservedPath(FORCED_RELEASES, PermissionScope.LOCKS),
             new ReservedPath(DEADLOCKS, PermissionScope.LOCKS),
             new ReservedPath(BACKUP, PermissionScope.SERVER),
             new ReservedPath(ACCESS, PermissionScope.SERVER),
             new ReservedPath(Request.StoreMembers.PATH, PermissionScope.SERVER));
+
+    /** The paths whose children are named after namespaces. Their memory is charged to the namespace. */
+    public static final List<ReservedPath> NAMESPACE_DIRECTORIES =
+            ALL.stream().filter(ReservedPath::isNamespaceDirectory).toList();
 
     /** The permissions that govern a path. */
     public enum PermissionScope {
@@ -57,6 +62,18 @@ public record ReservedPath(String path, PermissionScope scope) {
         /** Those of all locks. */
         LOCKS,
         SERVER
+    }
+
+    private ReservedPath(String path, PermissionScope scope) {
+        this(path, scope, false);
+    }
+
+    private static ReservedPath pending(String path, PermissionScope scope) {
+        return new ReservedPath(path, scope, true);
+    }
+
+    public boolean isNamespaceDirectory() {
+        return scope == PermissionScope.KEY || scope == PermissionScope.NAMESPACE;
     }
 
     /** @param name a path without the leading slash */

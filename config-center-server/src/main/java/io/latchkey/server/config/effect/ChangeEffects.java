@@ -33,13 +33,10 @@ public final class ChangeEffects {
     public static final int CORRECTION_BYTES_MAX = 64 << 10;
 
     /** The znodes that hold no value which an instance could receive, apart from the roots of {@link PendingStores}. */
-    private static final List<String> METADATA = List.of(
-            ConfigKey.HISTORY,
-            ReservedPath.DELETED_KEYS,
-            ReservedPath.RELEASES,
-            ReservedPath.GRAY_HISTORY,
-            ReservedPath.NAMESPACE_SETTINGS,
-            ReservedPath.REMOVED_NAMESPACES);
+    private static final List<String> METADATA = ReservedPath.NAMESPACE_DIRECTORIES.stream()
+            .filter(directory -> !directory.holdsPendingValues())
+            .map(ReservedPath::path)
+            .toList();
 
     private final PendingStores stores;
     private final DataTree before;

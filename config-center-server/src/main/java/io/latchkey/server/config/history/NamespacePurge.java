@@ -1,6 +1,5 @@
 package io.latchkey.server.config.history;
 
-import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.PurgeWatermark;
@@ -22,16 +21,6 @@ import java.util.List;
  * namespace would otherwise bypass it.
  */
 public record NamespacePurge(String namespace, PendingStores stores) implements ConfigWrite {
-    private static final List<String> ROOTS = List.of(
-            ConfigKey.HISTORY,
-            ReservedPath.DELETED_KEYS,
-            ReservedPath.RELEASES,
-            ReservedPath.DRAFTS,
-            ReservedPath.GRAY_RELEASES,
-            ReservedPath.GRAY_HISTORY,
-            ReservedPath.ROLLOUTS,
-            ReservedPath.NAMESPACE_SETTINGS);
-
     /** Returns the memory that a purge would free; 0 if the namespace exists or has pending changes. */
     public long bytes(DataTree tree) {
         if (!applies(tree)) {
@@ -70,7 +59,8 @@ public record NamespacePurge(String namespace, PendingStores stores) implements 
             return history;
         }
         List<Request> requests = new ArrayList<>();
-        for (String root : ROOTS) {
+        for (ReservedPath directory : ReservedPath.NAMESPACE_DIRECTORIES) {
+            String root = directory.path();
             ZNode node = tree.node(root + "/" + namespace);
             if (node != null && !(root.equals(ReservedPath.NAMESPACE_SETTINGS) && keepsSettings(tree))) {
                 HistoryPurge.deleteRecursively(node, root + "/" + namespace, requests);

@@ -135,8 +135,7 @@ public record Resource(ResourceType kind, String name) {
     static boolean isTerminalPath(String path) {
         ReservedPath claim = path.startsWith(INTERNAL_ROOT) ? claim(path.substring(1)) : null;
         return claim != null
-                && (claim.scope() == ReservedPath.PermissionScope.KEY
-                        || claim.scope() == ReservedPath.PermissionScope.NAMESPACE)
+                && claim.isNamespaceDirectory()
                 && path.indexOf('/', claim.path().length() + 1) > 0;
     }
 

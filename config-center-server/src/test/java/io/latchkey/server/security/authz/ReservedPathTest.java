@@ -3,6 +3,7 @@ package io.latchkey.server.security.authz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.zab.tree.DataTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,5 +32,12 @@ class ReservedPathTest {
             }
         }
         assertThat(ReservedPath.ALL).extracting(ReservedPath::path).containsExactlyInAnyOrderElementsOf(used);
+    }
+
+    @Test
+    void engine_charges_exactly_the_namespace_directories_to_namespaces() {
+        assertThat(ReservedPath.ALL)
+                .filteredOn(reserved -> "shop".equals(DataTree.namespaceOf(reserved.path() + "/shop/x")))
+                .isEqualTo(ReservedPath.NAMESPACE_DIRECTORIES);
     }
 }

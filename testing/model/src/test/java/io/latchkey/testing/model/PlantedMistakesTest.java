@@ -115,7 +115,7 @@ class PlantedMistakesTest {
                         "rollout/RolloutWrite",
                         "!new KeySchedules(store, before).mayStart()",
                         "false"),
-                mistake("a purge leaves the releases", "config/history/NamespacePurge", "ReservedPath.RELEASES,", ""),
+                mistake("a purge leaves the releases", "config/history/NamespacePurge", "node != null &&", "node != null && !root.equals(ReservedPath.RELEASES) &&"),
                 new Mistake(
                         "a Nacos write is attributed to the server",
                         new SourceEdit(
