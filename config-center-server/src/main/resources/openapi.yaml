@@ -159,6 +159,81 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Keys"}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/descriptions:
+    get:
+      tags: [configuration]
+      operationId: listDescriptions
+      x-permission: read NS/KEY
+      summary: List the descriptions of keys in lexicographic order, with pagination
+      description: Includes deleted and unpublished keys. The namespace does not have to exist
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+        - $ref: "#/components/parameters/Consistency"
+        - name: key
+          in: query
+          description: Return only the description of this key
+          schema: {type: string}
+        - name: limit
+          in: query
+          description: Maximum number of results
+          schema: {type: integer, minimum: 1, maximum: 2000, default: 2000}
+        - name: after
+          in: query
+          description: Return only keys after this one, which does not have to exist
+          schema: {type: string}
+      responses:
+        "200":
+          description: A page of the described keys that the caller can read
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [descriptions]
+                properties:
+                  descriptions:
+                    type: array
+                    items:
+                      type: object
+                      required: [key, description]
+                      properties:
+                        key: {type: string}
+                        description: {type: string}
+                  next: {type: string, description: The `after` value for the next page. Absent on the last page}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [configuration]
+      operationId: describeKeys
+      x-permission: write NS/KEY
+      summary: Set or remove the descriptions of keys atomically
+      description: >-
+        Creates no version or release, notifies no application, and needs no review. A key must be published, or be part
+        of a draft, gray release or rollout. Requires feature level 6
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [changes]
+              properties:
+                changes:
+                  type: array
+                  minItems: 1
+                  maxItems: 200
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [key, description]
+                    properties:
+                      key: {type: string}
+                      description: {type: string, maxLength: 1024, description: "One line of text. An empty string removes the description"}
+                      ifDescription: {type: string, description: "The text to replace, or an empty string for none. Returns 409 if the change would replace another text. Requires `read` permission"}
+      responses:
+        "204": {description: The keys have these descriptions}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/deleted:
     get:
       tags: [configuration]
@@ -1665,8 +1740,8 @@ paths:
       x-permission: authenticated
       summary: Search keys in all namespaces
       description: >-
-        Each word must occur in the namespace and key, the value, or the comment of the latest version. The search is
-        case-insensitive
+        Each word must occur in the namespace and key, the value, the description, or the comment of the latest
+        version. The search is case-insensitive
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: q
@@ -3878,6 +3953,7 @@ components:
               version: {type: integer}
               bytes: {type: integer}
               timeMs: {$ref: "#/components/schemas/Moment"}
+              description: {type: string, description: Absent if the key has no description}
               author: {type: string, description: Author of the latest version}
               comment: {type: string}
         next:
@@ -4434,6 +4510,7 @@ components:
                 properties:
                   line: {type: integer, description: "Number of the first line that contains a search term, starting at 1, or 0 if no line does"}
                   text: {type: string, description: "The matching line, or otherwise the first line. May be truncated"}
+                  description: {type: string, description: Absent if the key has no description}
         next: {type: string, description: The `after` value for continuing the search. Absent if all keys have been searched}
     NamespaceSettings:
       type: object

@@ -175,6 +175,8 @@ async function releases() {
   expect((await done(client.GET("/api/v1/namespaces/{namespace}/rollouts/{number}", { params: one }))).state === "aborted", "its outcome");
   expect((await done(client.GET("/api/v1/namespaces/{namespace}/rollouts", { params: of }))).rollouts.length === 1, "one rollout");
   expect((await done(client.POST("/api/v1/namespaces/{namespace}/claims", { params: of, body: {} }))).claim > 0, "a claim");
+  await empty(client.POST("/api/v1/namespaces/{namespace}/descriptions", { params: of, body: { changes: [{ key: "none", description: "" }] } }));
+  expect((await done(client.GET("/api/v1/namespaces/{namespace}/descriptions", { params: of }))).descriptions.length === 0, "no description");
   const retried = await done(client.POST("/api/v1/namespaces/{namespace}/rollouts/{number}/retry", { params: one, body: {} }));
   const second = { path: { namespace: "shop", number: retried.number } };
   await done(client.POST("/api/v1/namespaces/{namespace}/rollouts/{number}/abort", { params: second, body: {} }));

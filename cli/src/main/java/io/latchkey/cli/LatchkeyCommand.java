@@ -15,6 +15,7 @@ import io.latchkey.cli.cluster.ServicesCommand;
 import io.latchkey.cli.cluster.StatusCommand;
 import io.latchkey.cli.cluster.WebhooksCommand;
 import io.latchkey.cli.config.DeliveryCommand;
+import io.latchkey.cli.config.DescribeCommand;
 import io.latchkey.cli.config.DraftsCommand;
 import io.latchkey.cli.config.EncryptCommand;
 import io.latchkey.cli.config.FormatsCommand;
@@ -179,6 +180,7 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
         configuration.put("put", PutCommand::new);
         configuration.put("rm", RmCommand::new);
         configuration.put("ls", LsCommand::new);
+        configuration.put("describe", DescribeCommand::new);
         configuration.put("search", SearchCommand::new);
         configuration.put("watch", WatchCommand::new);
         configuration.put("delivery", DeliveryCommand::new);

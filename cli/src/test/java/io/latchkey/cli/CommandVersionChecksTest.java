@@ -28,6 +28,7 @@ class CommandVersionChecksTest {
             put: --if-version, or none, since it shows no value before
             rm: --if-version; with --recursive the versions that it has counted
             rollback: of a key --if-version, or the present one; of a release, those that the release made
+            describe: none, since it shows no text before
             import: the versions of its plan
             apply: the versions of its plan
             copy: the versions of its plan

@@ -79,6 +79,7 @@ class LatchkeyCommandTest {
                 "watch",
                 "history",
                 "search",
+                "describe",
                 "drafts",
                 "namespace",
                 "encrypt",

@@ -69,7 +69,16 @@ class GoldenRecordsTest {
                         .toList());
         assertMeaning("OVERRIDE");
         assertTokenRotates();
+        assertKeysCanBeDescribed();
         assertKeysCanBeClaimed();
+    }
+
+    private void assertKeysCanBeDescribed() throws Exception {
+        String path = "/latchkey/descriptions/shop/limit";
+        ann.ok("POST", SHOP + "descriptions", "{\"changes\":[{\"key\":\"limit\",\"description\":\"Per day\"}]}");
+        EmbeddedNodes.until("the description is visible", () -> records().containsKey(path));
+
+        assertThat(records()).containsEntry(path, "{\"v\":1,\"key\":\"limit\",\"text\":\"Per day\"}");
     }
 
     /** Earlier releases store no data in the rollout folder. */

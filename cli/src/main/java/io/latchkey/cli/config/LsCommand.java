@@ -68,8 +68,9 @@ public final class LsCommand extends KeyCommand {
             }
             return new CommandResult(all, List.of());
         }
+        String description = found.valueStream().anyMatch(key -> key.has("description")) ? ", DESCRIPTION" : "";
         Table table = Table.of(
-                        deleted ? "KEY, DELETED=timeMs, AUTHOR, COMMENT, ROLLBACK TO" : "KEY, VERSION, CHANGED=timeMs")
+                        deleted ? "KEY, DELETED=timeMs, AUTHOR, COMMENT, ROLLBACK TO" : "KEY, VERSION, CHANGED=timeMs" + description)
                 .with("KEY", key -> folder + key.path("key").asText());
         if (deleted) {
             table.with(

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "search",
-        description = "Search key names, values and comments in all namespaces.",
+        description = "Search key names, values, descriptions and comments in all namespaces.",
         footer = {
             "  latchkey search jdbc           prints NAMESPACE/KEY:LINE: and the matching line",
             "  latchkey search pool orders    match both words, ignoring case"

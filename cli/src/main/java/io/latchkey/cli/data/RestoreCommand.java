@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.DescriptionImport;
 import io.latchkey.cli.config.KeyChange;
 import io.latchkey.cli.config.PlanExecutor;
 import io.latchkey.cli.config.PlanOptions;
@@ -23,6 +24,7 @@ import io.latchkey.server.backup.BackupSource;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.config.description.DescriptionStore;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
 import java.io.IOException;
@@ -33,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -183,7 +186,8 @@ public final class RestoreCommand extends PrintingCommand {
                 throw new CliException(
                         ExitCode.USAGE, "--prune requires a folder or a namespace, but " + wanted + " is a key");
             }
-            SortedMap<String, byte[]> then = read(backup, wanted, folder);
+            ConfigTree config = load(backup);
+            SortedMap<String, byte[]> then = read(backup, config, wanted, folder);
             api.reportEndedRollouts(output);
             ApiClient client = api.client();
             RemoteValues live = RemoteValues.read(client, wanted);
@@ -203,6 +207,9 @@ public final class RestoreCommand extends PrintingCommand {
             if (wanted.key().isEmpty()) {
                 RolloutCommand.abortAfterRestore(client, wanted, run, output);
             }
+            DescriptionStore described = new DescriptionStore(config.tree(), wanted.namespace());
+            new DescriptionImport(client, true, run.dryRun(), out, output)
+                    .store(wanted, then.keySet().stream().collect(Collectors.toMap(key -> key, key -> described.get(wanted.key() + key))));
             long others = folder && !prune
                     ? live.byKey().keySet().stream()
                             .filter(key -> !then.containsKey(key))
@@ -215,17 +222,19 @@ public final class RestoreCommand extends PrintingCommand {
             return done;
         }
 
+        private static ConfigTree load(BackupSource backup) {
+            try {
+                return new ConfigTree(backup.read());
+            } catch (IOException e) {
+                throw new CliException(e.getMessage());
+            }
+        }
+
         /**
          * Reads the backup's keys, without the folder prefix. Ephemeral keys are omitted, because their sessions have
          * ended.
          */
-        private static SortedMap<String, byte[]> read(BackupSource backup, KeyName wanted, boolean folder) {
-            ConfigTree config;
-            try {
-                config = new ConfigTree(backup.read());
-            } catch (IOException e) {
-                throw new CliException(e.getMessage());
-            }
+        private static SortedMap<String, byte[]> read(BackupSource backup, ConfigTree config, KeyName wanted, boolean folder) {
             ZNode namespace = config.namespaceNode(wanted.namespace());
             if (namespace == null) {
                 throw missing(backup + " has no namespace '" + wanted.namespace() + "'", config.namespaces());

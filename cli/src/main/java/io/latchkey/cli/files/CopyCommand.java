@@ -2,6 +2,8 @@ package io.latchkey.cli.files;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.DescriptionImport;
+import io.latchkey.cli.config.KeyDescriptions;
 import io.latchkey.cli.config.PlanOptions;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.RolloutOptions;
@@ -14,7 +16,9 @@ import io.latchkey.cli.support.KeyCommand;
 import io.latchkey.cli.support.KeyName;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,19 +88,31 @@ public final class CopyCommand extends KeyCommand {
                     .toList();
             RemoteValues.requirePrunable(client(), ImportCommand.folder(from), missing);
         }
-        ChangePlan plan = ChangePlan.of(target, wanted(values.bytes()), live, prune);
+        SortedMap<String, byte[]> wanted = wanted(values.bytes());
+        Map<String, String> texts = new TreeMap<>(new KeyDescriptions(client(), ImportCommand.folder(from)).read());
+        texts.keySet().retainAll(wanted.keySet());
+        DescriptionImport descriptions =
+                new DescriptionImport(client, true, options.isDryRun(), humanOutput(), this::printNote);
+        ChangePlan plan = ChangePlan.of(target, wanted, live, prune);
         List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
         if (draft && !options.isDryRun()) {
             ArrayNode drafts = DraftBatch.save(client, target.namespace(), unsaved, options.attribution());
+            descriptions.store(target, texts);
             return new CommandResult(
                     drafts,
                     target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
                             + " saved; publish with: latchkey drafts publish "
                             + KeyName.shellQuote(target.namespace()));
         }
-        return options.executor(client, rollouts, humanOutput(), this::printNote)
+        CommandResult result = options.executor(client, rollouts, humanOutput(), this::printNote)
                 .perform(List.of(plan))
                 .asResult();
+        if (result.exitCode() == ExitCode.OK) {
+            descriptions.store(target, texts);
+        } else {
+            descriptions.skip(target, texts);
+        }
+        return result;
     }
 
     private SortedMap<String, byte[]> wanted(SortedMap<String, byte[]> all) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.DescriptionImport;
 import io.latchkey.cli.config.PlanExecutor;
 import io.latchkey.cli.config.PlanOptions;
 import io.latchkey.cli.config.RemoteValues;
@@ -164,11 +165,15 @@ public final class ImportCommand extends ApiCommand {
         ArrayNode done = outcome.results();
         int exitCode = outcome.exitCode();
         int imported = done.size() - (exitCode == ExitCode.OK ? 0 : 1);
+        DescriptionImport descriptions = new DescriptionImport(
+                client, onConflict == OnConflict.overwrite, options.isDryRun(), humanOutput(), this::printNote);
+        incoming.subList(imported, incoming.size()).forEach(one -> descriptions.skip(one.to(), one.descriptions()));
         for (int i = 0; i < imported; i++) {
             ImportBatch one = incoming.get(i);
             if (!options.isDryRun() && !one.formats().isEmpty()) {
                 setFormats(client, one.to(), one.formats());
             }
+            descriptions.store(one.to(), one.descriptions());
             printSummary(one, before.get(i), done.get(i));
         }
         return new CommandResult(done, List.of()).with(exitCode);

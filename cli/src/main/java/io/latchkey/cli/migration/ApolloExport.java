@@ -94,8 +94,8 @@ public final class ApolloExport {
         return owners;
     }
 
-    private static Map<String, String> items(String path, String name, byte[] content) {
-        Map<String, String> items = ApolloItems.read(path, content);
+    private static ApolloItems items(String path, String name, byte[] content) {
+        ApolloItems items = ApolloItems.read(path, content);
         if (items != null) {
             return items;
         }
@@ -114,7 +114,7 @@ public final class ApolloExport {
             throw unreadable(path, "the item list is not valid JSON; export it again");
         }
         if (ApolloItems.isDocument(name)) {
-            return text.isEmpty() ? Map.of() : Map.of(ApolloItems.CONTENT, text);
+            return new ApolloItems(text.isEmpty() ? Map.of() : Map.of(ApolloItems.CONTENT, text), Map.of());
         }
         Properties read = new Properties();
         try {
@@ -124,7 +124,7 @@ public final class ApolloExport {
         }
         Map<String, String> properties = new TreeMap<>();
         read.stringPropertyNames().forEach(key -> properties.put(key, read.getProperty(key, "")));
-        return properties;
+        return new ApolloItems(properties, Map.of());
     }
 
     private static CliException unreadable(String path, String reason) {

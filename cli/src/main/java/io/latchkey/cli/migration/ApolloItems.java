@@ -12,15 +12,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The items of a namespace. Since version 2, Apollo's portal writes them as a JSON list, even in a file named
  * {@code application.properties} or {@code rules.yml}.
+ *
+ * @param values the values by name; a document has only {@code content}
+ * @param comments the comments of the items that have one, by name
  */
-public final class ApolloItems {
+public record ApolloItems(Map<String, String> values, Map<String, String> comments) {
     /** The single item of a document namespace. */
     static final String CONTENT = "content";
 
     private static final String PROPERTIES = ".properties";
     private static final Pattern DOCUMENT = Pattern.compile("(?i).*\\.(ya?ml|json|xml|txt)");
-
-    private ApolloItems() {}
 
     /** Returns whether a namespace with this name is one document. */
     static boolean isDocument(String name) {
@@ -28,7 +29,7 @@ public final class ApolloItems {
     }
 
     /** Returns null if the file is not a list of items. */
-    public static @Nullable Map<String, String> read(String file, byte[] content) {
+    public static @Nullable ApolloItems read(String file, byte[] content) {
         int first = 0;
         while (first < content.length && content[first] <= ' ' && content[first] >= 0) {
             first++;
@@ -57,14 +58,17 @@ public final class ApolloItems {
     }
 
     /** Items without a key are comments and blank lines. */
-    private static Map<String, String> items(JsonNode list) {
+    private static ApolloItems items(JsonNode list) {
+        Map<String, String> comments = new LinkedHashMap<>();
         Map<String, String> items = new LinkedHashMap<>();
         for (JsonNode item : list) {
             String key = item.path("key").asText("");
             if (!key.isEmpty()) {
                 items.put(key, item.path("value").asText(""));
+                comments.put(key, item.path("comment").asText(""));
             }
         }
-        return items;
+        comments.values().removeIf(String::isBlank);
+        return new ApolloItems(items, comments);
     }
 }

@@ -23,10 +23,9 @@ import java.util.stream.Stream;
  * @param application empty if the export does not specify it, as are the next two
  * @param name the name that applications request
  * @param owner the application that shares the namespace of this name with all others, or empty
- * @param items the items; a document has only {@code content}
  */
 public record ApolloNamespace(
-        String application, String environment, String cluster, String name, String owner, Map<String, String> items) {
+        String application, String environment, String cluster, String name, String owner, ApolloItems items) {
     private static final String APPLICATION = "application";
     private static final String DEFAULT_CLUSTER = "default";
 
@@ -43,7 +42,7 @@ public record ApolloNamespace(
     }
 
     ApolloNamespace with(Map<String, String> others) {
-        return new ApolloNamespace(application, environment, cluster, name, owner, others);
+        return new ApolloNamespace(application, environment, cluster, name, owner, new ApolloItems(others, items.comments()));
     }
 
     boolean isInDefaultCluster() {
@@ -65,13 +64,14 @@ public record ApolloNamespace(
         KeyName to = KeyName.parsePrefix(namespace);
         if (ApolloItems.isDocument(name)) {
             SortedMap<String, byte[]> document = new TreeMap<>();
-            String text = items.get(ApolloItems.CONTENT);
+            String text = items.values().get(ApolloItems.CONTENT);
             if (text != null) {
                 document.put(name, text.getBytes(StandardCharsets.UTF_8));
             }
-            return new ImportBatch(to, document, document.size(), List.of(), Map.of());
+            String comment = items.comments().get(ApolloItems.CONTENT);
+            return new ImportBatch(to, document, document.size(), List.of(), Map.of()).withDescriptions(text == null || comment == null ? Map.of() : Map.of(name, comment));
         }
-        ItemKeys keys = ItemKeys.of(items);
+        ItemKeys keys = ItemKeys.of(items.values());
         List<String> remarks = new ArrayList<>();
         if (!keys.inFile().isEmpty()) {
             remarks.add(keys.inFile().size() + " items are stored in " + ItemKeys.FILE
@@ -80,7 +80,21 @@ public record ApolloNamespace(
         if (!keys.leftOut().isEmpty()) {
             remarks.add("skipped because they have an effect only inside files: " + Table.abbreviate(keys.leftOut()));
         }
-        return new ImportBatch(to, keys.values(), items.size(), remarks, Map.of());
+        return new ImportBatch(to, keys.values(), items.values().size(), remarks, Map.of(), descriptions(keys));
+    }
+
+    /** The items that share a file also share its description. */
+    private Map<String, String> descriptions(ItemKeys keys) {
+        Map<String, String> descriptions = new TreeMap<>();
+        Set<String> inFile = Set.copyOf(keys.inFile());
+        items.comments().forEach((item, comment) -> {
+            if (inFile.contains(item)) {
+                descriptions.merge(ItemKeys.FILE, item + ": " + comment, (first, next) -> first + "; " + next);
+            } else if (keys.values().containsKey(item)) {
+                descriptions.put(item, comment);
+            }
+        });
+        return descriptions;
     }
 
     /**

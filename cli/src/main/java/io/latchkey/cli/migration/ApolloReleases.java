@@ -70,15 +70,15 @@ public final class ApolloReleases {
         if (!exported.owner().isEmpty() && !exported.isShared()) {
             // The service returns the shared values overlaid with the application's own.
             fetch(exported.owner(), exported).forEach((name, value) -> {
-                if (!value.equals(exported.items().get(name))) {
+                if (!value.equals(exported.items().values().get(name))) {
                     released.remove(name, value);
                 }
             });
         }
-        long different = Stream.concat(exported.items().keySet().stream(), released.keySet().stream())
+        long different = Stream.concat(exported.items().values().keySet().stream(), released.keySet().stream())
                 .distinct()
                 .filter(name -> !released.getOrDefault(name, "\0")
-                        .equals(exported.items().getOrDefault(name, "\0")))
+                        .equals(exported.items().values().getOrDefault(name, "\0")))
                 .count();
         if (different > 0) {
             output.accept(exported.path() + ": skipped " + different + " unreleased"

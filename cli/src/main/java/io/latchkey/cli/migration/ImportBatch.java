@@ -15,12 +15,23 @@ import java.util.TreeMap;
  * @param items the number of items read, as the source system counts them
  * @param remarks explanations of why there are more items than keys
  * @param formats the formats of keys whose names do not imply one
+ * @param descriptions the text that explains each of {@code values}, in any length and with any line breaks
  */
 public record ImportBatch(
-        KeyName to, SortedMap<String, byte[]> values, int items, List<String> remarks, Map<String, String> formats) {
+        KeyName to, SortedMap<String, byte[]> values, int items, List<String> remarks, Map<String, String> formats, Map<String, String> descriptions) {
     public ImportBatch {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         remarks = List.copyOf(remarks);
         formats = Map.copyOf(formats);
+        descriptions = Map.copyOf(descriptions);
+    }
+
+    public ImportBatch(
+            KeyName to, SortedMap<String, byte[]> values, int items, List<String> remarks, Map<String, String> formats) {
+        this(to, values, items, remarks, formats, Map.of());
+    }
+
+    public ImportBatch withDescriptions(Map<String, String> byKey) {
+        return new ImportBatch(to, values, items, remarks, formats, byKey);
     }
 }

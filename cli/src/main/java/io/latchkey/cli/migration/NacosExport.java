@@ -61,7 +61,8 @@ public final class NacosExport {
         String group = prefix.replaceAll("^/+|/+$", "") + "/";
         SortedMap<String, byte[]> values = new TreeMap<>();
         Map<String, String> formats = new TreeMap<>();
-        Map<String, String> types = types(files.get(METADATA));
+        Map<String, String> descriptions = new TreeMap<>();
+        Map<String, Metadata> metadata = metadata(files.get(METADATA));
         files.forEach((path, value) -> {
             if (path.equals(METADATA) || path.equals(OLD_METADATA)) {
                 return;
@@ -74,8 +75,11 @@ public final class NacosExport {
                 return;
             }
             values.put(place, value);
-            String type = types.getOrDefault(path, "");
-            ValueFormat format = ValueFormat.fromName(type);
+            Metadata about = metadata.getOrDefault(path, new Metadata("", ""));
+            if (!about.description().isBlank()) {
+                descriptions.put(place, about.description());
+            }
+            ValueFormat format = ValueFormat.fromName(about.type());
             if (format != null && format != ValueFormat.ofKey(place) && (format != ValueFormat.TEXT || isFile(place))) {
                 formats.put(to.key() + place, format.externalName());
             }
@@ -86,7 +90,7 @@ public final class NacosExport {
                     "nothing found under '" + prefix + "'; the export contains "
                             + String.join(", ", files.keySet().stream().limit(5).toList()));
         }
-        return new ImportBatch(to, values, values.size(), remarks(values.keySet()), formats);
+        return new ImportBatch(to, values, values.size(), remarks(values.keySet()), formats, descriptions);
     }
 
     /** An export contains the plaintext of values that Nacos stores encrypted. */
@@ -103,12 +107,21 @@ public final class NacosExport {
         return ValueFormat.ofKey(key) != ValueFormat.ANY;
     }
 
-    /** Returns the types by path. */
-    private static Map<String, String> types(byte @Nullable [] metadata) {
-        Map<String, String> types = new TreeMap<>();
+    private record Metadata(String type, String description) {
+        /** Nacos writes a missing description as {@code null}, which the failsafe schema reads as text. */
+        static Metadata of(Map<?, ?> entry) {
+            return new Metadata(
+                    String.valueOf(entry.get("type")),
+                    entry.get("desc") instanceof String text && !text.equals("null") ? text : "");
+        }
+    }
+
+    /** Returns the metadata by path. */
+    private static Map<String, Metadata> metadata(byte @Nullable [] metadata) {
+        Map<String, Metadata> byPath = new TreeMap<>();
         String text = metadata == null ? "" : new String(metadata, StandardCharsets.UTF_8);
         if (text.isBlank()) {
-            return types;
+            return byPath;
         }
         try {
             LoadSettings texts =
@@ -117,14 +130,14 @@ public final class NacosExport {
             if (read instanceof Map<?, ?> map && map.get("metadata") instanceof List<?> list) {
                 for (Object each : list) {
                     if (each instanceof Map<?, ?> one) {
-                        types.put(one.get("group") + "/" + one.get("dataId"), String.valueOf(one.get("type")));
+                        byPath.put(one.get("group") + "/" + one.get("dataId"), Metadata.of(one));
                     }
                 }
             }
         } catch (YamlEngineException e) {
             throw new CliException("cannot read " + METADATA + ": " + e.getMessage() + "; nothing was changed");
         }
-        return types;
+        return byPath;
     }
 
     /**

@@ -29,6 +29,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             "make",
             "change",
             "delete",
+            "describe",
             "expire",
             "rotate",
             "end overlap",

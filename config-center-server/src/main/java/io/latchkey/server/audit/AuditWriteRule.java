@@ -40,6 +40,7 @@ public final class AuditWriteRule implements WriteRule {
     private static final String CONFIG = "/config/";
     private static final String FORCED_RELEASES = ReservedPath.FORCED_RELEASES + "/";
     private static final String DRAFTS = ReservedPath.DRAFTS + "/";
+    private static final String DESCRIPTIONS = ReservedPath.DESCRIPTIONS + "/";
     private static final String GRAY = ReservedPath.GRAY_RELEASES + "/";
     private static final String ROLLOUTS = ReservedPath.ROLLOUTS + "/";
     private static final String SETTINGS = ReservedPath.NAMESPACE_SETTINGS + "/";
@@ -144,6 +145,8 @@ public final class AuditWriteRule implements WriteRule {
         } else if (path.startsWith(DRAFTS)) {
             // An author may edit a draft freely; only its reviews are audited.
             return path.endsWith("/approval") ? "approval " + Resource.path(path) : null;
+        } else if (path.startsWith(DESCRIPTIONS)) {
+            return path.indexOf('/', DESCRIPTIONS.length()) < 0 ? null : Resource.path(path).toString();
         } else if (path.startsWith(GRAY)) {
             String[] parts = path.substring(GRAY.length()).split("/", -1);
             return parts.length == 2 ? "gray release " + parts[1] + " of config:" + parts[0] : null;
@@ -187,7 +190,7 @@ public final class AuditWriteRule implements WriteRule {
             } else if (target.startsWith(KEYS) && target.indexOf('/') > 0) {
                 int slash = target.indexOf('/');
                 keys.computeIfAbsent(
-                                new KeyAction(action, target.substring(KEYS.length(), slash)),
+                                new KeyAction(named(path, action), target.substring(KEYS.length(), slash)),
                                 keyAction -> new ArrayList<>())
                         .add(target.substring(slash + 1));
             } else if (path.startsWith(DRAFTS) && DraftStore.isDecline(after.node(path))) {
@@ -221,6 +224,8 @@ public final class AuditWriteRule implements WriteRule {
                 return action.equals("delete") ? "sign out" : "sign in";
             } else if (path.equals(Request.StoreMembers.PATH)) {
                 return "change";
+            } else if (path.startsWith(DESCRIPTIONS)) {
+                return "describe";
             }
             Token was = action.equals("change") ? token(before, path) : null;
             Token now = was == null ? null : token(after, path);
@@ -259,6 +264,10 @@ public final class AuditWriteRule implements WriteRule {
         private boolean isOmitted(String path, String action) {
             if (path.equals(Request.StoreMembers.PATH)) {
                 return by.equals(RequestAttribution.SERVER); // The servers finish a change automatically.
+            } else if (path.startsWith(DESCRIPTIONS)) {
+                // Any deletion may evict the descriptions of keys without a value.
+                ZNode key = after.node(CONFIG + Resource.path(path).name());
+                return action.equals("delete") && (key == null || key.data() == null);
             }
             return switch (action) {
                 case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // Only marks the session as used.

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Presents gray releases to the controls that apply to all pending values. */
@@ -66,5 +67,10 @@ public final class GrayRecords implements PendingStore {
         return GrayReleaseStore.read(tree, namespace).stream()
                 .flatMap(release -> release.keys().stream())
                 .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Stream<String> pendingKeys(DataTree tree, String namespace) {
+        return exposedKeys(tree, namespace).stream();
     }
 }

@@ -24,6 +24,7 @@ import io.latchkey.server.http.admin.WebhookRoutes;
 import io.latchkey.server.http.config.AttentionRoutes;
 import io.latchkey.server.http.config.ConfigRoutes;
 import io.latchkey.server.http.config.DeliveryRoutes;
+import io.latchkey.server.http.config.DescriptionRoutes;
 import io.latchkey.server.http.config.DraftRoutes;
 import io.latchkey.server.http.config.EventRoutes;
 import io.latchkey.server.http.config.GrayRoutes;
@@ -151,6 +152,7 @@ final class ApiRouter {
         endpoints.addAll(new PointInTimeRoutes(loop).endpoints());
         endpoints.addAll(new DraftRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new SettingsRoutes(loop, new RolloutDrafts(loop)).endpoints());
+        endpoints.addAll(new DescriptionRoutes(loop).endpoints());
         endpoints.addAll(new SearchRoutes(loop).endpoints());
         endpoints.addAll(new LoginRoutes(loop).endpoints());
         endpoints.addAll(new OidcRoutes(loop).endpoints());

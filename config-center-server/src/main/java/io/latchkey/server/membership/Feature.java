@@ -47,6 +47,8 @@ public enum Feature {
     ROLLOUT_OVERLAYS(6, "requiring rollouts in overlay namespaces"),
     /** Older servers reject a change that is conditional on a claim. */
     KEY_CLAIMS(6, "claiming keys"),
+    /** Older servers neither restrict access to descriptions by key nor account for their memory. */
+    KEY_DESCRIPTIONS(6, "describing keys"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
     TOKEN_ROTATION(6, "rotating an access token"),
     /** An older leader grants the lock again before the minimum hold has elapsed. */

@@ -14,6 +14,7 @@ public record ReservedPath(String path, PermissionScope scope, boolean holdsPend
     public static final String DELETED_KEYS = "/latchkey/deleted";
     public static final String NAMESPACE_SETTINGS = "/latchkey/namespaces";
     public static final String DRAFTS = "/latchkey/drafts";
+    public static final String DESCRIPTIONS = "/latchkey/descriptions";
     public static final String RELEASES = "/latchkey/releases";
     public static final String GRAY_RELEASES = "/latchkey/gray";
     public static final String GRAY_HISTORY = "/latchkey/gray-history";
@@ -38,6 +39,7 @@ public record ReservedPath(String path, PermissionScope scope, boolean holdsPend
             new ReservedPath(DELETED_KEYS, PermissionScope.NAMESPACE),
             new ReservedPath(NAMESPACE_SETTINGS, PermissionScope.NAMESPACE),
             pending(DRAFTS, PermissionScope.KEY),
+            new ReservedPath(DESCRIPTIONS, PermissionScope.KEY),
             new ReservedPath(RELEASES, PermissionScope.NAMESPACE),
             pending(GRAY_RELEASES, PermissionScope.NAMESPACE),
             new ReservedPath(GRAY_HISTORY, PermissionScope.NAMESPACE),

@@ -14,6 +14,7 @@ import io.latchkey.zab.tree.ZNode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Presents rollouts and schedules to the controls that apply to all pending values. */
@@ -108,5 +109,10 @@ public final class RolloutRecords implements PendingStore {
     public boolean isActive(DataTree tree, String namespace) {
         return new RolloutStore(tree, namespace)
                 .all().stream().anyMatch(rollout -> rollout.state().isActive());
+    }
+
+    @Override
+    public Stream<String> pendingKeys(DataTree tree, String namespace) {
+        return new RolloutStore(tree, namespace).all().stream().filter(rollout -> rollout.state().isActive() || rollout.isRetryable()).flatMap(rollout -> rollout.spec().keyNames().stream());
     }
 }

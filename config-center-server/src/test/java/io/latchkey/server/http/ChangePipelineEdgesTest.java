@@ -295,4 +295,16 @@ class ChangePipelineEdgesTest {
                 .contains("rolloutRequired")
                 .doesNotContain("rolloutOverlays", "rolloutWarning");
     }
+
+    @Test
+    void descriptions_stay_readable_but_cannot_be_changed_below_feature_level_6() {
+        JsonObject change = JsonObject.of("key", "a", "description", "first");
+        JsonObject body = JsonObject.of("changes", JsonArray.of(change));
+        assertThat(server.post(SHOP + "/descriptions", body).statusCode()).isEqualTo(204);
+        otherMemberHasLevel(5);
+        change.put("description", "second");
+
+        assertThat(server.post(SHOP + "/descriptions", body).body()).contains("feature level 6");
+        assertThat(server.get(SHOP + "/descriptions").body()).contains("first");
+    }
 }

@@ -217,6 +217,11 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
                     of("changes", new JsonArray().add(change("retried").put("value", "newer"))));
             return send(HttpMethod.POST, rollout + "/retry", new JsonObject());
         });
+        add("POST", NS + "/descriptions", "ifDescription", () -> {
+            JsonObject change = JsonObject.of("key", raced("described"), "description", "first", "ifDescription", "");
+            done(HttpMethod.POST, API + "descriptions", of("changes", JsonArray.of(change)));
+            return send(HttpMethod.POST, API + "descriptions", of("changes", JsonArray.of(change.put("description", "second"))));
+        });
         add("POST", NS + "/claims", "verify", () -> {
             int claim = done(HttpMethod.POST, API + "claims", of("keys", JsonArray.of(raced("claimed"))))
                     .getInteger("claim");

@@ -20,6 +20,7 @@ final class NamespaceIndex {
                     "history",
                     "releases",
                     "deleted",
+                    "descriptions",
                     "drafts",
                     "gray",
                     "gray-history",

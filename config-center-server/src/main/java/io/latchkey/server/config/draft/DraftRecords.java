@@ -47,4 +47,9 @@ public final class DraftRecords implements PendingStore {
     public boolean isActive(DataTree tree, String namespace) {
         return new DraftStore(tree, namespace).count() > 0;
     }
+
+    @Override
+    public Stream<String> pendingKeys(DataTree tree, String namespace) {
+        return new DraftStore(tree, namespace).all().stream().map(draft -> draft.key().key());
+    }
 }

@@ -7,6 +7,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,9 @@ public interface PendingStore {
 
     /** Returns whether the namespace has a record that has not ended. */
     boolean isActive(DataTree tree, String namespace);
+
+    /** Returns the keys for which a record holds a change that can still be published. Must not run on an event loop. */
+    Stream<String> pendingKeys(DataTree tree, String namespace);
 
     /** Returns the requests that end the records which must not outlive a reset of their namespace. */
     default List<Request> end(ConfigTree config, String namespace, NamespaceReset reset, Provenance by, long nowMs) {

@@ -80,6 +80,11 @@ public final class PendingStores {
         return stores.stream().anyMatch(store -> store.isActive(tree, namespace));
     }
 
+    /** See {@link PendingStore#pendingKeys}. */
+    public Set<String> pendingKeys(DataTree tree, String namespace) {
+        return stores.stream().flatMap(store -> store.pendingKeys(tree, namespace)).collect(Collectors.toSet());
+    }
+
     Set<String> exposedKeys(DataTree tree, String namespace) {
         return stores.stream()
                 .flatMap(store -> store.exposedKeys(tree, namespace).stream())

@@ -7,6 +7,7 @@ import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.JsonHeaderCodec;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.release.ReleaseStore;
+import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;
@@ -138,8 +139,18 @@ final class HistoryUpdate {
             txns.add(new Txn.Delete(forgotten + "/" + version));
         }
         txns.add(new Txn.Delete(forgotten));
+        evictDescription(name, history.mzxid());
         byte[] zxid = Long.toString(history.stat().mzxid()).getBytes(StandardCharsets.UTF_8);
         txns.add(new Txn.SetData(line, zxid, node.stat().version() + 1));
+    }
+
+    /** A description that is newer than the deletion belongs to a pending change that re-creates the key. */
+    private void evictDescription(String name, long deletedZxid) {
+        String at = ReservedPath.DESCRIPTIONS + "/" + key.namespace() + "/" + name;
+        ZNode description = before.node(at);
+        if (description != null && description.mzxid() < deletedZxid) {
+            txns.add(new Txn.Delete(at));
+        }
     }
 
     private void ensure(String folder) {

@@ -3,7 +3,9 @@ package io.latchkey.server.config.history;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.HistoryLayout;
+import io.latchkey.server.config.description.DescriptionPurge;
 import io.latchkey.server.config.draft.DraftStore;
+import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.namespace.NamespaceMetadataWrite;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.replica.ReservedPath;
@@ -19,17 +21,20 @@ import java.util.Objects;
  * The memory of one namespace by kind of content, in bytes. The parts add up to the memory that its limit is checked
  * against.
  *
- * @param current the keys with their current versions, and the settings
+ * @param current the keys with their current versions and descriptions, and the settings
  * @param oldVersions earlier versions of existing keys, and release records other than the newest
- * @param deleted the history of deleted keys, and what was retained when the namespace was deleted
+ * @param deleted the history and descriptions of deleted keys, and what was retained when the namespace was deleted
  */
 public record NamespaceMemory(long current, long oldVersions, long deleted, long drafts, long grayReleases) {
 
     /** Walks the history of the namespace, so it must not run on an event loop. */
-    public static NamespaceMemory of(DataTree tree, String namespace) {
+    public static NamespaceMemory of(DataTree tree, String namespace, PendingStores stores) {
         long oldVersions = 0;
         long deleted = childBytes(tree, HistoryLayout.deletedPath(namespace))
                 + bytes(tree, NamespaceMetadataWrite.ROOT + "/" + namespace);
+        for (String path : new DescriptionPurge(namespace, stores).paths(tree)) {
+            deleted += bytes(tree, path);
+        }
         String histories = ConfigKey.historyPath(namespace);
         ZNode all = tree.node(histories);
         for (String name : all == null ? List.<String>of() : all.childNames()) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The memory limit of a namespace. It covers everything that is stored for the namespace: values, history, deleted
- * keys, releases, drafts, gray releases and schemas. The default is half of the data limit, so that one namespace cannot
+ * keys, releases, drafts, gray releases, descriptions and schemas. The default is half of the data limit, so that one namespace cannot
  * block writes to the others.
  *
  * <p>An explicit byte limit applies to the length of the stored values, current or not. It raises the memory limit if
@@ -97,6 +97,7 @@ public record NamespaceQuota(long bytesMax) {
         }
         // The namespace's own znode holds its settings or a counter, which must stay writable.
         boolean content = (path.startsWith(DraftStore.ROOT)
+                        || path.startsWith(ReservedPath.DESCRIPTIONS)
                         || path.startsWith(NamespaceMetadataWrite.GRAY + "/")
                         // An existing rollout must stay writable, so that it can always be rolled back.
                         || (change instanceof Change.Created && path.startsWith(ReservedPath.ROLLOUTS + "/"))

@@ -4,6 +4,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyIndex;
+import io.latchkey.server.config.description.DescriptionStore;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public record KeyScan(ConfigTree config, KeyIndex keys, Predicate<ConfigKey> all
             int order = namespace.compareTo(first);
             ZNode node = order < 0 ? null : config.namespaceNode(namespace);
             String last = order == 0 && slash >= 0 ? after.substring(slash + 1) : "";
+            DescriptionStore descriptions = new DescriptionStore(config.tree(), namespace);
             boolean more = true;
             while (more && node != null) {
                 KeyIndex.Page page = keys.page(node, last, PAGE_KEYS);
@@ -46,7 +48,7 @@ public record KeyScan(ConfigTree config, KeyIndex keys, Predicate<ConfigKey> all
                     last = name;
                     ConfigKey key = new ConfigKey(namespace, name);
                     ConfigKeyEntry entry = allowed.test(key) ? config.get(key) : null;
-                    KeySearch.Match match = entry == null ? null : search.match(entry);
+                    KeySearch.Match match = entry == null ? null : search.match(entry, descriptions.get(name));
                     if (match != null) {
                         found.add(match);
                     }

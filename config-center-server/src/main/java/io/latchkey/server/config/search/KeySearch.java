@@ -9,8 +9,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Matches keys against search terms. Every term must occur in the qualified key, its value, or the comment of its
- * latest revision. Matching ignores case, and also hyphens and underscores in names and comments.
+ * Matches keys against search terms. Every term must occur in the qualified key, its value, its description, or the
+ * comment of its latest revision. Matching ignores case, and also hyphens and underscores outside values.
  */
 public final class KeySearch {
     private static final int LINE_MAX = 200;
@@ -33,9 +33,9 @@ public final class KeySearch {
     public record Match(ConfigKeyEntry entry, int line, String text) {}
 
     /** Returns null unless the key matches all terms. */
-    public @Nullable Match match(ConfigKeyEntry entry) {
+    public @Nullable Match match(ConfigKeyEntry entry, String description) {
         String notified = (entry.key().namespace() + "/" + entry.key().key() + "\n"
-                        + entry.newest().comment())
+                        + description + "\n" + entry.newest().comment())
                 .toLowerCase(Locale.ROOT);
         String joined = stripSeparators(notified);
         String value = Objects.requireNonNullElse(SyntaxValidator.utf8(entry.value()), "");

@@ -7,6 +7,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.description.DescriptionPurge;
 import io.latchkey.server.config.history.HistoryPurge;
 import io.latchkey.server.config.history.NamespaceMemory;
 import io.latchkey.server.config.history.NamespacePurge;
@@ -113,7 +114,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
 
     /** Everything that a deleted namespace has left behind counts as deleted, if the cluster can purge it. */
     private NamespaceMemory memory(DataTree tree, String namespace, boolean purgesNamespaces) {
-        NamespaceMemory memory = NamespaceMemory.of(tree, namespace);
+        NamespaceMemory memory = NamespaceMemory.of(tree, namespace, loop.dependencies().pending());
         long remains = purgesNamespaces
                 ? new NamespacePurge(namespace, loop.dependencies().pending()).bytes(tree)
                 : 0;
@@ -224,6 +225,7 @@ public record MemoryRoutes(HttpLoopContext loop) {
             if (oldVersions) {
                 remaining.add(loop.dependencies().pending().retainedValuesPurge(namespace));
             }
+            remaining.add(new DescriptionPurge(namespace, loop.dependencies().pending()));
             if (purgesNamespaces) {
                 remaining.add(new NamespacePurge(namespace, loop.dependencies().pending()));
             }

@@ -12,6 +12,7 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
+import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -72,19 +73,19 @@ public final class SearchRoutes {
                         key -> caller.canReadKey(key.namespace(), key.key()),
                         () -> nanoClock.getAsLong() - end > 0);
                 KeyScan.Page page = scan.find(search, limit, after);
-                return ApiResponse.ok(json(loop.reader(tree, caller), page));
+                return ApiResponse.ok(json(tree, loop.reader(tree, caller), page));
             } finally {
                 running.decrementAndGet();
             }
         });
     }
 
-    private static JsonObject json(ConfigReader reader, KeyScan.Page page) {
+    private static JsonObject json(DataTree tree, ConfigReader reader, KeyScan.Page page) {
         JsonArray found = ApiJson.array(
                 page.found(),
                 match -> ApiJson.change(match.entry().key(), match.entry().newest())
                         .put("line", match.line())
-                        .put("text", reader.excerpt(match)));
+                        .put("text", reader.excerpt(match)).mergeIn(DescriptionRoutes.field(tree, match.entry().key())));
         JsonObject response = new JsonObject().put("found", found);
         return page.next() == null ? response : response.put("next", page.next());
     }

@@ -25,6 +25,7 @@ import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -240,6 +241,23 @@ class RevisionRuleTest {
         assertThat(new ConfigTree(bounded.tree()).history(POOL))
                 .extracting(Revision::version)
                 .containsExactly(22);
+    }
+
+    @Test
+    void description_is_evicted_with_the_history_unless_it_is_newer_than_the_deletion() {
+        Leader bounded = new Leader(new RevisionRule(new HistoryLimits(100, 5_000, 1)));
+        String folder = "/latchkey/descriptions/app";
+        Consumer<String> store = path -> bounded.submit(Submission.ofServer(ConfigTree.createInternalNode(path, null)));
+        createDirectory(bounded, "/config/app");
+        List.of("a", "b", "c").forEach(name -> bounded.create("/config/app/" + name));
+        List.of("/latchkey/descriptions", folder, folder + "/a", folder + "/c").forEach(store);
+
+        bounded.delete("/config/app/a");
+        bounded.delete("/config/app/b");
+        store.accept(folder + "/b");
+        bounded.delete("/config/app/c");
+
+        assertThat(bounded.tree().node(folder).childNames()).containsExactlyInAnyOrder("b", "c");
     }
 
     @Test

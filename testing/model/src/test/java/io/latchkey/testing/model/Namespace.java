@@ -25,6 +25,7 @@ final class Namespace {
     /** The values of each key by version, starting at 1. */
     final Map<String, List<String>> versions = new TreeMap<>();
 
+    final Map<String, String> descriptions = new TreeMap<>();
     final List<Release> releases = new ArrayList<>();
     final Map<String, Draft> drafts = new TreeMap<>();
     final TreeMap<Integer, Gray> grays = new TreeMap<>();
@@ -220,6 +221,7 @@ final class Namespace {
         copy.exists = exists;
         copy.settings = settings;
         versions.forEach((key, values) -> copy.versions.put(key, new ArrayList<>(values)));
+        copy.descriptions.putAll(descriptions);
         copy.releases.addAll(releases);
         copy.drafts.putAll(drafts);
         copy.grays.putAll(grays);

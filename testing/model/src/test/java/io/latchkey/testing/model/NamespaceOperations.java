@@ -188,6 +188,7 @@ final class NamespaceOperations {
             namespace.discardRetained();
         }
         namespace.versions.keySet().removeIf(key -> namespace.value(key) == null);
+        namespace.descriptions.keySet().removeIf(key -> !DescriptionOperations.isPublishedOrPending(namespace, key));
         namespace.purgedUpTo = namespace.releases.size();
         if (!namespace.exists
                 && namespace.drafts.isEmpty()
@@ -196,6 +197,7 @@ final class NamespaceOperations {
             boolean kept = namespace.policy().review() || namespace.policy().rolloutRequired();
             namespace.settings = kept ? namespace.settings : null;
             namespace.releases.clear();
+            namespace.descriptions.clear();
             namespace.verifiedUpTo = 0;
             namespace.purgedUpTo = 0;
             namespace.warnings.clear();

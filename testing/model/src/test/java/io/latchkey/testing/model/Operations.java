@@ -15,6 +15,7 @@ final class Operations {
                     JavaWriteOperations.ALL,
                     DraftOperations.ALL,
                     GrayOperations.ALL,
+                    DescriptionOperations.ALL,
                     RolloutOperations.ALL,
                     RolloutControlOperations.ALL,
                     GitOpsOperations.ALL,

@@ -55,6 +55,8 @@ final class ReadOperations {
                             "/api/v1/search?q=mark",
                             "/api/v1/tree?path=/config/NS/KEY",
                             "/api/v1/tree?path=/config/NS",
+                            "/api/v1/search?q=about",
+                            "/api/v1/tree?path=/latchkey/descriptions/NS",
                             "/api/v1/tree?path=/latchkey/gray/NS/GRAY/0",
                             "/api/v1/tree?path=/latchkey/rollouts/NS/ROLLOUT/0",
                             "/api/v1/tree?path=/latchkey/rollouts/NS/ROLLOUT",

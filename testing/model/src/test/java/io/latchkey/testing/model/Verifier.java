@@ -33,6 +33,9 @@ final class Verifier {
             if (hasChanged(tree, ReservedPath.DRAFTS + "/" + namespace.name, new TreeMap<>(namespace.drafts))) {
                 verifyDrafts(namespace);
             }
+            if (hasChanged(tree, ReservedPath.DESCRIPTIONS + "/" + namespace.name, Map.copyOf(namespace.descriptions))) {
+                DescriptionOperations.verify(run, namespace);
+            }
             if (namespace.exists
                     && hasChanged(
                             tree, ReservedPath.GRAY_RELEASES + "/" + namespace.name, new TreeMap<>(namespace.grays))) {
