@@ -42,6 +42,7 @@ const VERSIONED = {
 const EXEMPT = {
   valuesOf: 'modifies no stored data',
   previewRollout: 'modifies no stored data',
+  describeKeys: 'ifDescription of each change',
   startGray: 'ifVersion of each change',
   startRollout: 'ifVersion of each change',
   promoteGray: 'versions of the keys',

@@ -15,6 +15,7 @@ import { escapeInvisible } from '../logic/invisible.js';
 import { basedOn, stepOf } from '../logic/plan.js';
 import { route, setQuery } from '../state.js';
 import { confirmChange } from './change.js';
+import { copyDescriptions } from './descriptions.js';
 import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
 import { RemoteClusters } from './remote-clusters.js';
 import { ValueCells } from './value-cells.js';
@@ -105,7 +106,7 @@ function Table({ names, rows, onCopied }) {
   const copy = way => confirmChange({
     ns: names[way.to], title: t('sides.copy.title', { n: formatNumber(way.rows.length), from: names[way.from], to: names[way.to] }), form: { comment: t('sides.comment', { from: names[way.from] }) },
     steps: way.rows.map(row => basedOn(stepOf(row.key, row.entries[way.to] ?? null, row.entries[way.from] ?? null), (chosen.get(row.key) ?? row).entries[way.to]?.version ?? 0)),
-    onDone: () => { setChosen(new Map()); onCopied(); },
+    onDone: () => { copyDescriptions(names[way.from], names[way.to], way.rows.map(row => row.key)); setChosen(new Map()); onCopied(); },
   });
   return html`
     <div class="row" role="group" aria-label=${t('sides.kinds')}>${Object.keys(kinds).map(one => [one, rows.filter(kinds[one]).length]).filter(([one, n]) => n || !one || one === kind).map(([one, n]) => html`<button type="button" class="kind" aria-pressed=${String(one === kind)}

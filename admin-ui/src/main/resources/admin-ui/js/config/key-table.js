@@ -11,6 +11,7 @@ import { filterKeys, sortNaturally, toKey } from '../logic/keys.js';
 import { isScheduled } from '../logic/rollout.js';
 import { link, route } from '../state.js';
 import { confirmChange, stepsTo } from './change.js';
+import { useDescriptions } from './descriptions.js';
 import { flagsOf } from './namespaces.js';
 import { rowEdits, stage } from './row-edits.js';
 import { EditableValue, OmittedValue } from './row-value.js';
@@ -42,13 +43,14 @@ function ValueColumn({ ns, one, previews, step, mayWrite }) {
 }
 
 /** Reuses its content while nothing in it changes, because the table re-renders after every poll and URL change. */
-function Row({ ns, one, nsState, previews, step, mayWrite, selected, onSelect }) {
+function Row({ ns, one, description, nsState, previews, step, mayWrite, selected, onSelect }) {
   const badges = badgesOf(flagsOf(nsState, one.key));
   const format = formatOf(one.key, nsState.formats);
-  const inputs = [one, format, String(badges), previews.audited, previews.valueOf(one), step, mayWrite, selected];
+  const inputs = [one, description, format, String(badges), previews.audited, previews.valueOf(one), step, mayWrite, selected];
   return useMemo(() => html`<tr class=${step ? 'edited' : ''}>
     ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected} onChange=${e => onSelect(one, e.target.checked)} /></td>`}
-    <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${format} /> ${escapeInvisible(one.key)}</a></th>
+    <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${format} /> ${escapeInvisible(one.key)}</a>
+      ${description && html`<div class="description quiet" title=${escapeInvisible(description)}>${escapeInvisible(description)}</div>`}</th>
     <td>${badges.map(([tone, icon, text]) => html`<span class="badge ${tone}"><${Icon} name=${icon} />${text}</span> `)}</td><${ValueColumn} ns=${ns} one=${one} previews=${previews} step=${step} mayWrite=${mayWrite} />
     <td class="num">${formatNumber(one.version)}</td>
     <td>${one.timeMs ? html`<${Age} ms=${one.timeMs} />` : '–'}</td><td class="cut" title=${one.comment}>${one.author ?? ''}</td></tr>`, inputs);
@@ -72,6 +74,7 @@ export function KeyTable({ ns, keys: { names, details }, nsState, mayWrite, onNe
   const [page, setPage] = useState(0);
   /** The version at which each key was selected. */
   const [selected, setSelected] = useState(/** @type {Map<string, number>} */ (new Map()));
+  const { answer: descriptions } = useDescriptions(ns);
   const sorted = useMemo(() => sortNaturally(names ?? []), [names]);
   const matching = useMemo(() => filterKeys(sorted, filter), [sorted, filter]);
   const from = Math.min(page, Math.max(0, Math.ceil(matching.length / PAGE) - 1)) * PAGE;
@@ -92,7 +95,7 @@ export function KeyTable({ ns, keys: { names, details }, nsState, mayWrite, onNe
   return html`
     <div class="scroll" tabindex="0" role="group" aria-label=${t('keys.label')}><table id="keys">
       <${Head} all=${rows.length} selected=${picked.length} onAll=${mayWrite && (on => setSelected(new Map(on ? rows.map(one => [one.key, one.version]) : [])))} />
-      <tbody>${rows.map(one => html`<${Row} key=${one.key} ns=${ns} one=${one} nsState=${nsState} previews=${previews} step=${rowEdits.value.get(one.key)} mayWrite=${mayWrite}
+      <tbody>${rows.map(one => html`<${Row} key=${one.key} ns=${ns} one=${one} description=${descriptions?.get(one.key)} nsState=${nsState} previews=${previews} step=${rowEdits.value.get(one.key)} mayWrite=${mayWrite}
         selected=${selected.has(one.key)} onSelect=${select} />`)}</tbody>
     </table></div>
     ${previews.error && html`<div class="banner bad" role="alert">${previews.error.message}</div>`}

@@ -23,6 +23,8 @@ import { link, route, setQuery, toast, unsavedWork } from '../state.js';
 import { ActiveRollouts } from './active-rollouts.js';
 import { closeChange, confirmChange, pendingChange } from './change.js';
 import { NewKeyDialog } from './create-dialogs.js';
+import { describeRenamedKey } from './descriptions.js';
+import { KeyDescription } from './key-description.js';
 import { KeyHistory } from './key-history.js';
 import { KeySummary } from './key-summary.js';
 import { flagsOf, NamespaceLink } from './namespaces.js';
@@ -162,7 +164,8 @@ export function KeyView({ ns, name, names, nsState }) {
   // After a conflict, overwriting would move the earlier value and discard the concurrent one.
   const rename = key => confirmChange({
     ns, title: t('key.rename.title', { name: `${ns}/${name}` }), note: t('key.rename.note'), steps: [stepOf(key, null, draft.base), removal],
-    onDone: result => result.zxid && setRenamed(key), onConflict: () => { closeChange(); toast(t('key.rename.late'), 'bad'); },
+    onDone: result => { describeRenamedKey(ns, name, key); if (result.zxid) setRenamed(key); },
+    onConflict: () => { closeChange(); toast(t('key.rename.late'), 'bad'); },
   });
   const decided = (next, ready) => {
     put(next);
@@ -185,6 +188,7 @@ export function KeyView({ ns, name, names, nsState }) {
     </div>
     ${refused}
     ${fixed && html`<p id="fixed" class="quiet">${t('key.fixed', { because: write.because })}</p>`}
+    <${KeyDescription} ns=${ns} name=${name} mayWrite=${write.allowed} exists=${Boolean(newest.version || proposed || gray.length || rollouts.length)} />
     <${Meta} draft=${draft} format=${format}>${write.allowed && html`<${OtherEditors} ns=${ns} name=${name} dirty=${dirty} />`}</${Meta}>
     ${proposed && html`<div class="banner plain" id="proposed"><${Icon} name="draft" />${t('key.proposed', { author: proposed.author })}
       <a href=${`${link('config', ns)}?tab=drafts`}>${t('key.proposed.see')}</a>

@@ -19,8 +19,9 @@ const pages = words => ['home', 'config', 'locks', 'sessions', 'tree', ...(me.va
 
 const keys = async (words, signal) => (await api.search(words, KEYS, signal)).found.map(one => {
   const masked = maskSearchResult(one.key, one.text, one.line);
+  const description = !one.line && !matchesAllWords(words, `${one.namespace}/${one.key}`) && one.description;
   return {
-    icon: formatOf(one.key), text: `${one.namespace}/${one.key}`, more: masked || one.comment, unmasked: masked === one.text ? undefined : one.text,
+    icon: formatOf(one.key), text: `${one.namespace}/${one.key}`, more: description || masked || one.comment, unmasked: description || masked === one.text ? undefined : one.text,
     href: `${link('config', one.namespace, one.key)}?edit=1`,
   };
 });

@@ -122,8 +122,8 @@ final class ConcurrentEditor {
                         .header("Content-Type", "application/json")
                         .method(method, BodyPublishers.ofString(json.replace('\'', '"'))));
         String body = new String(response.body(), StandardCharsets.UTF_8);
-        assertThat(response.statusCode()).as(body).isBetween(200, 201);
-        return new JsonObject(body);
+        assertThat(response.statusCode()).as(body).isBetween(200, 204);
+        return body.isEmpty() ? new JsonObject() : new JsonObject(body);
     }
 
     byte[] bytes(String namespace, String key) throws IOException, InterruptedException {
