@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -28,8 +29,17 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
         ProcessBuilder shell = new ProcessBuilder(Platform.current().shellCommand(line)).inheritIO();
         shell.environment().putAll(environment);
         Process process = shell.start();
-        enforceTimeout(process);
-        return process.onExit().thenApply(Process::exitValue);
+        List<ProcessHandle> terminated = new CopyOnWriteArrayList<>();
+        enforceTimeout(process, terminated);
+        return process.onExit().thenCompose(shellProcess -> killSurvivors(terminated).thenApply(done -> shellProcess.exitValue()));
+    }
+
+    /** A descendant that ignores the termination signal outlives its shell, and must not overlap the next command. */
+    private static CompletableFuture<Boolean> killSurvivors(List<ProcessHandle> terminated) {
+        return CompletableFuture.allOf(terminated.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+                .thenApply(exited -> true)
+                .completeOnTimeout(false, KILL_GRACE.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((exited, failure) -> terminated.forEach(ProcessHandle::destroyForcibly));
     }
 
     /** Returns the exit code of a command, or empty if it is still running after the timeout. */
@@ -44,7 +54,7 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
     }
 
     /** Terminates the process and its descendants after the timeout. */
-    private void enforceTimeout(Process process) {
+    private void enforceTimeout(Process process, List<ProcessHandle> terminated) {
         String limit = DurationConverter.format(atMost.toMillis());
         if (LONG.compareTo(atMost) < 0) {
             after(
@@ -56,6 +66,7 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
             output.accept("terminating the command after " + limit + "; raise --exec-timeout to allow more time");
             List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
                     .toList();
+            terminated.addAll(all);
             all.forEach(ProcessHandle::destroy);
             after(KILL_GRACE, process, () -> all.forEach(ProcessHandle::destroyForcibly));
         });
