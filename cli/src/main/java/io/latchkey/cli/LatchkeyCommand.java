@@ -115,10 +115,11 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
     /**
      * Builds the command line. Running it without a command prints the help and is a usage error.
      *
-     * @param args if they start with a command, only that command is registered, because modeling all commands takes
+     * @param typed the arguments; if they start with a command, only that command is registered, because modeling all commands takes
      *     longer than most of them run
      */
-    public static CommandLine commandLine(ProcessContext context, String... args) {
+    public static CommandLine commandLine(ProcessContext context, String... typed) {
+        String[] args = CommandAliases.resolve(typed);
         CommandLine root = new CommandLine(new LatchkeyCommand(context));
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         Map<String, Set<String>> headings = new LinkedHashMap<>();
@@ -159,7 +160,8 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
     }
 
     /** Runs the command. */
-    public static int execute(CommandLine root, String... args) {
+    public static int execute(CommandLine root, String... typed) {
+        String[] args = CommandAliases.resolve(typed);
         String[] sound;
         try {
             sound = DashedValue.escapeValue(root, args);
@@ -433,6 +435,10 @@ public final class LatchkeyCommand implements ClientCommand.RootCommand {
                         + (has(spec, "COMMAND")
                                 ? "; to pass it to COMMAND, write -- before COMMAND"
                                 : suggestions(options, word));
+            }
+            if (command.getParent() == null && word.equals("unlock")) {
+                return "unknown command 'unlock': a lock is released when its holder exits; to force-release it, run:"
+                        + " latchkey locks NAME --force-release --reason TEXT";
             }
             Set<String> commands = command.getSubcommands().keySet();
             return commands.isEmpty()

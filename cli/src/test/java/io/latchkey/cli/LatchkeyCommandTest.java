@@ -51,6 +51,15 @@ class LatchkeyCommandTest {
     }
 
     @Test
+    void aliases_work_but_are_not_listed() {
+        assertThat(CliRun.of("version")).isEqualTo(CliRun.of("--version"));
+        assertThat(CliRun.of("help", "set")).isEqualTo(CliRun.of("put", "--help"));
+        assertThat(CliRun.of("help", "rollout", "start")).isEqualTo(CliRun.of("rollout", "start", "--help"));
+        assertThat(CliRun.of("help").out()).contains("put").doesNotContainPattern("(?m)^  (set|delete|unlock) ");
+        assertThat(CliRun.of("unlock", "nightly").err()).contains("--force-release");
+    }
+
+    @Test
     void missing_command_prints_help_and_is_a_usage_error() {
         CliRun run = run();
         assertThat(run.exitCode()).isEqualTo(ExitCode.USAGE);
