@@ -1322,6 +1322,56 @@ paths:
                 split: *split
                 override: *override
       responses: *released
+  /api/v1/namespaces/{namespace}/property-changes:
+    post:
+      tags: [releases]
+      operationId: compareProperties
+      x-permission: read NS/KEY
+      summary: List the properties that differ between two values
+      description: Compares the supplied values in the format of the key. Reads no stored value and changes nothing.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [key]
+              properties:
+                key: {type: string, description: The key whose format applies}
+                before: {type: string, description: The old value; omit it for a new key}
+                after: {type: string, description: The new value; omit it for a deletion}
+      responses:
+        "200":
+          description: The differences, with secrets masked
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  properties:
+                    type: object
+                    description: Absent unless the format is YAML, properties or JSON
+                    required: [removed, changed, added, changes]
+                    properties:
+                      removed: {type: integer, description: The number of removed properties}
+                      changed: {type: integer, description: The number of changed properties}
+                      added: {type: integer, description: The number of added properties}
+                      problem: {type: string, description: Why the values cannot be compared}
+                      changes:
+                        type: array
+                        description: At most 100 of each kind, removals first. Texts are shortened to 200 characters.
+                        items:
+                          type: object
+                          required: [name, condition]
+                          properties:
+                            name: {type: string, description: The property name as in Spring Boot}
+                            condition: {type: string, description: "When its document applies, such as `profile prod`; empty if it always does"}
+                            before: {type: string, description: Absent if the property is added}
+                            after: {type: string, description: Absent if the property is removed}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/preflight:
     post:
       tags: [releases]

@@ -31,6 +31,7 @@ import io.latchkey.server.http.config.GrayRoutes;
 import io.latchkey.server.http.config.InstanceRoutes;
 import io.latchkey.server.http.config.PointInTimeRoutes;
 import io.latchkey.server.http.config.PreflightRoutes;
+import io.latchkey.server.http.config.PropertyChangeRoutes;
 import io.latchkey.server.http.config.ReleaseRoutes;
 import io.latchkey.server.http.config.SearchRoutes;
 import io.latchkey.server.http.config.SettingsRoutes;
@@ -149,6 +150,7 @@ final class ApiRouter {
         endpoints.addAll(new InstanceRoutes(loop).endpoints());
         endpoints.addAll(new ReleaseRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new PreflightRoutes(loop).endpoints());
+        endpoints.addAll(new PropertyChangeRoutes(loop).endpoints());
         endpoints.addAll(new PointInTimeRoutes(loop).endpoints());
         endpoints.addAll(new DraftRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new SettingsRoutes(loop, new RolloutDrafts(loop)).endpoints());

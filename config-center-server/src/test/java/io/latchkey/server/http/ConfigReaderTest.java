@@ -89,6 +89,17 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void property_changes_depend_on_nothing_that_is_unreadable() {
+        write("compared/keys/hidden", "a: confidential");
+        write("compared/formats", "{\"keys\": {\"hidden\": {\"format\": \"yaml\"}}}");
+        String partial = createUserWithRules("comparer", "read compared/public/");
+        String body = "{\"key\": \"hidden\", \"before\": \"a: 1\", \"after\": \"b: 1\"}";
+
+        assertThat(post("compared/property-changes", body, admin).body()).contains("\"removed\":1").doesNotContain("confidential");
+        assertThat(new JsonObject(post("compared/property-changes", body, partial).body())).isEmpty();
+    }
+
+    @Test
     void tree_copy_is_audited_as_a_read_of_the_source_keys() {
         auditedNamespace("copied");
         String copier = createUserWithRules("copier", "read copied/", "write path:/copy");

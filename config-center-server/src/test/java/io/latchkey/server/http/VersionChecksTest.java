@@ -30,6 +30,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             DELETE /api/v1/namespaces/{namespace}/editors/{key}        changes nothing that is kept
             DELETE /api/v1/namespaces/{namespace}/gray/{number}        all have again what is published, whatever that is
             POST   /api/v1/namespaces/{namespace}/releases/{release}/undo  the release knows which versions it made
+            POST   /api/v1/namespaces/{namespace}/property-changes     changes nothing
             POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
             POST   /api/v1/namespaces/{namespace}/values               changes nothing
             POST   /api/v1/namespaces/{namespace}/subscriptions        changes nothing

@@ -1,14 +1,18 @@
 package io.latchkey.server.config.format;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Parses a YAML, properties or JSON value into properties, as Spring Boot does. Time and memory are bounded. */
 public final class PropertyParser {
     /** The property name of a YAML or JSON document that is not a mapping. */
     static final String ROOT = "document";
+
+    private static final String CIPHER = "{cipher}";
 
     private PropertyParser() {}
 
@@ -55,6 +59,12 @@ public final class PropertyParser {
             case PROPERTIES -> PropertiesScanner.parse(text);
             default -> throw new IllegalArgumentException(format + " has no properties");
         };
+    }
+
+    /** Returns whether the value is encrypted as a whole, so that only its readers can parse it. */
+    static boolean isEncrypted(byte @Nullable [] value) {
+        return value != null
+                && new String(value, 0, Math.min(value.length, CIPHER.length()), StandardCharsets.UTF_8).equals(CIPHER);
     }
 
     static String childName(String path, String name) {

@@ -1,4 +1,4 @@
-/** Syntax and JSON Schema checks of one value, in bounded time and memory. Independent of the tree. */
+/** Syntax checks, schema checks and properties of values, in bounded time and memory. Independent of the tree. */
 @NullMarked
 package io.latchkey.server.config.format;
 

@@ -102,7 +102,7 @@ public record FormatSettings(CheckLevel check, Map<String, ValueFormat> formats,
     }
 
     /** Returns the key's format, either declared or implied by its name. */
-    ValueFormat format(String key) {
+    public ValueFormat format(String key) {
         ValueFormat set = longest(formats, key);
         return set == null ? ValueFormat.ofKey(key) : set;
     }

@@ -1,6 +1,7 @@
 package io.latchkey.server.config.validation;
 
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.format.BareScalarCheck;
 import io.latchkey.server.config.format.CheckLevel;
 import io.latchkey.server.config.format.SchemaValidator;
 import io.latchkey.server.config.format.SyntaxFault;
@@ -60,6 +61,7 @@ public final class ValueValidator {
         Map<String, FormatSettings> formats = new HashMap<>(2);
         String withSchemas = null;
         long bytes = 0;
+        boolean slow = false;
         for (Candidate candidate : candidates) {
             ConfigKey key = candidate.key();
             ZNode node = live.node(key.path());
@@ -70,6 +72,8 @@ public final class ValueValidator {
             if (format != ValueFormat.ANY && (node == null || !Arrays.equals(node.data(), candidate.value()))) {
                 changed.add(candidate);
                 bytes += candidate.value().length + 1;
+                // The check of a scalar parses the live value, which can be large.
+                slow = slow || bytes > SHORT_BYTES || (node != null && BareScalarCheck.isScalar(format, candidate.value()));
             }
         }
         if (changed.isEmpty()) {
@@ -79,14 +83,14 @@ public final class ValueValidator {
             withSchemas = FormatSettings.hasSchemas(rules, namespace) ? namespace : withSchemas;
         }
         if (withSchemas != null) {
-            return ValidationQueue.of(vertx).run(vertx, withSchemas, () -> verdict(rules, changed));
+            return ValidationQueue.of(vertx).run(vertx, withSchemas, () -> verdict(live, rules, changed));
         }
-        return bytes > SHORT_BYTES
-                ? vertx.executeBlocking(() -> verdict(rules, changed), false)
-                : Future.succeededFuture(verdict(rules, changed));
+        return slow
+                ? vertx.executeBlocking(() -> verdict(live, rules, changed), false)
+                : Future.succeededFuture(verdict(live, rules, changed));
     }
 
-    private Verdict verdict(DataTree rules, List<Candidate> candidates) {
+    private Verdict verdict(DataTree live, DataTree rules, List<Candidate> candidates) {
         Map<String, FormatSettings> byNamespace = new HashMap<>(2);
         List<ValidationIssue> issues = new ArrayList<>(0);
         boolean rejected = false;
@@ -98,6 +102,8 @@ public final class ValueValidator {
             SyntaxFault fault = SyntaxValidator.fault(format, candidate.value());
             JsonObject schema = fault == null ? settings.schema(key) : null;
             fault = schema == null ? fault : schemas.fault(schema, format, candidate.value());
+            ZNode replaced = fault == null ? live.node(candidate.key().path()) : null;
+            fault = replaced == null ? fault : BareScalarCheck.fault(format, replaced.data(), candidate.value());
             String yaml = fault == null && format == ValueFormat.YAML ? SyntaxValidator.text(candidate.value()) : null;
             if (fault != null) {
                 issues.add(new ValidationIssue(key, format, fault, false));

@@ -32,7 +32,7 @@ class PropertyParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
-    void reportsNamesValuesAndLines(String end) throws Exception {
+    void reports_names_values_and_lines(String end) throws Exception {
         assertThat(parse(ValueFormat.YAML, "\uFEFFa: &a {x: on, y: '010'}\nb:\n  <<: *a\n  y: 010\n---\n---\n404:\n- ~\n- []".replace("\n", end)))
                 .containsExactly("1:a.x=true 1:a.y=010 4:b.y=8 1:b.x=true", "8:[404][0]= 9:[404][1]=");
         assertThat(parse(ValueFormat.PROPERTIES, "\uFEFFa=1\\\n#---\n\na : 2\n#---\nh[]=x, y".replace("\n", end)))
@@ -42,7 +42,7 @@ class PropertyParserTest {
     }
 
     @Test
-    void resolvesScalarsAsSnakeYaml() throws Exception {
+    void scalars_resolve_as_in_snakeyaml() throws Exception {
         Random random = new Random(1);
         Yaml reference = new Yaml();
         for (int i = 0; i < 5_000; i++) {
@@ -54,7 +54,7 @@ class PropertyParserTest {
     }
 
     @Test
-    void scansPropertiesAsTheJdk() throws Exception {
+    void properties_are_read_as_by_the_jdk() throws Exception {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             String text = randomText(random, 14, "a", "t", "=", ":", " ", "\t", "\f", "\\", "\n", "\r\n", "#", "!", "\\u00e9") + "z";
@@ -65,7 +65,7 @@ class PropertyParserTest {
     }
 
     @Test
-    void boundsExpansion() {
+    void expansion_is_bounded() {
         String ten = "a: &a [1,1,1,1,1,1,1,1,1,1]\n";
         String aliases = ten + "b: &b [" + "*a,".repeat(50) + "]\nc: [" + "*b,".repeat(50) + "]\n---\n";
         String wide = IntStream.range(0, 2_000).mapToObj(i -> "k" + i + ": 1").collect(Collectors.joining(", "));

@@ -23,6 +23,7 @@ final class Coverage {
             entry(
                     "GET (/api/v1/(ports|services|sessions|tree/watches)|/commands.*)",
                     "lists connections and registrations, not values"),
+            entry("POST .*/property-changes", "compares the values in the request, and reads no stored value"),
             entry("GET /(livez|readyz|healthz|metrics|openapi.yaml)", "involves no namespace"),
             entry("DELETE /api/v1/sessions/.*", "the model has no ephemeral keys"),
             entry(".* /api/v1/(locks|elections).*", "the simulator and the fault test check locks and elections"),

@@ -1,0 +1,63 @@
+package io.latchkey.server.config.format;
+
+import io.latchkey.server.config.format.PropertyParser.Shape;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+
+/** Detects a well-formed value that replaces a whole document by mistake, such as the name of a file. */
+public final class BareScalarCheck {
+    private BareScalarCheck() {}
+
+    /** Returns whether a value is a scalar instead of a document. An empty value is not. Expands no aliases. */
+    public static boolean isScalar(ValueFormat format, byte[] value) {
+        String text = PropertyParser.supports(format) && !PropertyParser.isEncrypted(value) ? SyntaxValidator.text(value) : null;
+        if (text == null || text.isBlank()) {
+            return false;
+        }
+        try {
+            return switch (format) {
+                case YAML -> hasOnlyScalars(text);
+                case JSON -> "{[".indexOf(text.stripLeading().charAt(0)) < 0;
+                default -> PropertyParser.parse(format, value).stream().allMatch(document -> document.shape() == Shape.SCALAR);
+            };
+        } catch (MalformedValueException | YamlEngineException e) {
+            return false; // The syntax check reports this.
+        }
+    }
+
+    private static boolean hasOnlyScalars(String yaml) {
+        boolean found = false;
+        for (Event event : YamlFlattener.events(yaml)) {
+            if (event instanceof CollectionStartEvent) {
+                return false;
+            }
+            found |= event instanceof ScalarEvent scalar && !(scalar.isPlain() && scalar.getValue().isEmpty());
+        }
+        return found;
+    }
+
+    /** Returns null unless a scalar replaces properties. The fault quotes nothing, because a writer may lack read permission. */
+    public static @Nullable SyntaxFault fault(ValueFormat format, byte @Nullable [] live, byte[] value) {
+        if (live == null || !isScalar(format, value) || !hasProperties(format, live)) {
+            return null;
+        }
+        return SyntaxFault.at(1, 1, "a bare scalar must not replace a document that has properties"
+                + (format == ValueFormat.PROPERTIES ? "; write NAME=VALUE" : "")
+                + "; to publish a file, send its content (CLI: --file FILE)");
+    }
+
+    private static boolean hasProperties(ValueFormat format, byte[] live) {
+        if (PropertyParser.isEncrypted(live)) {
+            return true;
+        }
+        try {
+            return PropertyParser.parse(format, live).stream()
+                    .anyMatch(document -> document.shape() != Shape.SCALAR && !document.properties().isEmpty());
+        } catch (MalformedValueException e) {
+            return SyntaxValidator.fault(format, live) == null; // Well-formed, but too large to list.
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.latchkey.server.config.format;
+
+import io.latchkey.server.config.format.PropertyParser.Document;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The properties that differ between two values of a key, prepared for display: secrets are masked, and long lists and
+ * texts are shortened. Depends only on the two values, so it reveals nothing that its caller does not have.
+ *
+ * @param changes at most {@value #LISTED_MAX} of each kind, removals first
+ * @param problem why the values cannot be compared, or null
+ */
+public record PropertyDiff(int removed, int changed, int added, List<Change> changes, @Nullable String problem) {
+    static final int LISTED_MAX = 100;
+    private static final int TEXT_MAX = 200;
+    private static final int CONTEXT = 40;
+    private static final Pattern ACTIVATION =
+            Pattern.compile("(?i)spring\\.(?:config\\.activate\\.(on[-_]?(?:profile|cloud[-_]?platform))|profiles)(?:\\[\\d+])?");
+
+    /**
+     * @param condition when its document applies, such as {@code profile prod}; empty if it always does
+     * @param before null if the property is added
+     * @param after null if the property is removed
+     */
+    public record Change(String name, String condition, @Nullable String before, @Nullable String after) {
+        private Map<String, Object> toMap() {
+            Map<String, Object> json = new TreeMap<>(Map.of("name", name, "condition", condition));
+            if (before != null) {
+                json.put("before", before);
+            }
+            if (after != null) {
+                json.put("after", after);
+            }
+            return json;
+        }
+    }
+
+    private record Slot(String condition, String name) implements Comparable<Slot> {
+        @Override
+        public int compareTo(Slot other) {
+            return name.equals(other.name) ? condition.compareTo(other.condition) : name.compareTo(other.name);
+        }
+    }
+
+    public PropertyDiff {
+        changes = List.copyOf(changes);
+    }
+
+    /** Compares two values, either of which may be absent. Returns null if the format has no properties. */
+    public static @Nullable PropertyDiff between(String key, ValueFormat format, byte @Nullable [] before, byte @Nullable [] after) {
+        if (!PropertyParser.supports(format)) {
+            return null;
+        } else if (PropertyParser.isEncrypted(before) || PropertyParser.isEncrypted(after)) {
+            return unknown("the value is encrypted");
+        }
+        SecretMask mask = new SecretMask(key);
+        String side = "new";
+        try {
+            Map<Slot, String> next = effective(format, after, mask);
+            side = "old";
+            return compare(effective(format, before, mask), next, mask);
+        } catch (MalformedValueException e) {
+            // The parser's message may quote a secret.
+            return unknown("the " + side + " value is malformed or too large at line " + e.fault().line());
+        }
+    }
+
+    public static PropertyDiff unknown(String problem) {
+        return new PropertyDiff(0, 0, 0, List.of(), problem);
+    }
+
+    /** Omits a property that a later document overrides whenever its own document applies. */
+    private static Map<Slot, String> effective(ValueFormat format, byte @Nullable [] value, SecretMask mask) throws MalformedValueException {
+        List<Document> documents = value == null ? List.of() : PropertyParser.parse(format, value);
+        Map<Slot, String> effective = new TreeMap<>();
+        for (int i = documents.size() - 1; i >= 0; i--) {
+            Map<String, String> values = documents.get(i).values();
+            mask.scan(values);
+            String condition = condition(values);
+            values.forEach((name, text) -> {
+                if (!ACTIVATION.matcher(name).matches() && !effective.containsKey(new Slot("", name))) {
+                    effective.putIfAbsent(new Slot(condition, name), text);
+                }
+            });
+        }
+        return effective;
+    }
+
+    private static String condition(Map<String, String> document) {
+        Set<String> parts = new TreeSet<>();
+        document.forEach((name, value) -> {
+            Matcher activation = ACTIVATION.matcher(name);
+            if (activation.matches()) {
+                String kind = name.toLowerCase(Locale.ROOT).contains("platform") ? "platform" : "profile";
+                parts.add((activation.group(1) == null ? "spring.profiles" : kind) + " " + value);
+            }
+        });
+        String all = String.join(", ", parts);
+        return all.length() <= TEXT_MAX ? all : excerpt(all, 0) + Integer.toHexString(all.hashCode());
+    }
+
+    private static PropertyDiff compare(Map<Slot, String> before, Map<Slot, String> after, SecretMask mask) {
+        List<Slot> removed = before.keySet().stream().filter(slot -> !after.containsKey(slot)).toList();
+        List<Slot> changed = before.keySet().stream()
+                .filter(slot -> after.containsKey(slot) && !Objects.equals(before.get(slot), after.get(slot)))
+                .toList();
+        List<Slot> added = after.keySet().stream().filter(slot -> !before.containsKey(slot)).toList();
+        List<Change> listed = Stream.of(removed, changed, added)
+                .flatMap(slots -> slots.stream().limit(LISTED_MAX))
+                .map(slot -> change(slot, before.get(slot), after.get(slot), mask))
+                .toList();
+        return new PropertyDiff(removed.size(), changed.size(), added.size(), listed, null);
+    }
+
+    private static Change change(Slot slot, @Nullable String before, @Nullable String after, SecretMask mask) {
+        String old = before == null ? "" : mask.apply(slot.name(), before);
+        String next = after == null ? "" : mask.apply(slot.name(), after);
+        int difference = Arrays.mismatch(old.toCharArray(), next.toCharArray());
+        int from = difference > TEXT_MAX - CONTEXT ? difference - CONTEXT : 0;
+        return new Change(
+                excerpt(SecretMask.applyInside(slot.name()), 0),
+                slot.condition(),
+                before == null ? null : excerpt(old, from),
+                after == null ? null : excerpt(next, from));
+    }
+
+    private static String excerpt(String text, int from) {
+        int to = Math.min(text.length(), from + TEXT_MAX);
+        return (from > 0 ? "..." : "") + text.substring(boundary(text, from), boundary(text, to)) + (to < text.length() ? "..." : "");
+    }
+
+    private static int boundary(String text, int index) {
+        return index > 0 && Character.isHighSurrogate(text.charAt(index - 1)) ? index - 1 : index;
+    }
+
+    /** Returns the JSON form that the HTTP API and the CLI share. */
+    public Map<String, Object> toMap() {
+        Map<String, Object> json = new TreeMap<>(Map.of(
+                "removed", removed, "changed", changed, "added", added, "changes", changes.stream().map(Change::toMap).toList()));
+        if (problem != null) {
+            json.put("problem", problem);
+        }
+        return json;
+    }
+
+    /** Returns the number of changes that are not listed. */
+    public int omitted() {
+        return removed + changed + added - changes.size();
+    }
+}

@@ -1,0 +1,88 @@
+package io.latchkey.server.config.format;
+
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Masks the secrets among the properties of one key. This prevents accidental disclosure on screens and in job logs; it
+ * is not access control. The rule for names matches that of the admin UI's {@code secrets.js}.
+ */
+final class SecretMask {
+    private static final String MASK = "******";
+
+    private static final Pattern SECRET_WORDS = Pattern.compile("passw(?:or)?d|passphrase|secret|credential|密码|密钥|口令"
+            + "|(?:token|pwd|\\bpass|\\bauthorization)\\d*\\b"
+            + "|(?:api|access|private|signing|encrypt(?:ion)?|master|license|account|client|auth|app|ssh|tls|jwt|hmac|aes) ?keys?\\b");
+    /** The last word of a setting that describes a secret, as in {@code auth.token.ttl}. */
+    private static final Pattern ATTRIBUTE = Pattern.compile(" (?:ttl|timeout|expiry|expiration|expires?(?: in| after)?"
+            + "|validity|lifetime|duration|interval|period|time|time to live|max age|skew"
+            + "|ms|millis|seconds|minutes|hours|days|length|size|count|limit|attempts|retries|strength|iterations"
+            + "|enabled|disabled|required|type|algorithm|encoder|(?:header|cookie|parameter) name|allow credentials)$");
+
+    private static final Pattern OAUTH_SETTING = Pattern.compile("\\b(?:token|authorization) (?:ur[il]|endpoint|issuer|audience)$");
+    private static final Pattern KEY_FILE = Pattern.compile("(?i)\\.(?:pem|key)$");
+    private static final Pattern CAMEL_CASE = Pattern.compile("([a-z\\d])([A-Z])");
+    private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\d]+");
+
+    /** A name inside a value, such as a URL parameter or a line of an embedded document. */
+    private static final Pattern INNER_NAME = Pattern.compile("(?<![\\p{L}\\w.-])([\\p{L}\\w.-]++)[\"']?\\s*+[:=>\\uff1a]");
+
+    private static final Pattern URL_PASSWORD = Pattern.compile("(://[^\\s:/@]{0,200}:)\\S{1,500}(?=@)");
+    private static final Pattern SECRET_TAIL = Pattern.compile("(?s)(\\{cipher}|PRIVATE KEY-----).+");
+    /** Values that equal a secret only by coincidence. */
+    private static final Pattern COMMON = Pattern.compile("true|false|.{0,3}");
+
+    private static final String VALUE = "value";
+
+    private final boolean secretKey;
+    private final Set<String> secretNames = new HashSet<>();
+    /** An alias or a misspelled name repeats a secret under a harmless name. */
+    private final Set<String> secretValues = new HashSet<>();
+
+    SecretMask(String key) {
+        this.secretKey = isSecretName(key);
+    }
+
+    private static boolean isSecretName(String name) {
+        String words = " " + SEPARATORS.matcher(CAMEL_CASE.matcher(name).replaceAll("$1 $2").toLowerCase(Locale.ROOT)).replaceAll(" ");
+        return KEY_FILE.matcher(name).find() || (SECRET_WORDS.matcher(OAUTH_SETTING.matcher(words).replaceFirst("")).find() && !ATTRIBUTE.matcher(words).find());
+    }
+
+    /** Records the secrets of a document, including the value in a pair such as {@code {name: DB_PASSWORD, value: x}}. */
+    void scan(Map<String, String> properties) {
+        properties.forEach((name, value) -> {
+            String parent = name.endsWith(VALUE) ? name.substring(0, name.length() - VALUE.length()) : null;
+            if (isSecretName(name)
+                    || (parent != null
+                            && Stream.of("name", "key").anyMatch(label -> isSecretName(properties.getOrDefault(parent + label, ""))))) {
+                secretNames.add(name);
+                secretValues.add(value);
+            }
+        });
+    }
+
+    /** Returns the value of a scanned property for display. */
+    String apply(String name, String value) {
+        if (secretKey || secretNames.contains(name) || (secretValues.contains(value) && !COMMON.matcher(value).matches())) {
+            return value.isEmpty() ? "" : MASK;
+        }
+        return applyInside(value);
+    }
+
+    /** Masks the secrets within a text. A missing space after a colon can make one a part of a name. */
+    static String applyInside(String value) {
+        String masked = SECRET_TAIL.matcher(URL_PASSWORD.matcher(value).replaceAll("$1" + MASK)).replaceFirst("$1" + MASK);
+        Matcher inner = INNER_NAME.matcher(masked);
+        while (inner.find()) {
+            if (isSecretName(inner.group(1))) {
+                return masked.substring(0, inner.end()) + MASK; // The end of an embedded secret is unknown.
+            }
+        }
+        return masked;
+    }
+}
