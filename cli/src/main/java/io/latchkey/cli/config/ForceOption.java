@@ -38,6 +38,10 @@ public final class ForceOption {
         });
     }
 
+    boolean isGiven() {
+        return force;
+    }
+
     /** Returns the headers to send with values, which earlier releases ignore. */
     public Map<String, String> headers() {
         return Map.of(CHECK, force ? "warn" : "refuse");

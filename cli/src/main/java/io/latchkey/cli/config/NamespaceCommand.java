@@ -166,7 +166,7 @@ public final class NamespaceCommand extends KeyCommand {
         if (steps.areGiven()) {
             wanted.set(
                     NamespacePlan.PLAN,
-                    steps.applyTo(new NamespacePlan(settings).plan(NamespacePlan.PLAN))
+                    steps.applyTo(new NamespacePlan(settings, false).plan(NamespacePlan.PLAN))
                             .json());
         } else if (noPlan && settings.has(NamespacePlan.PLAN)) {
             wanted.putNull(NamespacePlan.PLAN);
@@ -181,7 +181,7 @@ public final class NamespaceCommand extends KeyCommand {
                         + " requests the same change; to bypass this, add --override -m 'reason'");
             }
         }
-        new NamespacePlan(settings).printWarning(this::printNote);
+        new NamespacePlan(settings, false).printWarning(this::printNote);
         Table table = new Table("SETTING", "VALUE");
         settings.properties().stream()
                 .filter(each -> !each.getKey()

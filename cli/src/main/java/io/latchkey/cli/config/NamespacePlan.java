@@ -6,6 +6,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param settings the namespace's settings, or null if it does not exist or the user may only write to it
  */
-record NamespacePlan(@Nullable JsonNode settings) {
+record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
     static final String PLAN = "rolloutPlan";
     static final String REQUIRED = "rolloutRequired";
     static final String INHERITED_PLAN = "inheritedRolloutPlan";
@@ -22,14 +23,19 @@ record NamespacePlan(@Nullable JsonNode settings) {
 
     static NamespacePlan read(ApiClient client, KeyName namespace) throws InterruptedException {
         try {
-            return new NamespacePlan(client.get(namespace.namespaceApiPath() + "/settings"));
+            return new NamespacePlan(client.get(namespace.namespaceApiPath() + "/settings"), false);
         } catch (CliException e) {
             // The server still enforces a required rollout, and denies the write if the credential is invalid.
             if (e.exitCode() != ExitCode.NOT_FOUND && !(e instanceof AccessDeniedException)) {
                 throw e;
             }
-            return new NamespacePlan(null);
+            return new NamespacePlan(null, e.exitCode() == ExitCode.NOT_FOUND);
         }
+    }
+
+    /** Returns whether the namespace is known not to exist. An overlay inherits settings even before it exists. */
+    boolean isAbsent(ApiClient client, KeyName namespace) throws InterruptedException {
+        return notFound || (isInherited() && !Table.texts(client.get("/namespaces").path("namespaces"), "name").contains(namespace.namespace()));
     }
 
     /** Returns whether a rollout is the default way to publish. */

@@ -12,10 +12,11 @@ import io.latchkey.cli.support.KeyName;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class PlanExecutor {
     private final boolean allowIrreversible;
     private final @Nullable RolloutOptions rollouts;
     private final PrintWriter out;
+    private final Map<ChangePlan, PlanPreview> shown = new HashMap<>();
 
     /** @param results the JSON result for each plan, up to the first whose rollout does not complete */
     public record Outcome(ArrayNode results, int exitCode) {
@@ -170,20 +172,6 @@ public final class PlanExecutor {
         }
     }
 
-    /** A policy of the namespace that rejects a plan. */
-    private enum Obstacle {
-        REVIEW("reviewNeeded", "requires a review; save these values as drafts and get them approved"),
-        ROLLOUT("rolloutNeeded", "requires a rollout; publish these values as one");
-
-        private final String field;
-        private final String advice;
-
-        Obstacle(String field, String advice) {
-            this.field = field;
-            this.advice = advice;
-        }
-    }
-
     /**
      * Checks formats, versions, permissions and policies, unless the plan is the command's only request.
      *
@@ -212,22 +200,12 @@ public final class PlanExecutor {
                             ? publisher.preview(request)
                             : publisher.previewReplacement(request, replaced));
             if (dryRun) {
-                ForceOption.printWarnings(response, publisher.notes());
+                publisher.printPreview(request, response);
             }
-            Stream.of(Obstacle.values())
-                    .filter(each -> response.path(each.field).asBoolean())
-                    .forEach(found::add);
-            if (dryRun && route.rolloutPlan() != null) {
-                out.println(plan.to().namespace() + ": would start a rollout ("
-                        + RolloutPlan.of(response).describe() + ")");
-                RolloutReport.reach(response).forEach(out::println);
-                EvidenceReport.coverage(response).forEach(out::println);
-                RolloutReport.reachWarning(response).forEach(publisher.notes());
-            }
+            found.addAll(Obstacle.in(response));
         }
-
         for (Obstacle each : found) {
-            String message = plan.to().namespace() + ": " + each.advice + ", or add --override -m 'reason'";
+            String message = each.describe(plan.to());
             if (!dryRun) {
                 throw new CliException(ExitCode.CONFLICT, message + "; nothing was changed");
             }
@@ -322,25 +300,23 @@ public final class PlanExecutor {
                         + String.join(",", releases) + override;
     }
 
-    private void show(ChangePlan plan) {
-        for (ChangePlan.Step step : plan.steps()) {
-            String now = step.version() == 0 ? "" : "  (version " + step.version() + ")";
-            out.println(step.kind().sign + " " + plan.to().namespace() + "/" + step.key() + now);
+    /** Prints a plan, unless it was already printed for a confirmation. */
+    void show(ChangePlan plan) throws InterruptedException {
+        if (shown.containsKey(plan)) {
+            return;
         }
+        PlanPreview preview = PlanPreview.of(publisher.client(), plan);
+        shown.put(plan, preview);
+        preview.lines().forEach(out::println);
         if (plan.unchanged() > 0) {
             out.println("  " + plan.to().namespace() + ": " + plan.unchanged() + " unchanged");
         }
     }
 
-    private static ObjectNode json(ChangePlan plan) {
+    private ObjectNode json(ChangePlan plan) {
         ObjectNode json =
                 ApiClient.object().put("namespace", plan.to().namespace()).put("unchanged", plan.unchanged());
-        ArrayNode steps = json.putArray("changes");
-        plan.steps()
-                .forEach(step -> steps.addObject()
-                        .put("kind", step.kind().name())
-                        .put("key", step.key())
-                        .put("version", step.version()));
+        json.set("changes", Objects.requireNonNull(shown.get(plan)).json());
         json.putArray("releases");
         return json;
     }

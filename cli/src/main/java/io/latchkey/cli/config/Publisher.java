@@ -3,10 +3,13 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponseException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -46,6 +49,50 @@ record Publisher(
     /** Validates a change without publishing it. */
     JsonNode preview(ChangeRequest request) throws InterruptedException {
         return post(request, request.body(by).put("dryRun", true));
+    }
+
+    /**
+     * Shows the effect of a change and validates it, without publishing it.
+     *
+     * @param creates whether the change creates its namespace
+     */
+    CommandResult dryRun(ChangeRequest request, boolean creates) throws InterruptedException {
+        KeyName target = request.target();
+        PlanPreview effect = PlanPreview.read(client, target, request.changes());
+        if (effect.rows().isEmpty()) {
+            throw new CliException(ExitCode.NOT_FOUND, "key " + target + " does not exist");
+        }
+        effect.lines().forEach(out::println);
+        if (creates) {
+            out.println("would create namespace " + target.namespace());
+        }
+        JsonNode response = preview(request);
+        printPreview(request, response);
+        ObjectNode json = ApiClient.object().put("namespace", target.namespace()).put("createsNamespace", creates);
+        json.set("changes", effect.json());
+        for (Obstacle each : Obstacle.in(response)) {
+            json.put(each.field, true);
+            out.println(each.describe(target));
+        }
+        return new CommandResult(json, "dry run: nothing was changed");
+    }
+
+    /** Prints the warnings in the response to a preview, and the rollout that would start. */
+    void printPreview(ChangeRequest request, JsonNode response) {
+        ForceOption.printWarnings(response, notes);
+        RolloutPlan plan = request.plan();
+        if (plan != null) {
+            out.println(request.target().namespace() + ": would start a rollout (" + RolloutPlan.of(response).describe() + ")");
+            RolloutReport.reach(response).forEach(out::println);
+            EvidenceReport.coverage(response).forEach(out::println);
+            RolloutReport.reachWarning(response).forEach(notes);
+        }
+    }
+
+    /** Lists the effect on existing documents on standard error, because scripts parse the standard output. */
+    void noteProperties(ChangeRequest request) throws InterruptedException {
+        List<KeyChange> documents = request.changes().stream().filter(change -> PropertyPreview.isNamedLikeDocument(change.key())).toList();
+        PlanPreview.read(client, request.target(), documents).noteExistingDocuments(notes);
     }
 
     /** Validates a rollout as if the one in progress had been aborted. */

@@ -6,6 +6,8 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.format.PropertyParser;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,10 +23,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "put",
+        abbreviateSynopsis = true,
         description = "Publish a value, or several files as one release.%nPrevious values stay in the history.",
         footer = {
             "  latchkey put orders/pool.max 30 -m 'Black Friday'",
             "  latchkey put orders/limits.json --file limits.json",
+            "  latchkey put orders -f app.yaml --dry-run       list the properties that would change",
             "  latchkey put orders -f app.yaml -f limits.json  publish files as keys, atomically",
             "  latchkey put jvm/flags -- -mx512m               a value that starts with -",
             "  kubectl get cm app -o yaml | latchkey put orders/app.yaml",
@@ -78,6 +82,9 @@ public final class PutCommand extends ApiCommand {
             description = RolloutPlanOptions.AT_HELP)
     private @Nullable Instant at;
 
+    @Option(names = "--dry-run", description = "Validate the change and list the affected properties without publishing.")
+    private boolean dryRun;
+
     @Override
     protected CommandResult execute() throws InterruptedException {
         if (value != null && !files.isEmpty()) {
@@ -98,13 +105,24 @@ public final class PutCommand extends ApiCommand {
         RolloutPlan plan = rollouts.planFor(publisher, target);
         if (at != null) {
             plan = Objects.requireNonNullElse(plan, RolloutPlan.EMPTY).startingAt(at);
-            Rollout scheduled = new Rollout(publisher.send(new ChangeRequest(target, changes, plan)));
+        }
+        ChangeRequest request = new ChangeRequest(target, changes, plan);
+        boolean creates = rollouts.policy(publisher, target).isAbsent(publisher.client(), target);
+        if (dryRun) {
+            return publisher.dryRun(request, creates);
+        }
+        publisher.noteProperties(request);
+        if (creates) {
+            printNote("creating namespace " + target.namespace());
+        }
+        if (at != null) {
+            Rollout scheduled = new Rollout(publisher.send(request));
             return new CommandResult(
                     scheduled.json(),
                     RolloutReport.heading(scheduled) + "; cancel it with: latchkey rollout abort "
                             + scheduled.arguments());
         }
-        CommandResult result = publisher.submit(new ChangeRequest(target, changes, plan), rollouts.detaches());
+        CommandResult result = publisher.submit(request, rollouts.detaches());
         if (plan != null) {
             return result;
         }
@@ -119,10 +137,15 @@ public final class PutCommand extends ApiCommand {
         return key.endsWith("/") || KeyName.parsePrefix(key).key().isEmpty();
     }
 
-    private KeyChange singleKey(KeyName name) {
+    private KeyChange singleKey(KeyName name) throws InterruptedException {
         Long expected = condition.expected();
         Path file = files.isEmpty() ? null : files.get(0);
         byte[] bytes = bytes(file);
+        if (value != null && !check.isGiven() && isFileName(name, value)) {
+            throw new CliException("'" + value + "' is the name of a file, but " + name + " must be a document; nothing was changed."
+                    + " To publish the file, run: latchkey put " + KeyName.shellQuote(name.toString()) + " --file " + KeyName.shellQuote(value)
+                    + ". To publish the name, add --force");
+        }
         String encoding = ValueFormatter.text(bytes) != null ? null : guessEncoding(bytes);
         if (encoding != null) {
             printNote("the value is not valid UTF-8, so applications cannot read it as text. If it is " + encoding
@@ -130,6 +153,13 @@ public final class PutCommand extends ApiCommand {
                     + " | latchkey put " + name);
         }
         return new KeyChange(name.key(), bytes, expected);
+    }
+
+    /** The server detects an omitted --file only if the key already has properties. */
+    private boolean isFileName(KeyName name, String text) throws InterruptedException {
+        return PropertyPreview.isNamedLikeDocument(name.key())
+                && new File(text).isFile()
+                && PropertyParser.supports(new PropertyPreview(client(), name).format(name.key()));
     }
 
     private List<KeyChange> filesAsKeys(KeyName folder) {

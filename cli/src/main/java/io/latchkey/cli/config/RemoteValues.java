@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values of a namespace or key prefix, as read from a server.
@@ -111,6 +112,19 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         } catch (AccessDeniedException e) {
             throw new AccessDeniedException("--prune cannot verify that a key was deleted: " + e.getMessage()
                     + "; nothing was changed. Specify a prefix that you may read, or omit --prune");
+        }
+    }
+
+    /** Returns null if the key does not exist. */
+    public static @Nullable Value readKey(ApiClient client, KeyName key) throws InterruptedException {
+        try {
+            JsonNode entry = client.get(key.apiPath("keys"));
+            return new Value(ValueFormatter.bytes(entry), entry.path("version").asInt());
+        } catch (CliException e) {
+            if (e.exitCode() == ExitCode.NOT_FOUND) {
+                return null;
+            }
+            throw e;
         }
     }
 

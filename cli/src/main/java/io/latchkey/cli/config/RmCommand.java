@@ -68,7 +68,7 @@ public final class RmCommand extends KeyCommand {
                     + "/ --recursive");
         } else if (recursive) {
             return all(KeyName.parsePrefix(key), namespace);
-        } else if (confirmation.dryRun() || (signature.attribution().override() && namespace)) {
+        } else if (namespace && (confirmation.dryRun() || signature.attribution().override())) {
             throw usageError((confirmation.dryRun() ? "--dry-run" : "--override")
                     + " requires --recursive; nothing was deleted");
         } else if (namespace && condition.expected() != null) {
@@ -87,7 +87,12 @@ public final class RmCommand extends KeyCommand {
         List<KeyChange> deletion = List.of(new KeyChange(name.key(), null, condition.expected()));
         Publisher publisher = publisher(humanOutput());
         RolloutPlan plan = rollouts.planFor(publisher, name);
-        CommandResult result = publisher.submit(new ChangeRequest(name, deletion, plan), rollouts.detaches());
+        ChangeRequest request = new ChangeRequest(name, deletion, plan);
+        if (confirmation.dryRun()) {
+            return publisher.dryRun(request, false);
+        }
+        publisher.noteProperties(request);
+        CommandResult result = publisher.submit(request, rollouts.detaches());
         return plan == null ? new CommandResult(result.json(), name + " deleted") : result;
     }
 
@@ -131,6 +136,7 @@ public final class RmCommand extends KeyCommand {
         report = report.plus(run.preflight(List.of(plan)));
         report.enforce(run.dryRun(), allowIrreversible, this::printNote);
         if (!run.dryRun()) {
+            run.show(plan);
             confirmation.require(this, (report.isReversible() ? "delete " : "irreversibly delete ") + what + "?");
         }
         return delete(run, plan, report, what, namespace);

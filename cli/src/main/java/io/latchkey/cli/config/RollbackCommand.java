@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "rollback",
         description = "Roll back a key, a release or a whole namespace.",
         footer = {
+            "  latchkey rollback orders/pool.max                restore the previous version",
             "  latchkey rollback orders/pool.max 3 -m 'too many connections'",
             "  latchkey rollback orders/pool.max 3 --if-version 5  only if the current version is 5",
             "  latchkey rollback orders --release 12            undo release 12",
@@ -46,7 +47,7 @@ public final class RollbackCommand extends ApiCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "VERSION",
-            description = "Version of the key to restore; see 'latchkey history'.")
+            description = "Version of the key to restore; see 'latchkey history'. Default: the previous version.")
     private @Nullable Long version;
 
     @Option(
@@ -81,7 +82,7 @@ public final class RollbackCommand extends ApiCommand {
 
     @Option(
             names = "--dry-run",
-            description = "For a namespace: check the rollback and report its size without changing anything.")
+            description = "List the affected keys and properties without changing anything.")
     private boolean dryRun;
 
     @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
@@ -89,20 +90,19 @@ public final class RollbackCommand extends ApiCommand {
 
     @Override
     protected String notFoundHint() {
-        return version == null ? "; see latchkey releases " + key : "; see latchkey history " + key;
+        return KeyName.parsePrefix(key).key().isEmpty() ? "; see latchkey releases " + key : "; see latchkey history " + key;
     }
 
     @Override
     protected CommandResult execute() throws InterruptedException {
         long ways =
                 Stream.of(version, undone, release, at).filter(Objects::nonNull).count();
-        if (ways > 1 || (ways == 0 && !withSettings)) {
+        if (ways == 0 && !withSettings && !KeyName.parsePrefix(key).key().isEmpty()) {
+            return previousVersion(KeyName.parse(key));
+        } else if (ways > 1 || (ways == 0 && !withSettings)) {
             throw usageError("specify exactly one of VERSION, --release, --to-release and --at");
         }
-        if (version != null && dryRun) {
-            throw usageError("--dry-run requires --release, --to-release or --at");
-        }
-        return version == null ? namespace() : key(version);
+        return version == null ? namespace() : key(version, condition.expected());
     }
 
     private CommandResult namespace() throws InterruptedException {
@@ -124,7 +124,7 @@ public final class RollbackCommand extends ApiCommand {
                 RolloutCommand.active(client, name)
                         .forEach(rollout -> printNote("WARNING: the rollback would end " + rollout));
             }
-            return describe(name, report);
+            return describe(name, report, moment, releases);
         }
         ArrayNode responses = Json.array();
         if (withSettings) {
@@ -194,7 +194,7 @@ public final class RollbackCommand extends ApiCommand {
         return Table.texts(client.get("/namespaces").path("namespaces"), "name").contains(name.namespace());
     }
 
-    private static CommandResult describe(KeyName name, @Nullable PreflightReport report) {
+    private CommandResult describe(KeyName name, @Nullable PreflightReport report, @Nullable String moment, List<Integer> releases) throws InterruptedException {
         if (report == null) {
             throw new CliException("the server is too old to support --dry-run for a rollback; nothing was changed");
         }
@@ -203,6 +203,13 @@ public final class RollbackCommand extends ApiCommand {
                 .put("changed", report.changed())
                 .put("releases", report.releases());
         report.irreversible().forEach(json.putArray("irreversible")::add);
+        try {
+            RollbackPreview rollback = new RollbackPreview(client(), name);
+            show(moment != null ? rollback.toMoment(moment) : rollback.undoing(releases), json);
+        } catch (CliException e) {
+            // The rollback itself requires no read permission, and has passed its check.
+            printNote("the affected keys are not listed: " + e.getMessage());
+        }
         return new CommandResult(
                 json,
                 name + ": dry run; the rollback would change " + RmCommand.counted(report.changed(), "key") + " in "
@@ -228,13 +235,36 @@ public final class RollbackCommand extends ApiCommand {
         } while (answer.path("more").asBoolean());
     }
 
-    private CommandResult key(long version) throws InterruptedException {
+    private void show(PlanPreview preview, ObjectNode json) {
+        preview.lines().forEach(humanOutput()::println);
+        json.set("changes", preview.json());
+    }
+
+    /** Both versions come from one read, so a concurrent update causes a conflict instead of being rolled back. */
+    private CommandResult previousVersion(KeyName name) throws InterruptedException {
+        JsonNode versions = client().get(name.apiPath("history")).path("revisions");
+        if (versions.size() < 2) {
+            throw new CliException(ExitCode.NOT_FOUND, name + " has no previous version");
+        }
+        JsonNode newest = versions.get(0);
+        long current = newest.path("kind").asText().equals("DELETE") ? 0 : newest.path("version").asLong();
+        return key(versions.get(1).path("version").asLong(), Objects.requireNonNullElse(condition.expected(), current));
+    }
+
+    private CommandResult key(long version, @Nullable Long expected) throws InterruptedException {
         KeyName name = KeyName.parse(key);
         if (version < 1) {
             throw new CliException(
                     ExitCode.USAGE, "VERSION must be at least 1, but is " + version + "; see latchkey history " + name);
         }
-        @Nullable Long expected = condition.expected();
+        if (dryRun) {
+            if (expected != null && expected != currentVersion(name)) {
+                throw new CliException(ExitCode.CONFLICT, name + " is not at version " + expected + "; see latchkey history " + name);
+            }
+            ObjectNode json = ApiClient.object().put("namespace", name.namespace());
+            show(new RollbackPreview(client(), name).toVersion(version), json);
+            return new CommandResult(json, name + ": dry run; the rollback would restore version " + version);
+        }
         JsonNode answer = client().sendJson(
                         "POST",
                         name.apiPath("rollback"),
@@ -249,13 +279,7 @@ public final class RollbackCommand extends ApiCommand {
      * overwrites a concurrent update.
      */
     private long currentVersion(KeyName name) throws InterruptedException {
-        try {
-            return client().get(name.apiPath("keys")).path("version").asLong();
-        } catch (CliException e) {
-            if (e.exitCode() == ExitCode.NOT_FOUND) {
-                return 0;
-            }
-            throw e;
-        }
+        RemoteValues.Value current = RemoteValues.readKey(client(), name);
+        return current == null ? 0 : current.version();
     }
 }

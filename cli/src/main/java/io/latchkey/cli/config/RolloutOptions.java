@@ -3,7 +3,9 @@ package io.latchkey.cli.config;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -35,6 +37,8 @@ public final class RolloutOptions {
     /** The namespaces that had no settings to read, usually because the change creates them. */
     private final Set<String> absent = new HashSet<>();
 
+    private final Map<String, NamespacePlan> policies = new HashMap<>();
+
     public boolean isRequested() {
         return rollout || steps.areGiven() || follow.check().isGiven();
     }
@@ -63,7 +67,7 @@ public final class RolloutOptions {
         if (direct || (publisher.by().override() && !isRequested())) {
             return null;
         }
-        NamespacePlan policy = NamespacePlan.read(publisher.client(), namespace);
+        NamespacePlan policy = policy(publisher, namespace);
         if (!policy.isDefault() && !isRequested()) {
             policy.printWarning(publisher.notes());
             if (policy.settings() == null) {
@@ -74,6 +78,16 @@ public final class RolloutOptions {
         RolloutPlan plan = steps.applyTo(policy.plan());
         follow.check().requireGate(plan);
         return plan;
+    }
+
+    /** Returns the policy as it was before the command's change. */
+    NamespacePlan policy(Publisher publisher, KeyName namespace) throws InterruptedException {
+        NamespacePlan policy = policies.get(namespace.namespace());
+        if (policy == null) {
+            policy = NamespacePlan.read(publisher.client(), namespace);
+            policies.put(namespace.namespace(), policy);
+        }
+        return policy;
     }
 
     /** Warns after a direct publish has created an overlay that bypasses a rollout requirement. */

@@ -5,6 +5,7 @@ import io.latchkey.cli.config.ChangePlan;
 import io.latchkey.cli.config.DescriptionImport;
 import io.latchkey.cli.config.KeyDescriptions;
 import io.latchkey.cli.config.PlanOptions;
+import io.latchkey.cli.config.PlanPreview;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.RolloutOptions;
 import io.latchkey.cli.support.ApiClient;
@@ -96,6 +97,7 @@ public final class CopyCommand extends KeyCommand {
         ChangePlan plan = ChangePlan.of(target, wanted, live, prune);
         List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
         if (draft && !options.isDryRun()) {
+            PlanPreview.of(client, plan).noteExistingDocuments(this::printNote);
             ArrayNode drafts = DraftBatch.save(client, target.namespace(), unsaved, options.attribution());
             descriptions.store(target, texts);
             return new CommandResult(

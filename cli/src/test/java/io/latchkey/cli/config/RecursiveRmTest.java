@@ -135,7 +135,7 @@ class RecursiveRmTest {
     @Test
     void invalid_option_combinations_and_missing_targets_are_rejected() {
         server.runOk("put", "odd/a", "1");
-        assertFails(server.run("rm", "odd/a", "--dry-run"), ExitCode.USAGE, "--dry-run", "--recursive");
+        assertFails(server.run("rm", "odd", "--dry-run"), ExitCode.USAGE, "--dry-run", "--recursive");
         assertFails(
                 server.run("rm", "odd/a", "-r", "--if-version", "1"), ExitCode.USAGE, "--if-version", "--recursive");
         assertThat(server.run("rm", "odd/b/", "-r", "--yes").exitCode()).isEqualTo(ExitCode.NOT_FOUND);

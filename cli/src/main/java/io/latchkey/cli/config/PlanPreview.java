@@ -1,0 +1,90 @@
+package io.latchkey.cli.config;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.latchkey.cli.support.AccessDeniedException;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.Json;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.format.PropertyDiff;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The keys that a change affects, each with its properties. Contains only what the user may read. */
+public record PlanPreview(String namespace, List<Row> rows) {
+    /** @param properties null if the key is not a document */
+    public record Row(ChangePlan.Step step, @Nullable PropertyDiff properties) {}
+
+    public static PlanPreview of(ApiClient client, ChangePlan plan) throws InterruptedException {
+        PropertyPreview properties = new PropertyPreview(client, plan.to());
+        List<Row> rows = new ArrayList<>();
+        for (ChangePlan.Step step : plan.steps()) {
+            rows.add(row(properties, step));
+        }
+        return new PlanPreview(plan.to().namespace(), rows);
+    }
+
+    /** Reads the current values of the keys. */
+    static PlanPreview read(ApiClient client, KeyName target, List<KeyChange> changes) throws InterruptedException {
+        PropertyPreview properties = new PropertyPreview(client, target);
+        List<Row> rows = new ArrayList<>();
+        for (KeyChange change : changes) {
+            try {
+                RemoteValues.Value current = RemoteValues.readKey(client, new KeyName(target.namespace(), change.key()));
+                if (current != null || change.value() != null) {
+                    rows.add(row(properties, step(change, current != null, current)));
+                }
+            } catch (AccessDeniedException e) {
+                rows.add(new Row(step(change, true, null), PropertyPreview.isNamedLikeDocument(change.key())
+                        ? PropertyDiff.unknown("the comparison requires read permission on the key") : null));
+            }
+        }
+        return new PlanPreview(target.namespace(), rows);
+    }
+
+    private static ChangePlan.Step step(KeyChange change, boolean exists, RemoteValues.@Nullable Value current) {
+        ChangePlan.StepType kind = change.value() == null
+                ? ChangePlan.StepType.DELETE
+                : exists ? ChangePlan.StepType.CHANGE : ChangePlan.StepType.ADD;
+        return new ChangePlan.Step(kind, change.key(), change.value(), current);
+    }
+
+    private static Row row(PropertyPreview properties, ChangePlan.Step step) throws InterruptedException {
+        RemoteValues.Value current = step.current();
+        return new Row(step, step.kind() == ChangePlan.StepType.KEEP
+                ? null
+                : properties.changes(step.key(), current == null ? null : current.bytes(), step.value()));
+    }
+
+    List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (Row row : rows) {
+            ChangePlan.Step step = row.step();
+            lines.add(step.kind().sign + " " + namespace + "/" + step.key() + (step.version() == 0 ? "" : "  (version " + step.version() + ")"));
+            lines.addAll(PropertyPreview.describe(row.properties()));
+        }
+        return lines;
+    }
+
+    /** Prints the rows of documents that already exist. */
+    public void noteExistingDocuments(Consumer<String> notes) {
+        List<Row> documents = rows.stream().filter(row -> row.properties() != null && row.step().current() != null).toList();
+        new PlanPreview(namespace, documents).lines().forEach(notes);
+    }
+
+    ArrayNode json() {
+        ArrayNode changes = Json.array();
+        for (Row row : rows) {
+            ObjectNode change = changes.addObject()
+                    .put("kind", row.step().kind().name())
+                    .put("key", row.step().key())
+                    .put("version", row.step().version());
+            if (row.properties() != null) {
+                change.set("properties", Json.tree(row.properties().toMap()));
+            }
+        }
+        return changes;
+    }
+}

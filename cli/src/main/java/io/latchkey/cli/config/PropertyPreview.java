@@ -1,0 +1,104 @@
+package io.latchkey.cli.config;
+
+import io.latchkey.cli.support.AccessDeniedException;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.format.CheckLevel;
+import io.latchkey.server.config.format.PropertyDiff;
+import io.latchkey.server.config.format.PropertyParser;
+import io.latchkey.server.config.format.ValueFormat;
+import io.latchkey.server.config.validation.FormatSettings;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the properties that changes to the keys of one namespace remove, change and add. Not thread-safe. */
+public final class PropertyPreview {
+    private static final String INDENT = "    ";
+    /** Every YAML or JSON mapping, and nearly every properties file, contains one of these. */
+    private static final String SEPARATORS = ":=";
+
+    private final ApiClient client;
+    private final KeyName namespace;
+    private @Nullable FormatSettings formats;
+
+    public PropertyPreview(ApiClient client, KeyName namespace) {
+        this.client = client;
+        this.namespace = namespace;
+    }
+
+    /** Returns indented lines with secrets masked, or none if the key is not a document. A null value is absent. */
+    public List<String> lines(String key, byte @Nullable [] before, byte @Nullable [] after) throws InterruptedException {
+        return describe(changes(key, before, after));
+    }
+
+    @Nullable PropertyDiff changes(String key, byte @Nullable [] before, byte @Nullable [] after) throws InterruptedException {
+        return isNamedLikeDocument(key) || hasSeparator(before) || hasSeparator(after)
+                ? PropertyDiff.between(key, format(key), before, after)
+                : null;
+    }
+
+    static boolean isNamedLikeDocument(String key) {
+        return PropertyParser.supports(ValueFormat.ofKey(key));
+    }
+
+    private static boolean hasSeparator(byte @Nullable [] value) {
+        return value != null && new String(value, StandardCharsets.ISO_8859_1).chars().anyMatch(c -> SEPARATORS.indexOf(c) >= 0);
+    }
+
+    /** Returns the declared format, or the one that the name implies if the user may not read the declarations. */
+    ValueFormat format(String key) throws InterruptedException {
+        if (formats == null) {
+            Map<String, ValueFormat> declared = new HashMap<>();
+            try {
+                client.get(namespace.namespaceApiPath() + "/formats").path("keys").properties().forEach(rule -> {
+                    ValueFormat format = ValueFormat.fromName(rule.getValue().path("format").asText());
+                    if (format != null) {
+                        declared.put(rule.getKey(), format);
+                    }
+                });
+            } catch (CliException e) {
+                if (e.exitCode() != ExitCode.NOT_FOUND && !(e instanceof AccessDeniedException)) {
+                    throw e;
+                }
+            }
+            formats = new FormatSettings(CheckLevel.WARN, declared, Map.of());
+        }
+        return formats.format(key);
+    }
+
+    public static List<String> describe(@Nullable PropertyDiff changes) {
+        if (changes == null) {
+            return List.of();
+        } else if (changes.problem() != null) {
+            return List.of(INDENT + "properties are not listed: " + changes.problem());
+        } else if (changes.changes().isEmpty()) {
+            return List.of(INDENT + "no property changes");
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(INDENT + "properties: " + changes.removed() + " removed, " + changes.changed() + " changed, " + changes.added() + " added");
+        changes.changes().forEach(change -> lines.add(INDENT + line(change).replace("\n", "\\n")));
+        if (changes.omitted() > 0) {
+            lines.add(INDENT + "and " + changes.omitted() + " more");
+        }
+        return lines;
+    }
+
+    private static String line(PropertyDiff.Change change) {
+        return (change.before() == null ? "+ " : change.after() == null ? "- " : "~ ")
+                + change.name() + " = "
+                + Stream.of(change.before(), change.after())
+                        .filter(Objects::nonNull)
+                        .map(value -> value.isEmpty() || !value.equals(value.strip()) ? '"' + value + '"' : value)
+                        .collect(Collectors.joining(" -> "))
+                + (change.condition().isEmpty() ? "" : "  (" + change.condition() + ")");
+    }
+}

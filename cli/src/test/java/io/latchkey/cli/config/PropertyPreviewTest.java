@@ -1,0 +1,139 @@
+package io.latchkey.cli.config;
+
+import static io.latchkey.cli.CliRun.assertFails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.EmbeddedServer;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every preview lists the affected properties, and ordinary mistakes do not remove them. */
+class PropertyPreviewTest {
+    private static final String KEY = "orders/app.yaml";
+    private static final String ADMIN_KEY = "the admin key of this test";
+    private static final String LIVE = "pool:\n  max: 30\npassword: hunter2\n";
+    private static final String MISTYPED = "pol:\n  max: 30\npassword: hunter3\n";
+    private static final String REMOVAL = "    - pool.max = 30\n";
+
+    @TempDir
+    private Path dir;
+
+    private EmbeddedServer server;
+
+    @BeforeEach
+    void start() throws Exception {
+        server = new EmbeddedServer(dir.resolve("data"), Map.of(Settings.HTTP_ADMIN_KEY, ADMIN_KEY));
+        server.runOk("put", KEY, MISTYPED);
+        server.runOk("put", KEY, LIVE);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        server.close();
+    }
+
+    private String file(String name, String content) throws IOException {
+        Path file = dir.resolve(name);
+        Files.createDirectories(file.getParent());
+        return Files.writeString(file, content).toString();
+    }
+
+    /** Runs a command in which {@code @} stands for the temporary directory. */
+    private CliRun run(String line) {
+        return server.run(Stream.of(line.split(" ", -1)).map(word -> word.replace("@", dir + "/")).toArray(String[]::new));
+    }
+
+    @Test
+    void every_dry_run_lists_properties_and_changes_nothing() throws Exception {
+        file("config/" + KEY, MISTYPED);
+        server.runOk("put", "staging/app.yaml", MISTYPED);
+        for (String command : List.of("put orders/app.yaml -f @config/orders/app.yaml", "put orders -f @config/orders/app.yaml --at 1h",
+                "put orders -f @config/orders/app.yaml --rollout", "rm orders/app.yaml", "rm orders -r", "apply -f @config",
+                "import orders @config/orders --on-conflict overwrite", "copy staging orders", "copy staging orders --draft",
+                "rollback orders/app.yaml", "rollback orders --release 2", "rollback orders --to-release 1")) {
+            CliRun preview = run(command + " --dry-run");
+            assertThat(preview.exitCode()).as(command + ": " + preview.err()).isZero();
+            assertThat(preview.out()).as(command).contains(REMOVAL).doesNotContain("hunter");
+            assertThat(run(command + " --dry-run -o json").out()).as(command).contains("\"pool.max\"").doesNotContain("hunter");
+        }
+        assertThat(run("rm orders -r").out()).as("before the prompt").contains(REMOVAL);
+        assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
+
+        CliRun published = server.run("put", KEY, MISTYPED);
+        assertThat(published.out()).isEqualTo(KEY + " version 3\n");
+        assertThat(published.err()).contains(REMOVAL).doesNotContain("hunter", "namespace");
+    }
+
+    @Test
+    void put_reports_a_new_namespace_and_uses_declared_formats() {
+        assertThat(run("put odrers/a 1 --dry-run").out()).contains("would create namespace odrers");
+        assertThat(run("put odrers/a 1 --no-rollout").err()).contains("creating namespace odrers");
+        server.runOk("formats", "orders", "teams/*", "--format", "properties");
+        assertThat(run("put orders/teams/a max=1 --dry-run").out()).contains("+ max = 1");
+    }
+
+    @Test
+    void writer_without_read_permission_sees_no_properties() throws Exception {
+        file("password", "correct horse");
+        file("key", ADMIN_KEY);
+        run("users add ann --role admin --password-file @password --admin-key-file @key");
+        server.runOk("roles", "set", "job", "write orders/", "--user", "ann", "--password-file", dir + "/password");
+        file("token", run("tokens create job --role job --user ann --password-file @password").out());
+
+        assertThat(run("put orders/app.yaml {} --dry-run --token-file @token").out()).contains("requires read permission", "dry run").doesNotContain("pool");
+        assertThat(run("put orders/app.yaml {} --token-file @token").exitCode()).isZero();
+    }
+
+    @Test
+    void file_name_does_not_replace_a_document() throws Exception {
+        assertFails(run("put orders/app.yaml app.yaml"), ExitCode.FAILED, "bare scalar", "--file", "--force");
+        assertFails(run("put orders/app.yaml app.yaml --at 1h"), ExitCode.FAILED, "bare scalar");
+        assertFails(server.run("put", "orders/new.yaml", file("new.yaml", LIVE)), ExitCode.FAILED, "name of a file");
+        assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
+        server.runOk("put", KEY, "app.yaml", "--force");
+    }
+
+    @Test
+    void apply_one_level_too_deep_does_not_prune() throws Exception {
+        server.runOk("put", "db/size", "9");
+        file("shop/pool.max", "1");
+        file("shop/db/url", "x");
+        assertFails(run("apply -f @shop --prune"), ExitCode.FAILED, "pool.max", "--owns db");
+        assertThat(server.runOk("get", "db/size")).isEqualTo("9\n");
+        assertThat(run("apply -f @shop --prune --owns db").exitCode()).isZero();
+    }
+
+    @Test
+    void single_file_is_compared_with_one_key() throws Exception {
+        server.runOk("put", KEY + ".old", "1");
+        file("app.yaml", MISTYPED);
+        file("same.yaml", LIVE);
+        for (String old : List.of("orders", KEY, "@same.yaml")) {
+            assertThat(run("diff " + old + " @app.yaml").out()).contains(REMOVAL, "+pol:").doesNotContain(".old");
+        }
+        assertThat(run("diff @same.yaml " + KEY).exitCode()).isZero();
+        assertFails(run("apply -f @app.yaml"), ExitCode.FAILED, "latchkey put NAMESPACE --file");
+    }
+
+    @Test
+    void rollback_without_a_version_undoes_the_last_change() {
+        server.runOk("set", "orders/flags", "-Xmx1g");
+        assertFails(run("rollback orders/flags"), ExitCode.NOT_FOUND, "no previous version");
+        server.runOk("rollback", KEY);
+        assertThat(server.runOk("get", KEY)).isEqualTo(MISTYPED);
+        server.runOk("delete", KEY);
+        server.runOk("rollback", KEY);
+        assertThat(server.runOk("get", KEY)).isEqualTo(MISTYPED);
+    }
+}
