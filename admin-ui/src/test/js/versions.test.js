@@ -41,6 +41,7 @@ const VERSIONED = {
 /** Writes that take versions from their caller or need none, with the reason. */
 const EXEMPT = {
   valuesOf: 'modifies no stored data',
+  compareProperties: 'modifies no stored data',
   previewRollout: 'modifies no stored data',
   describeKeys: 'ifDescription of each change',
   startGray: 'ifVersion of each change',

@@ -52,6 +52,11 @@ export const preflight = (ns, parts) =>
   call('POST', `${namespacePath(ns)}/preflight`, json({
     releases: parts.map(part => Object.fromEntries(part.map(({ key, after }) => [key, after && toBytes(after).length]))),
   }));
+/**
+ * @param {string} ns @param {import('./types.js').Body<'compareProperties'>} values @param {AbortSignal} signal
+ * @return {Promise<import('./types.js').Result<'compareProperties'>>}
+ */
+export const compareProperties = (ns, values, signal) => call('POST', `${namespacePath(ns)}/property-changes`, { ...json(values), signal });
 /** Creates several releases if one cannot hold the rollback, and returns the last. */
 export async function undoRelease(ns, number, request) {
   const result = await call('POST', `${releasesPath(ns)}/${number}/undo`, json({ ...request, split: true }));

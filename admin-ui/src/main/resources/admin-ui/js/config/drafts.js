@@ -61,7 +61,7 @@ function Request({ ns, drafts, selected, onSelect, onChanged }) {
       ${drafts.some(draft => allow([draft], 'approve')) && button('approve', () => confirmChange(changeOf(ns, [request], true)), 'primary')}
       ${allow(drafts, 'publish', 'override') && button('publish', () => confirmChange(changeOf(ns, [request], false)), allow(drafts, 'publish') ? 'primary' : '')}</div>
     ${(first || plan) && html`<p class="quiet">${plan ? describePlan(plan) : `${t('audience.some')}: ${describeAudience(first)}`}</p>`}
-    ${loaded ? html`<${PlanTable} steps=${loaded.map(toStep)} linkOf=${linkOf} />` : html`<p class="mono">${drafts.map(draft => linkOf(draft.key))}</p>`}
+    ${loaded ? html`<${PlanTable} ns=${ns} steps=${loaded.map(toStep)} linkOf=${linkOf} />` : html`<p class="mono">${drafts.map(draft => linkOf(draft.key))}</p>`}
     ${late.length > 0 && html`<p class="banner warn">${t('drafts.late')}${late.map(({ key, kind }) => (kind === 'PUT'
       ? html`<a class="button merge" href=${`${link('config', ns, key)}?take=1`}>${t('conflict.merge')} ${escapeInvisible(key)}</a>` : html`<span>${escapeInvisible(key)}</span>`))}</p>`}
     ${ending && html`<${ConfirmDialog} danger title=${t(`drafts.ask.${ending}`, { n: formatNumber(drafts.length), ns })} text=${name} go=${t(`drafts.${ending}`)} act=${end}

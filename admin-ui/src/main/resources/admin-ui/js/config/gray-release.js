@@ -61,7 +61,7 @@ function useChanges(ns, n) {
 
 const toStep = ({ key, before, after, outdated }) => ({ ...stepOf(key, contentOf(before), contentOf(after)), late: outdated });
 
-const Details = ({ ns, release }) => html`<${PlanTable} steps=${useChanges(ns, release.number)?.map(toStep) ?? []} /><${InstanceTable} clients=${release.clients} />`;
+const Details = ({ ns, release }) => html`<${PlanTable} ns=${ns} steps=${useChanges(ns, release.number)?.map(toStep) ?? []} /><${InstanceTable} clients=${release.clients} />`;
 
 /** @return {Promise<import('./change.js').Change>} */
 async function promotionOf(ns, { number, comment, approved }) {

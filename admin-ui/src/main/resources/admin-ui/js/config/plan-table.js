@@ -7,6 +7,7 @@ import { lineEnd } from '../logic/content.js';
 import { ABSENT, isText } from '../logic/draft.js';
 import { escapeInvisible } from '../logic/invisible.js';
 import { withValue } from '../logic/plan.js';
+import { PropertyChanges } from './property-changes.js';
 
 const PAGE = 500;
 
@@ -23,10 +24,10 @@ function ValueField({ step, expanded, onEdit }) {
 }
 
 /**
- * @param {{steps: import('../logic/plan.js').Step[], open?: string, left?: string[], onLeft?: any, onEdit?: any, linkOf?: any}} props `open`: the key to expand;
+ * @param {{ns: string, steps: import('../logic/plan.js').Step[], open?: string, left?: string[], onLeft?: any, onEdit?: any, linkOf?: any}} props `open`: the key to expand;
  *   `left`: keys that the user excluded
  */
-export function PlanTable({ steps, open = '', left = [], onLeft, onEdit, linkOf }) {
+export function PlanTable({ ns, steps, open = '', left = [], onLeft, onEdit, linkOf }) {
   const [seen, setSeen] = useState(open);
   useEffect(() => { if (open) setSeen(open); }, [open]);
   const [shown, setShown] = useState(PAGE);
@@ -40,6 +41,7 @@ export function PlanTable({ steps, open = '', left = [], onLeft, onEdit, linkOf 
         : seen !== step.key && html`<${ValueChange} name=${step.key} before=${step.before} after=${step.after} />`}</td>
       <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(seen === step.key)} aria-label=${`${t('releases.see')} ${step.key}`}
         onClick=${() => setSeen(seen === step.key ? '' : step.key)}>${t('releases.see')}</button></td></tr>
+    <${PropertyChanges} ns=${ns} name=${step.key} before=${step.before} after=${step.after} />
     ${seen === step.key && diff(step)}`)}</tbody></table>
   ${steps.length > shown && html`<p class="row"><span class="quiet">${t('delivery.cut', { shown: formatNumber(shown), total: formatNumber(steps.length) })}</span>
     <button type="button" onClick=${() => setShown(shown + PAGE)}>${t('timeline.more')}</button></p>`}`;

@@ -315,6 +315,8 @@ class ConfirmationsIT extends BrowserTestBase {
         browser.click(".copy-to", "Copy 4 to shop-prod");
         browser.see(".plan tr", "3000 → 30000");
         browser.see(".plan tr", "true → true␣");
+        browser.see(".property-changes", "0 removed, 2 changed, 0 added");
+        browser.see(".property-changes li", "c = 2 → 1");
         browser.see("#recipients", "orders: pod-1, pod-2, pod-3, pod-4");
         checkAccessibility("promotion");
         browser.click("#publish-now");

@@ -1,0 +1,92 @@
+// The properties that a change to a YAML, properties or JSON key affects. The server compares and masks them.
+import { html, useEffect, useRef, useState } from '../../vendor/ui.js';
+import * as api from '../api.js';
+import { KeyName } from '../components/key-name.js';
+import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
+import { formatNumber, t } from '../i18n.js';
+import { isText } from '../logic/draft.js';
+import { escapeInvisible } from '../logic/invisible.js';
+
+/** @import { Result } from '../api/types.js' */
+/** @import { Content } from '../logic/content.js' */
+/** @typedef {NonNullable<Result<'compareProperties'>['properties']>} Diff */
+/** @typedef {{ns: string, name: string, before?: string, after?: string}} Texts */
+
+const DEBOUNCE_MS = 400;
+const DOCUMENT_NAME = /\.(?:ya?ml|properties|json)$/i;
+
+/**
+ * Returns null until the first response, and then the latest response, so that typing does not cause flicker.
+ * @param {Texts} texts @param {boolean} enabled
+ */
+function useComparison({ ns, name, before, after }, enabled) {
+  const [result, setResult] = useState(/** @type {{properties?: Diff, failure?: string}|null} */ (null));
+  const delayMs = useRef(0);
+  useEffect(() => {
+    if (!enabled) return undefined;
+    const stop = new AbortController();
+    const timer = setTimeout(async () => {
+      const response = await api
+        .compareProperties(ns, { key: name, before, after }, stop.signal)
+        .catch((/** @type {Error} */ e) => ({ failure: e.message }));
+      if (!stop.signal.aborted) setResult(response);
+    }, delayMs.current);
+    delayMs.current = DEBOUNCE_MS;
+    return () => {
+      clearTimeout(timer);
+      stop.abort();
+    };
+  }, [ns, name, before, after, enabled]);
+  return result;
+}
+
+/** @param {{change: Diff['changes'][number]}} props */
+function Property({ change: { name, condition, before, after } }) {
+  const [tone, label] =
+    after === undefined
+      ? ['bad', t('properties.removed')]
+      : before === undefined
+        ? ['ok', t('properties.added')]
+        : ['', t('import.changed')];
+  const values = [before, after]
+    .filter(value => value !== undefined)
+    .map(value => escapeInvisible(value && value === value.trim() ? value : `"${value}"`));
+  return html`<li><span class="badge flat ${tone}">${label}</span>
+    <span class="mono"><${KeyName} name=${name} /> = ${values.join(' → ')}
+      ${condition && html`<span class="quiet"> (${escapeInvisible(condition)})</span>`}</span></li>`;
+}
+
+/** @param {{diff: Diff}} props */
+function PropertyList({ diff: { removed, changed, added, changes, problem } }) {
+  const total = removed + changed + added;
+  if (!total) return html`<p class="quiet">${problem ? t('properties.incomparable') : t('properties.none')}</p>`;
+  const counts = { removed: formatNumber(removed), changed: formatNumber(changed), added: formatNumber(added) };
+  const cut =
+    total > changes.length && t('delivery.cut', { shown: formatNumber(changes.length), total: formatNumber(total) });
+  return html`<p class="quiet">${t('properties.counts', counts)} ${cut}</p>
+    <ul tabindex="0">${changes.map(change => html`<${Property} change=${change} />`)}</ul>`;
+}
+
+/** A large import compares only the keys that the user scrolls to. @param {Texts} texts */
+function Row(texts) {
+  const [element, visible] = useLoadWhenVisible(() => Promise.resolve(true));
+  const result = useComparison(texts, Boolean(visible));
+  const status = result?.failure
+    ? t('properties.failed', { reason: result.failure })
+    : !result && t('properties.comparing');
+  const content = result?.properties
+    ? html`<${PropertyList} diff=${result.properties} />`
+    : status && DOCUMENT_NAME.test(texts.name) && html`<p class="quiet">${status}</p>`;
+  return (content || !result) && html`<tr class="property-changes" ref=${element}><td colspan="5">${content}</td></tr>`;
+}
+
+/**
+ * A row of a plan table. Only the server knows declared formats, so any value with a separator may be a document.
+ * @param {{ns: string, name: string, before?: Content|null, after?: Content|null}} props
+ */
+export function PropertyChanges({ ns, name, before, after }) {
+  const present = [before, after].flatMap(content => content ?? []);
+  const possible =
+    present.every(isText) && (DOCUMENT_NAME.test(name) || present.some(({ value }) => /[:=]/.test(value)));
+  return possible && html`<${Row} key=${name} ns=${ns} name=${name} before=${before?.value} after=${after?.value} />`;
+}
