@@ -41,7 +41,8 @@ latchkey() {
 
 # the reader's own files, and exports from other systems
 echo "correct horse" | command tee secret >password
-printf 'pool: {max: 30}\n' | command tee app.yaml application.yml shop.yml shop-prod.yml >/dev/null
+mkdir config-repo
+printf 'pool: {max: 30}\n' | command tee app.yaml application.yml config-repo/{application,shop,shop-prod}.yml >/dev/null
 printf '{"items": 100}' >limits.json
 printf 'data: {dir: data}\n' >FILE
 printf '{"type": "object"}' >team.schema.json

@@ -113,7 +113,9 @@ public final class ApplyCommand extends ApiCommand {
         for (var folder : folders.entrySet()) {
             KeyName to = KeyName.parsePrefix(folder.getKey());
             SortedMap<String, byte[]> values = new InputFiles(folder.getValue()).values(to.namespace());
-            plans.add(Declaration.plan(client, to, values, prune, options.isDryRun()));
+            ChangePlan plan = Declaration.plan(client, to, values, prune, options.isDryRun());
+            MergedProfilesWarning.print(to.namespace(), values.keySet(), key -> plan.steps().stream().anyMatch(step -> step.key().equals(key)), this::printNote);
+            plans.add(plan);
         }
         PrintWriter out = humanOutput();
         PlanExecutor run = options.executor(client, rollouts, out, this::printNote);

@@ -15,6 +15,7 @@ import io.latchkey.cli.migration.ApolloNamespaceFilter;
 import io.latchkey.cli.migration.ApolloReleases;
 import io.latchkey.cli.migration.ImportBatch;
 import io.latchkey.cli.migration.NacosExport;
+import io.latchkey.cli.migration.SpringRepository;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CliException;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Import files, Nacos or Apollo exports, or ZooKeeper data.",
+            "Import files, or Nacos, Apollo, Spring or ZooKeeper data.",
             "Nacos and Apollo exports are detected automatically and imported where their clients expect them."
         },
         footer = {
@@ -48,6 +49,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey import orders nacos_config_export.zip",
             "  latchkey import --all apollo_config_export.zip --env PRO",
             "  latchkey import orders apollo_config_export.zip        only this application",
+            "  latchkey import --from spring config-repo              a Spring Cloud Config repository",
             "  latchkey import zookeeper /var/lib/zookeeper"
         })
 public final class ImportCommand extends ApiCommand {
@@ -67,8 +69,13 @@ public final class ImportCommand extends ApiCommand {
         /** Each file is a key. */
         files,
         nacos,
-        apollo
+        apollo,
+        /** A Spring Cloud Config repository. */
+        spring
     }
+
+    @Mixin
+    private final SpringImportOptions spring = new SpringImportOptions();
 
     @Mixin
     private final PlanOptions options = new PlanOptions();
@@ -80,7 +87,7 @@ public final class ImportCommand extends ApiCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "NAMESPACE",
-            description = "Destination: NAMESPACE or NAMESPACE/FOLDER/. Omit it with --all.")
+            description = "Destination: NAMESPACE or NAMESPACE/FOLDER/. Omit it with --all or --from spring.")
     private @Nullable String namespace;
 
     @Parameters(
@@ -129,12 +136,22 @@ public final class ImportCommand extends ApiCommand {
 
     @Option(
             names = "--from",
-            paramLabel = "files|nacos|apollo",
-            description = "Source format, if it is not detected automatically.")
+            paramLabel = "files|nacos|apollo|spring",
+            description = "Source format, if it is not detected automatically. Use spring for a Spring Cloud Config"
+ + " repository, whose files go to one namespace per application and profile.")
     private SourceFormat origin = SourceFormat.auto;
 
     @Override
     protected CommandResult execute() throws InterruptedException {
+        if (origin == SourceFormat.spring) {
+            if (namespace == null || from != null || !environment.isEmpty() || released != null) {
+                throw usageError("--from spring requires a directory, and no namespace, --env or --released; use '"
+                        + SpringRepository.COMMAND + "'");
+            }
+            return publish(spring.read(Path.of(namespace), prefix, options.check(), this::printNote));
+        } else if (spring.hasSearchPaths()) {
+            throw usageError("--search-paths requires --from spring");
+        }
         if (all && namespace != null && from == null) {
             from = Path.of(namespace);
             namespace = null;
@@ -146,12 +163,18 @@ public final class ImportCommand extends ApiCommand {
         }
         InputFiles given = InputFiles.isOneFile(from) ? InputFiles.readOne(from) : InputFiles.read(from);
         printSkipped(given);
-        List<ImportBatch> incoming = incoming(from, given, namespace == null ? null : folder(namespace));
+        return publish(incoming(from, given, namespace == null ? null : folder(namespace)));
+    }
+
+    private CommandResult publish(List<ImportBatch> incoming) throws InterruptedException {
         ApiClient client = client();
         List<RemoteValues> before = new ArrayList<>();
         List<ChangePlan> plans = new ArrayList<>();
         for (ImportBatch one : incoming) {
             RemoteValues live = RemoteValues.read(client, one.to());
+            if (origin == SourceFormat.spring) {
+                SpringImportOptions.checkStrayFiles(one, live, onConflict == OnConflict.abort, this::printNote);
+            }
             before.add(live);
             plans.add(ChangePlan.of(one.to(), one.values(), live, false));
         }
@@ -190,7 +213,7 @@ public final class ImportCommand extends ApiCommand {
                     + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
                     + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
         } else if (to == null || !environment.isEmpty()) {
-            throw usageError("--all and --env require an Apollo export, but " + from + " is not one");
+            throw usageError("--all and --env require an Apollo export, but " + from + " is not one. For a Spring Cloud Config repository, run: " + SpringRepository.COMMAND);
         }
         SortedMap<String, byte[]> unpacked = NacosExport.withoutFolder(files);
         if (origin == SourceFormat.nacos || (!asTheyAre && NacosExport.isExport(unpacked.keySet()))) {
@@ -199,6 +222,7 @@ public final class ImportCommand extends ApiCommand {
         SortedMap<String, byte[]> chosen = given.under(prefix).values(to.namespace());
         if (!given.isLatchkeyExport()) {
             options.check().rejectUnintendedContent(chosen);
+            MergedProfilesWarning.print(to.namespace(), chosen.keySet(), key -> true, this::printNote);
         }
         return List.of(new ImportBatch(to, chosen, chosen.size(), List.of(), Map.of()));
     }

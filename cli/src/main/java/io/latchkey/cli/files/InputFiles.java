@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -55,7 +56,13 @@ record InputFiles(
     }
 
     static InputFiles read(Path source) {
-        return Files.isDirectory(source) ? FolderReader.read(source) : ArchiveReader.read(source);
+        return read(source, path -> true);
+    }
+
+    /** Skips the files that are not wanted, so that the limits do not apply to them. */
+    static InputFiles read(Path source, Predicate<String> wanted) {
+        Collector found = new Collector(source, wanted);
+        return Files.isDirectory(source) ? FolderReader.read(source, found) : ArchiveReader.read(source, found);
     }
 
     /** Returns whether the source is a plain file rather than a directory or archive. */
@@ -65,7 +72,7 @@ record InputFiles(
 
     /** Reads a single file, keyed by its name. */
     static InputFiles readOne(Path file) {
-        Collector found = new Collector(file);
+        Collector found = new Collector(file, path -> true);
         try (InputStream in = Files.newInputStream(file)) {
             found.add(String.valueOf(file.getFileName()), in.readNBytes(VALUE_BYTES_MAX + 1));
         } catch (IOException e) {
@@ -77,13 +84,15 @@ record InputFiles(
     /** Collects files, up to reasonable limits. */
     static final class Collector {
         private final Path source;
+        private final Predicate<String> wanted;
         private final SortedMap<String, byte[]> files = new TreeMap<>();
         private final Set<String> folders = new TreeSet<>();
         private final List<String> skipped = new ArrayList<>();
         private long bytes;
 
-        Collector(Path source) {
+        Collector(Path source, Predicate<String> wanted) {
             this.source = source;
+            this.wanted = wanted;
         }
 
         /** Records the directory of a path. */
@@ -98,6 +107,10 @@ record InputFiles(
 
         /** @param value at most one byte longer than the maximum value size */
         void add(String path, byte[] value) {
+            if (!wanted.test(path)) {
+                skip(path);
+                return;
+            }
             bytes += value.length;
             if (value.length > VALUE_BYTES_MAX) {
                 throw rejection(path + " exceeds the value size limit of " + VALUE_BYTES_MAX + " bytes");
@@ -161,15 +174,15 @@ record InputFiles(
         private final Path realRoot;
         private final InputFiles.Collector found;
 
-        private FolderReader(Path root) throws IOException {
+        private FolderReader(Path root, InputFiles.Collector found) throws IOException {
             this.root = root;
             this.realRoot = root.toRealPath();
-            this.found = new InputFiles.Collector(root);
+            this.found = found;
         }
 
-        static InputFiles read(Path folder) {
+        static InputFiles read(Path folder, InputFiles.Collector found) {
             try {
-                FolderReader reader = new FolderReader(folder);
+                FolderReader reader = new FolderReader(folder, found);
                 Files.walkFileTree(folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), DEPTH_MAX, reader);
                 return reader.found.files(false);
             } catch (IOException e) {
@@ -238,8 +251,7 @@ record InputFiles(
             }
         }
 
-        static InputFiles read(Path file) {
-            InputFiles.Collector found = new InputFiles.Collector(file);
+        static InputFiles read(Path file, InputFiles.Collector found) {
             try (ZipFile zip = open(file, found)) {
                 boolean isLatchkeyExport = KeyPathMapper.MARK.equals(zip.getComment());
                 for (ZipEntry entry : Collections.list(zip.entries())) {

@@ -105,6 +105,16 @@ class ReviewedFilesTest {
     }
 
     @Test
+    void a_spring_repository_cannot_bypass_a_review_with_a_profile(@TempDir Path repository) throws Exception {
+        Files.writeString(repository.resolve("atm-prod.yml"), "rate: 2");
+        Files.writeString(repository.resolve("bank-prod.yml"), "rate: 2");
+        CliRun.assertFails(
+                run("import", "--from", "spring", repository.toString()), ExitCode.CONFLICT, "bank-prod", "--override");
+        assertThat(run("get", "atm-prod/atm-prod.yml").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        runOk("import", "--from", "spring", repository.toString(), "--override", "-m", "migration");
+    }
+
+    @Test
     void reviewed_namespace_is_deleted_and_restored_with_override() {
         runOk("put", "vault/rate", "1");
         runOk("namespace", "vault", "--review", "true");

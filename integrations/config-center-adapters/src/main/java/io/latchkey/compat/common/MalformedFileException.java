@@ -1,10 +1,10 @@
 package io.latchkey.compat.common;
 
-/** Thrown if a file-valued key cannot be parsed. The message gives the reason, for the log. */
-final class MalformedFileException extends Exception {
+/** Thrown if a file-valued key cannot be parsed. The message gives the reason. */
+public final class MalformedFileException extends Exception {
     private static final long serialVersionUID = 1;
 
-    MalformedFileException(String reason) {
+    public MalformedFileException(String reason) {
         super(reason, null, false, false);
     }
 }

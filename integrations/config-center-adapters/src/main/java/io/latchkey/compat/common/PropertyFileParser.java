@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a file-valued key into documents, with the same rules as the Spring Boot starter. */
-final class PropertyFileParser {
+public final class PropertyFileParser {
     /** The base name of the files that {@code -PROFILE} variants extend. */
     private static final String MAIN = "application-";
 
@@ -21,7 +21,7 @@ final class PropertyFileParser {
 
     private PropertyFileParser() {}
 
-    static boolean isFile(String key) {
+    public static boolean isFile(String key) {
         return isYaml(key) || key.endsWith(".properties");
     }
 
@@ -29,7 +29,7 @@ final class PropertyFileParser {
         return key.endsWith(".yaml") || key.endsWith(".yml");
     }
 
-    static List<PropertyDocument> read(String key, byte[] value) throws MalformedFileException {
+    public static List<PropertyDocument> read(String key, byte[] value) throws MalformedFileException {
         List<PropertyDocument> documents = new ArrayList<>();
         try {
             for (PropertyParser.Document part :
