@@ -1443,6 +1443,7 @@ paths:
       operationId: saveDrafts
       x-permission: write NS/KEY
       summary: Save several drafts atomically, as one review request
+      description: If the namespace requires review, the drafts join the requests of the drafts that they replace, whose approvals are cleared
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -1497,10 +1498,14 @@ paths:
       tags: [releases]
       operationId: saveDraft
       x-permission: write NS/KEY
-      summary: Save a draft, which clears its approvals
+      summary: Save a draft, which clears the approvals of its review request
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
+        - name: request
+          in: query
+          description: The ID of a review request to add the draft to. By default, a replaced draft stays in its request, and a new draft starts one
+          schema: {type: string}
         - name: deletion
           in: query
           allowEmptyValue: true
@@ -1545,6 +1550,10 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Key"
+        - name: requestRevision
+          in: query
+          description: Discard all drafts of the review request, which must have this `requestRevision`. By default, the other drafts remain and lose their approvals
+          schema: {type: string}
         - $ref: "#/components/parameters/IfMatch"
       responses:
         "204": {description: Discarded}
@@ -1586,7 +1595,7 @@ paths:
       operationId: declineDrafts
       x-permission: write NS/KEY
       summary: Decline specific versions of other users' drafts
-      description: Removes their approvals. The decline remains until a draft is saved again, approved or discarded. Requires feature level 5
+      description: Removes the approvals of their review requests. The decline remains until the request is changed or approved. Requires feature level 5
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -1613,6 +1622,7 @@ paths:
       operationId: approveDrafts
       x-permission: write NS/KEY
       summary: Approve specific versions of other users' drafts
+      description: An approval counts once the caller has listed every draft of a review request. The caller must be able to read and write all of its keys
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -1644,7 +1654,8 @@ paths:
                 required: [approved]
                 properties:
                   approved: {type: integer}
-                  missing: {type: string, description: Human-readable list of drafts that require another approval because a service account wrote them}
+                  missing: {type: string, description: Human-readable list of drafts whose review requests still require an approval}
+                  publishBefore: {type: string, description: "The earliest start time of the drafts, in ISO 8601 format. They are not scheduled until they are published"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/settings:
     get:
@@ -4641,7 +4652,11 @@ components:
         base: {type: integer, description: "The version that the draft is based on, or 0 for a new key"}
         live: {type: integer, description: "The key's current version, or 0 if it does not exist"}
         outdated: {type: boolean, description: "True if base and live differ, in which case the draft cannot be published"}
-        request: {type: string, description: Identifies the drafts that were saved together}
+        request: {type: string, description: "The ID of the draft's review request, which survives edits. Approvals and declines apply to the whole request"}
+        requestDrafts: {type: integer, description: "The number of drafts in the request, including those that the caller cannot read"}
+        requestRevision: {type: string, description: "Changes whenever a draft of the request is added, saved or removed"}
+        requestAuthors: {type: array, items: {type: string}, description: "The identities that have written or changed the request, and therefore cannot approve it"}
+        schedule: {type: string, enum: [not-scheduled, missed], description: "Present if the plan has a start time. Publishing the draft before that time schedules it"}
         actions:
           type: array
           description: What the caller may do with the draft. `override` publishes it without its approvals. Absent in the response to a save

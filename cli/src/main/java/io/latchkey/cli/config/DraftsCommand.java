@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandGroup;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.Json;
@@ -13,6 +14,7 @@ import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,13 +43,23 @@ import picocli.CommandLine.Parameters;
             "  latchkey drafts publish orders -m 'Black Friday'"
         })
 public final class DraftsCommand extends CommandGroup {
+ /** Returns a draft, after checking that the server can act on its review request as a whole. */
+ private static JsonNode storedRequest(ApiClient client, KeyName key) throws InterruptedException {
+ JsonNode draft = client.get(key.apiPath("drafts") + "?consistency=linearizable");
+ if (!draft.has("requestRevision")) {
+ throw new CliException("the server does not store review requests; upgrade it, or omit the option");
+ }
+ return draft;
+ }
+
     @Command(
             name = "save",
-            description = "Save a draft value or a draft deletion.%nReplacing a draft clears its approvals.",
+            description = "Save a draft value or a draft deletion.%nReplacing or adding a draft clears the approvals of its review request.",
             footer = {
                 "  latchkey drafts save orders/pool.max 40 -m 'larger pool'",
                 "  latchkey drafts save orders/app.yaml -f app.yaml",
                 "  latchkey drafts save orders/old --delete",
+"  latchkey drafts save orders/new 40 --with old           review both drafts as one request",
                 "  latchkey drafts save orders/pool.max 50 --if-version 1  only if the draft is at version 1",
                 "  latchkey drafts save orders/pool.max 50 --percent 10    publish it as a gray release",
                 "  latchkey drafts save orders/pool.max 50 --steps 1,all   publish it as a rollout",
@@ -69,23 +81,27 @@ public final class DraftsCommand extends CommandGroup {
         @Mixin
         private final RolloutPlanOptions plan = new RolloutPlanOptions();
 
+ @Option(names = "--with", paramLabel = "KEY", description = "Add the draft to the review request of this key's draft in the same namespace.")
+ private @Nullable String companion;
+
         @Override
         protected CommandResult execute() throws InterruptedException {
             KeyName name = value.key();
             byte[] bytes = value.read(context().stdin());
             Map<String, String> headers = signature.attribution().headers(condition.expected());
             headers.put("Content-Type", "application/octet-stream");
-            String path = name.apiPath("drafts") + query(bytes == null);
+            String path = name.apiPath("drafts") + query(name, bytes == null);
             JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
             ForceOption.printWarnings(answer, this::printNote);
             String needs = ListDrafts.requiredApprovals(answer);
+int others = answer.path("requestDrafts").asInt(1) - 1;
             return new CommandResult(
                     answer,
                     name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
-                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key());
+                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key() + (others > 0 ? ", listing all " + (others + 1) + " keys of review request " + answer.path("request").asText() : ""));
         }
 
-        private String query(boolean deletion) {
+        private String query(KeyName name, boolean deletion) throws InterruptedException {
             String audience = first.areGiven() ? first.addTo(ApiClient.object()).toString() : "";
             String query =
                     (deletion ? "&deletion" : "") + (audience.isEmpty() ? "" : "&first=" + KeyName.encode(audience));
@@ -95,7 +111,10 @@ public final class DraftsCommand extends CommandGroup {
                 query += "&plan="
                         + KeyName.encode(plan.applyTo(RolloutPlan.EMPTY).json().toString());
             }
-            return query.replaceFirst("&", "?");
+            if (companion != null) {
+ query += "&request=" + KeyName.encode(storedRequest(client(), new KeyName(name.namespace(), companion)).path("request").asText());
+ }
+ return query.replaceFirst("&", "?");
         }
     }
 
@@ -107,7 +126,7 @@ public final class DraftsCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             JsonNode answer = client().get(KeyName.parsePrefix(namespace).namespaceApiPath() + "/drafts");
-            Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE")
+            Table table = Table.of("KEY, DRAFT=version, KIND, TIME=timeMs, AUTHOR, COMMENT, GRAY RULE, STATE, REQUEST")
                     .with(
                             "GRAY RULE",
                             draft -> ListGrayCommand.audience(draft.path("first"))
@@ -119,13 +138,15 @@ public final class DraftsCommand extends CommandGroup {
         private static String state(JsonNode draft) {
             if (draft.path("outdated").asBoolean()) {
                 return "outdated";
-            } else if (draft.has("declined")) {
+            } else if (draft.path("schedule").asText().equals("missed")) {
+ return "start time missed";
+ } else if (draft.has("declined")) {
                 return "declined by " + draft.at("/declined/by").asText() + ": "
                         + draft.at("/declined/comment").asText();
             }
             return draft.path("approvedBy").isNull()
                     ? requiredApprovals(draft)
-                    : "approved by " + draft.path("approvedBy").asText();
+                    : "approved by " + draft.path("approvedBy").asText() + (draft.has("schedule") ? ", not scheduled yet" : "");
         }
 
         /** Describes the approvals that a draft needs because a program wrote it. Empty for other drafts. */
@@ -160,14 +181,20 @@ public final class DraftsCommand extends CommandGroup {
                     drafts.add(client().get(new KeyName(name.namespace(), key).apiPath("drafts")));
                 }
             }
-            return new CommandResult(
-                    all,
-                    drafts.valueStream()
-                            .flatMap(draft -> difference(draft).stream())
-                            .toList());
-        }
+            PropertyPreview properties = new PropertyPreview(client(), name);
+ List<String> lines = new ArrayList<>();
+ for (JsonNode draft : drafts) {
+ lines.addAll(difference(draft));
+ lines.addAll(properties.lines(draft.path("key").asText(), bytes(draft.path("before")), bytes(draft.path("after"))));
+ }
+ return new CommandResult(all, lines);
+ }
 
-        private static List<String> difference(JsonNode draft) {
+ private static byte @Nullable [] bytes(JsonNode side) {
+ return side.hasNonNull("value") ? ValueFormatter.bytes(side) : null;
+ }
+
+private static List<String> difference(JsonNode draft) {
             String key = draft.path("key").asText();
             String label = key + " draft " + draft.path("version").asText();
             List<String> lines = new ArrayList<>(ValueFormatter.diff(
@@ -185,13 +212,16 @@ public final class DraftsCommand extends CommandGroup {
             if (draft.has("plan")) {
                 lines.add("plan: " + RolloutPlan.of(draft.path("plan")).describe());
             }
-            return lines;
+            if (draft.path("requestDrafts").asInt() > 1) {
+ lines.add("one of " + draft.path("requestDrafts").asInt() + " drafts in review request " + draft.path("request").asText());
+ }
+ return lines;
         }
     }
 
     @Command(
             name = "approve",
-            description = "Approve specific versions of other users' drafts.",
+            description = "Approve specific versions of other users' drafts.%nThe approval counts once you have approved every draft of a review request.",
             footer = {"  latchkey drafts diff orders", "  latchkey drafts approve orders pool.max=1 app.yaml=3"})
     static final class ApproveDrafts extends ApiCommand {
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
@@ -218,7 +248,8 @@ public final class DraftsCommand extends CommandGroup {
             }
             String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/approvals";
             JsonNode answer = client().sendJson("POST", path, Map.of("drafts", drafts));
-            String next = answer.path("missing").asText("publish with: latchkey drafts publish " + namespace);
+            String publish = answer.has("publishBefore") ? "not scheduled yet; schedule before " + answer.path("publishBefore").asText() : "publish";
+ String next = answer.path("missing").asText(publish + " with: latchkey drafts publish " + namespace);
             return new CommandResult(answer, "approved " + String.join(", ", seen) + "; " + next);
         }
     }
@@ -249,7 +280,7 @@ public final class DraftsCommand extends CommandGroup {
                 description = "Publish drafts without a plan at once, although the namespace has a plan.")
         private boolean direct;
 
-        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to publish. Default: all drafts.")
+        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to publish. If review is required, list all keys of a request. Default: all drafts.")
         private List<String> keys = List.of();
 
         @Override
@@ -276,17 +307,21 @@ public final class DraftsCommand extends CommandGroup {
 
     @Command(
             name = "discard",
-            description = "Discard a draft. The published value is not affected.",
+            description = "Discard a draft. The published value is not affected.%nThe rest of its review request must be approved again.",
             footer = "  latchkey drafts discard orders/pool.max")
     static final class DiscardDrafts extends ApiCommand {
         @Parameters(paramLabel = "KEY", description = "NAMESPACE/KEY")
         private String key = "";
 
+ @Option(names = "--whole-request", description = "Discard all drafts of the key's review request.")
+ private boolean whole;
+
         @Override
         protected CommandResult execute() throws InterruptedException {
             KeyName name = KeyName.parse(key);
-            client().send("DELETE", name.apiPath("drafts"), Map.of(), null);
-            return new CommandResult(null, name + " draft discarded");
+            String query = whole ? "?requestRevision=" + storedRequest(client(), name).path("requestRevision").asText() : "";
+ client().send("DELETE", name.apiPath("drafts") + query, Map.of(), null);
+            return new CommandResult(null, name + " draft discarded" + (whole ? " with its review request" : ""));
         }
     }
 }

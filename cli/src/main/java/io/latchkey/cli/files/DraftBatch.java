@@ -12,7 +12,11 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.UnsupportedMethodException;
+import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.draft.DraftWrite;
+import io.latchkey.server.config.write.KeyWrite;
+import io.latchkey.server.config.write.ReleaseWrite;
+import io.latchkey.server.config.write.WriteCondition;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -23,10 +27,10 @@ import java.util.Set;
 
 /** Saves a change plan as drafts that are reviewed together. Existing drafts are never replaced. */
 final class DraftBatch {
-    /** Leaves room for Base64 encoding within the limit of a request body. */
-    private static final int REQUEST_BYTES_MAX = 2_500_000;
+    /** A review request is published as one release, whose author and comment are not known yet. */
+ private static final int RELEASE_NOTE_BYTES = 200;
 
-    private DraftBatch() {}
+private DraftBatch() {}
 
     /**
      * Returns the steps that have no identical draft yet, so that rerunning an interrupted command resumes it.
@@ -78,7 +82,7 @@ final class DraftBatch {
     static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
             throws InterruptedException {
         ArrayNode saved = Json.array();
-        for (List<ChangePlan.Step> part : split(steps, by.body().toString().length())) {
+        for (List<ChangePlan.Step> part : split(namespace, steps, by.body().toString().length())) {
             ObjectNode body = by.withOverride(false).body();
             ArrayNode changes = body.putArray("changes");
             for (ChangePlan.Step step : part) {
@@ -101,14 +105,14 @@ final class DraftBatch {
     }
 
     /** @param noteLength the length of the author and comment, which each draft repeats */
-    private static List<List<ChangePlan.Step>> split(List<ChangePlan.Step> steps, int noteLength) {
+    private static List<List<ChangePlan.Step>> split(String namespace, List<ChangePlan.Step> steps, int noteLength) {
         List<List<ChangePlan.Step>> parts = new ArrayList<>();
         long bytes = 0;
         for (ChangePlan.Step step : steps) {
             byte[] value = step.value();
-            long size = 3L * (step.key().length() + noteLength) + (value == null ? 0 : value.length);
-            if (parts.isEmpty() || bytes + size > REQUEST_BYTES_MAX) {
-                parts.add(new ArrayList<>());
+            long size = ReleaseWrite.bytes(new KeyWrite(new ConfigKey(namespace, step.key()), value, WriteCondition.NONE), noteLength + RELEASE_NOTE_BYTES);
+ if (parts.isEmpty() || bytes + size > ReleaseWrite.BYTES_MAX) {
+parts.add(new ArrayList<>());
                 bytes = 0;
             }
             bytes += size;

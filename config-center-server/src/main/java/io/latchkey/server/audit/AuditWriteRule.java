@@ -2,7 +2,6 @@ package io.latchkey.server.audit;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.NamespaceSettings;
-import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.history.ReleaseRule;
@@ -81,7 +80,15 @@ public final class AuditWriteRule implements WriteRule {
                 tree,
                 RequestAttribution.of(context.caller()),
                 ReleaseRule.releases(stores, before, after, changes, context));
-        actions.forEach(records::add);
+        ReviewAudit reviews = new ReviewAudit(before, tree, context.caller());
+ actions.forEach((place, action) -> {
+ if (place.path().startsWith(DRAFTS)) {
+ reviews.add(place.path(), action);
+ } else {
+ records.add(place, action);
+ }
+ });
+ reviews.records().forEach(records::put);
         List<JsonObject> all = records.all();
         return all.isEmpty() ? List.of() : new AuditAppender(tree, newest, limits).with(all);
     }
@@ -143,8 +150,7 @@ public final class AuditWriteRule implements WriteRule {
         } else if (path.startsWith(FORCED_RELEASES)) {
             return "lock";
         } else if (path.startsWith(DRAFTS)) {
-            // An author may edit a draft freely; only its reviews are audited.
-            return path.endsWith("/approval") ? "approval " + Resource.path(path) : null;
+return "review request";
         } else if (path.startsWith(DESCRIPTIONS)) {
             return path.indexOf('/', DESCRIPTIONS.length()) < 0 ? null : Resource.path(path).toString();
         } else if (path.startsWith(GRAY)) {
@@ -193,8 +199,6 @@ public final class AuditWriteRule implements WriteRule {
                                 new KeyAction(named(path, action), target.substring(KEYS.length(), slash)),
                                 keyAction -> new ArrayList<>())
                         .add(target.substring(slash + 1));
-            } else if (path.startsWith(DRAFTS) && DraftStore.isDecline(after.node(path))) {
-                put(AuditRecord.buildFields(by, "make", "decline " + Resource.path(path), "done", ""));
             } else {
                 put(AuditRecord.buildFields(by, named(path, action), target, "done", detail(path)));
             }
@@ -271,7 +275,7 @@ public final class AuditWriteRule implements WriteRule {
             }
             return switch (action) {
                 case "change" -> path.startsWith(AccessStore.SESSIONS + "/"); // Only marks the session as used.
-                case "delete" -> path.startsWith(DRAFTS) || isConsequence(path);
+                case "delete" -> isConsequence(path);
                 default -> false;
             };
         }

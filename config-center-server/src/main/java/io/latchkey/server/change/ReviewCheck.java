@@ -41,9 +41,12 @@ final class ReviewCheck {
                                 + " is not approved, and this namespace requires review; abort it and save drafts for review");
             }
         }
-        KeyedMessage missing =
-                drafts.isEmpty() ? KeyedMessage.EMPTY : DraftApprovals.describeMissing(change.before(), drafts);
-        return missing.isEmpty() ? null : missing;
+        if (drafts.isEmpty()) {
+ return null;
+ }
+ DraftStore store = new DraftStore(change.before(), drafts.get(0).key().namespace());
+ KeyedMessage missing = new DraftApprovals(change.before()).describeMissing(store.requestsOf(drafts));
+return missing.isEmpty() ? null : missing;
     }
 
     /** Explains how to get a change of this kind approved. */

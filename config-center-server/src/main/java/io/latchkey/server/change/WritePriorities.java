@@ -3,6 +3,7 @@ package io.latchkey.server.change;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.config.effect.ChangeEffects;
 import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
@@ -64,7 +65,7 @@ public record WritePriorities(PendingStores stores) implements WriteClassifier {
         } else if (request instanceof Request.Create create) {
             return priority(create);
         } else if (request instanceof Request.SetData set) {
-            return endsRollout(set.path(), before, after)
+            return endsRollout(set.path(), before, after) || DraftStore.recordsDiscard(before, after, set.path())
                     ? WritePriority.DELETION
                     : priority(set, before.node(set.path()));
         } else if (request instanceof Request.Acquire acquire) {

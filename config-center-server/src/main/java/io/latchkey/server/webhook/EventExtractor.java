@@ -5,14 +5,17 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.draft.DraftStore;
+import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.history.ReleaseRule;
+import io.latchkey.server.config.release.Approval;
 import io.latchkey.server.config.release.Release;
 import io.latchkey.server.delivery.GrayEvent;
 import io.latchkey.server.delivery.GrayHistoryRule;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.GraySummary;
 import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.WriteRule.Context;
@@ -23,7 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Derives the events of one transaction from its changes, so that they do not depend on the client or protocol. */
 record EventExtractor(
@@ -76,7 +78,7 @@ record EventExtractor(
                                 .put("reviewBypassed", release.approval().bypassesReview())));
     }
 
-    private static WebhookEvent gray(String namespace, GrayEvent event) {
+    private WebhookEvent gray(String namespace, GrayEvent event) {
         GraySummary gray = event.gray();
         EventType type = switch (event.action()) {
             case STARTED -> EventType.GRAY_STARTED;
@@ -84,6 +86,8 @@ record EventExtractor(
             case PROMOTED -> EventType.GRAY_PROMOTED;
             case ABORTED -> EventType.GRAY_ABORTED;
         };
+ PendingChange record = stores.compare(before, after, ReservedPath.GRAY_RELEASES + "/" + namespace + "/" + gray.number());
+ Approval approval = record == null ? Approval.NONE : record.provenance().approval();
         return new WebhookEvent(
                 type,
                 namespace,
@@ -92,7 +96,7 @@ record EventExtractor(
                 event.comment().isEmpty() ? gray.comment() : event.comment(),
                 gray.keys(),
                 gray.keyCount(),
-                new JsonObject().put("gray", gray.number()));
+                approval.addNamesTo(new JsonObject().put("gray", gray.number())));
     }
 
     private record ReviewAction(EventType type, String namespace) {}
@@ -108,8 +112,8 @@ record EventExtractor(
                 continue;
             }
             boolean approval = ZPath.depth(node.path()) > DRAFT_DEPTH;
-            Draft draft = draftAt(approval ? ZPath.parent(node.path()) : node.path());
-            if (draft != null && (approval ? !draft.approvers().isEmpty() : requiresReview(draft))) {
+            Draft draft = DraftStore.at(after, approval ? ZPath.parent(node.path()) : node.path());
+            if (draft != null && (approval ? isApprovedByCaller(draft) : requiresReview(draft))) {
                 EventType type = approval ? EventType.REVIEW_APPROVED : EventType.REVIEW_REQUESTED;
                 actions.computeIfAbsent(new ReviewAction(type, draft.key().namespace()), action -> new ArrayList<>())
                         .add(draft);
@@ -124,21 +128,25 @@ record EventExtractor(
         return NamespaceSettings.reviewingNamespace(after, draft.key().namespace()) != null;
     }
 
-    private @Nullable Draft draftAt(String path) {
-        return ZPath.depth(path) == DRAFT_DEPTH
-                ? new DraftStore(after, ZPath.name(ZPath.parent(path))).named(ZPath.name(path))
-                : null;
-    }
+    /** An approval of only some drafts of a request is not an event. */
+ private boolean isApprovedByCaller(Draft draft) {
+ return draft.review().approvers().contains(caller());
+ }
 
-    private static WebhookEvent review(ReviewAction action, List<Draft> drafts) {
+ private String caller() {
+ return RequestAttribution.of(context.caller()).principal();
+ }
+
+private WebhookEvent review(ReviewAction action, List<Draft> drafts) {
         Draft first = drafts.get(0);
+List<Draft.Author> editors = first.membership().editors();
         boolean approval = action.type() == EventType.REVIEW_APPROVED;
         return new WebhookEvent(
                 action.type(),
                 action.namespace(),
-                approval ? "drafts approved" : "review requested",
-                approval ? first.approvers().get(first.approvers().size() - 1) : first.author(),
-                first.comment(),
+                !approval ? "review requested" : drafts.stream().allMatch(draft -> draft.startTime() == null) ? "drafts approved" : "drafts approved, not scheduled yet",
+ approval ? caller() : editors.isEmpty() ? first.author() : editors.get(editors.size() - 1).name(),
+first.comment(),
                 drafts.stream().map(draft -> draft.key().key()).toList(),
                 drafts.size(),
                 new JsonObject());

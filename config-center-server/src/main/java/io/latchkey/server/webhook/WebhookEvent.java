@@ -1,5 +1,6 @@
 package io.latchkey.server.webhook;
 
+import io.latchkey.server.config.release.Approval;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -71,10 +72,15 @@ public record WebhookEvent(
         String more = keyCount > named.size() ? " and " + (keyCount - named.size()) + " more" : "";
         String text = namespace + ": " + summary + " (" + author + "): " + String.join(", ", named) + more;
         // Chat tools interpret text in angle brackets as mentions and links.
-        return truncate(text, TEXT_CHARS_MAX).replaceAll("[<>\\p{Cntrl}]", " ");
+        return (truncate(text, TEXT_CHARS_MAX) + bypass()).replaceAll("[<>\\p{Cntrl}]", " ");
     }
 
-    private static String truncate(String text, int max) {
+    private String bypass() {
+ Approval approval = Approval.decode(details, "");
+ return !approval.isOverridden() ? "" : "; " + (details.getBoolean("reviewBypassed", true) ? "review" : "rollout") + " bypassed by " + approval.overriddenBy();
+ }
+
+ private static String truncate(String text, int max) {
         return text.codePointCount(0, text.length()) <= max
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, max)) + "...";

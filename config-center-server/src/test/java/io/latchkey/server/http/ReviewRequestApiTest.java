@@ -23,7 +23,7 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
     }
 
     private String seen(String namespace) {
-        return "'drafts': [{'key': 'max', 'version': " + draft(namespace, admin).getInteger("version") + "}]";
+        return "'drafts': [{'key': 'max', 'version': " + draft(namespace, admin).getInteger("version") + "}, {'key': 'min', 'version': " + read(namespace + "/drafts/min").getInteger("version") + "}]";
     }
 
     @Test
@@ -37,7 +37,7 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         ok(send("atomic/drafts", TWO + ", 'versions': {'min': " + single.getInteger("version") + "}"));
 
         String request = draft("atomic", admin).getString("request");
-        assertThat(request).isNotEqualTo(single.getString("request"));
+        assertThat(request).isEqualTo(single.getString("request"));
         assertThat(objects(read("atomic/drafts?request=" + request), "drafts"))
                 .map(each -> each.getJsonObject("after").getString("value"))
                 .containsExactly("2", "0");
@@ -80,7 +80,7 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
         ok(send("no/declines", seen("no") + ", 'comment': 'too high'"));
 
         assertThat(draft("no", ben).getJsonObject("declined")).isEqualTo(body("'by': 'ann', 'comment': 'too high'"));
-        assertProblem(send("no/releases", "'drafts': ['max']"), 409, "review-needed", "not approved");
+        assertProblem(send("no/releases", "'drafts': true"), 409, "review-needed", "not approved");
         assertThat(objects(ok(get("/api/v1/access/audit?limit=1", admin)), "records")
                         .get(0)
                         .getString("target"))

@@ -39,7 +39,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
                 "write rent/",
                 "administer rent/",
                 "write rate/",
-                "write rate-east/",
+                "read rate-east/", "write rate-east/",
                 "write rate+db/",
                 "write application/",
                 "write application-prod/",

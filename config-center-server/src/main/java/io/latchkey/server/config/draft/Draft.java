@@ -2,11 +2,10 @@ package io.latchkey.server.config.draft;
 
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.security.authz.AccessPolicy;
-import io.latchkey.server.security.authz.LinkedIdentities;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param initialAudience the initial audience, in the stored form of a gray release, or a {@link #storedPlan}; empty to publish to all clients
  * @param version increases with each change, and is not reused for the key after the draft has ended
  * @param id uniquely identifies this version among all drafts
- * @param approvers the approvers of exactly this version
+ * @param review the stored review of exactly this version; {@link DraftApprovals} decides what it is worth
  */
 public record Draft(
         ConfigKey key,
@@ -33,12 +32,32 @@ public record Draft(
         long timeMs,
         int version,
         long id,
-        List<String> approvers) {
-    public Draft {
-        approvers = List.copyOf(approvers);
+        Membership membership,
+ DraftReview review) {
+    /** An identity that has changed a request, and the person who is accountable for it. */
+    public record Author(String name, String person) {
+        /** Returns whether anyone with access to a token or key could be behind it. Only people are recorded by name alone. */
+        boolean isProgram(AccessPolicy policy) {
+            return !name.equals(person) || !policy.isHuman(person);
+        }
     }
 
-    /** Returns the initial audience of a draft with a plan. A server that ignores the plan selects no instance. */
+    /**
+     * The place of a draft in its {@link ReviewRequest}.
+     *
+     * @param editors those who have discarded another draft of the request, merged it or changed its plan since this draft was saved
+     * @param savedVersion the draft's version before discards in its request advanced it, or 0 if none has
+     */
+    public record Membership(String request, List<Author> editors, int savedVersion) {
+        /** For a draft that is not stored yet. */
+        public static final Membership NONE = new Membership("", List.of(), 0);
+
+        public Membership {
+            editors = List.copyOf(editors);
+        }
+    }
+
+/** Returns the initial audience of a draft with a plan. A server that ignores the plan selects no instance. */
     public static String storedPlan(JsonObject plan) {
         return new JsonObject().put("percent", 0).put("plan", plan).encode();
     }
@@ -53,58 +72,34 @@ public record Draft(
         return initialAudience.isEmpty() || plan() != null ? null : new JsonObject(initialAudience);
     }
 
-    /**
-     * Returns whether anyone with access to a token or key could have written the draft. Only people are recorded by
-     * name alone.
-     */
-    public boolean isByProgram(AccessPolicy policy) {
-        return !author.equals(person) || !policy.isHuman(person);
-    }
-
-    /** Returns the number of approvals required for two people to have agreed. */
-    int requiredApprovals(AccessPolicy policy) {
-        return isByProgram(policy) ? 2 : 1;
-    }
-
-    /** Returns the number of approvals still required. */
-    public int missingApprovals(AccessPolicy policy) {
-        return Math.max(0, requiredApprovals(policy) - approvers.size());
-    }
-
-    /** Returns a copy with one approval per person, excluding approvers who turn out to be the author. */
-    Draft withDistinctApprovers(LinkedIdentities persons) {
-        List<String> others = approvers.stream()
-                .filter(one -> !persons.areSame(one, person))
-                .filter(one -> persons.names(one).stream()
-                        .filter(approvers::contains)
-                        .findFirst()
-                        .orElse(one)
-                        .equals(one))
-                .toList();
-        return with(others);
-    }
-
-    /** Returns a copy with another approver. The earliest approver is dropped if there are more than required. */
-    Draft approvedBy(String other, LinkedIdentities persons, AccessPolicy policy) {
-        List<String> all = new ArrayList<>(withDistinctApprovers(persons).approvers());
-        all.removeIf(one -> persons.areSame(one, other));
-        all.add(other);
-        return with(all.subList(Math.max(0, all.size() - requiredApprovals(policy)), all.size()));
-    }
-
-    private Draft with(List<String> others) {
-        return new Draft(key, value, base, author, person, comment, initialAudience, timeMs, version, id, others);
-    }
-
-    /**
-     * Identifies the drafts that were saved together. They share a transaction, but so do all drafts of a restored
-     * namespace.
-     */
+    /** Returns the ID of the draft's {@link ReviewRequest}. */
     public String request() {
-        return id + "-" + Integer.toHexString(Objects.hash(author, comment, initialAudience));
+        return membership.request();
     }
 
-    public boolean isDeletion() {
+    /** Returns the author of the value, followed by the editors. */
+    Stream<Author> authors() {
+        return Stream.concat(Stream.of(new Author(author, person)), membership.editors().stream());
+    }
+
+    /** Returns the first version that had this value and plan. */
+    public int savedVersion() {
+        return membership.savedVersion() == 0 ? version : membership.savedVersion();
+    }
+
+    /** Returns the next version to store, which has no time, ID or review yet. */
+    Draft revised(int newBase, String audience, int newVersion, Membership place) {
+        return new Draft(key, value, newBase, author, person, comment, audience, 0, newVersion, 0, place, DraftReview.NONE);
+    }
+
+    /** Returns the start time of the plan, or null if there is none. */
+    public @Nullable Instant startTime() {
+        JsonObject plan = plan();
+        String at = plan == null ? null : plan.getString("at");
+        return at == null ? null : Instant.parse(at);
+    }
+
+public boolean isDeletion() {
         return value == null;
     }
 }

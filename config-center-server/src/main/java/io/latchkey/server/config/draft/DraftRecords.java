@@ -10,7 +10,6 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Presents drafts to the controls that apply to all pending values. */
@@ -29,16 +28,18 @@ public final class DraftRecords implements PendingStore {
         if (draft == null) {
             return null;
         }
-        Step step = now == null ? Step.ENDED : was != null && was.id() == now.id() ? Step.CONTINUED : Step.CREATED;
-        return new PendingChange(
+        boolean continued = was != null && now != null
+ && (was.id() == now.id() || DraftStore.recordsDiscard(before, after, DraftStore.path(draft.key())));
+ Step step = now == null ? Step.ENDED : continued ? Step.CONTINUED : Step.CREATED;
+return new PendingChange(
                 PendingChange.Kind.DRAFT,
                 step,
                 namespace,
                 name,
-                List.of(draft.key().key()),
+                continued ? List.of() : List.of(draft.key().key()),
                 Collections.singletonMap(draft.key().key(), draft.value()),
                 Provenance.of(new Note(draft.author(), draft.comment()), RequestAttribution.SERVER)
-                        .with(Approval.of(Stream.of(draft.person()), draft.approvers().stream(), false)),
+                        .with(Approval.of(draft.authors().map(Draft.Author::person), draft.review().approvers().stream(), false)),
                 "",
                 false);
     }

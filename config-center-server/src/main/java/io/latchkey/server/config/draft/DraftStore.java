@@ -1,8 +1,10 @@
 package io.latchkey.server.config.draft;
 
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.JsonHeaderCodec;
+import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.DataTree;
@@ -11,8 +13,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +41,12 @@ public record DraftStore(DataTree tree, String namespace) {
     private static final String DECLINED_BY = "declinedBy";
     private static final String REASON = "reason";
 
-    private static final int FORMAT = 1;
-
-    /** A reviewer's rejection of one version of a draft. */
-    public record Declined(String person, String reason) {}
+    private static final String PARTIAL = "partial";
+private static final String REVISION = "revision";
+private static final String REQUEST = "request";
+private static final String EDITORS = "editors";
+private static final String SAVED_VERSION = "savedVersion";
+private static final int FORMAT = 1;
 
     String path() {
         return ROOT + "/" + namespace;
@@ -72,6 +79,35 @@ public record DraftStore(DataTree tree, String namespace) {
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing(draft -> draft.key().key()))
                 .toList();
+    }
+
+    /** Returns all requests by ID. It reads all drafts, so it must not run on an event loop. */
+    public Map<String, ReviewRequest> requests() {
+        return all().stream().collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.collectingAndThen(Collectors.toList(), ReviewRequest::of)));
+    }
+
+    /** Returns the requests that these stored drafts belong to. Like {@link #requests}, it reads all drafts. */
+    public List<ReviewRequest> requestsOf(List<Draft> drafts) {
+        Map<String, ReviewRequest> all = drafts.isEmpty() ? Map.of() : requests();
+        return drafts.stream().map(Draft::request).distinct().map(id -> Objects.requireNonNull(all.get(id))).toList();
+    }
+
+    public boolean requiresReview() {
+        return NamespaceSettings.reviewingNamespace(tree, namespace) != null;
+    }
+
+    /** Returns the draft in the znode at this path, or null if the path is not that of a draft. */
+    public static @Nullable Draft at(DataTree tree, String path) {
+        return path.startsWith(ROOT + "/") && ZPath.depth(path) == ZPath.depth(ROOT) + 2
+                ? new DraftStore(tree, ZPath.name(ZPath.parent(path))).named(ZPath.name(path))
+                : null;
+    }
+
+    /** Returns whether a transaction rewrites the draft at this path only because it discards another draft. */
+    public static boolean recordsDiscard(DataTree before, DataTree after, String path) {
+        Draft was = at(before, path);
+        Draft now = was == null ? null : at(after, path);
+        return was != null && now != null && was.id() != now.id() && was.savedVersion() == now.membership().savedVersion();
     }
 
     private Stream<ZNode> nodes() {
@@ -113,51 +149,41 @@ public record DraftStore(DataTree tree, String namespace) {
                 node.mtime(),
                 head.getInteger(VERSION, node.version() + 1),
                 node.mzxid(),
-                approvers(node));
+                membership(head, node),
+                review(node));
     }
 
-    /** Returns the review of this version of the draft, or an empty object. */
-    private static JsonObject review(ZNode draft) {
+    private static Draft.Membership membership(JsonObject head, ZNode node) {
+        List<Draft.Author> editors = head.getJsonArray(EDITORS, new JsonArray()).stream()
+                .map(JsonObject.class::cast)
+                .map(editor -> new Draft.Author(editor.getString("author"), editor.getString("person")))
+                .toList();
+        return new Draft.Membership(head.getString(REQUEST, derivedRequest(head, node)), editors, head.getInteger(SAVED_VERSION, 0));
+    }
+
+    /** Earlier releases store no ID. Drafts that were saved together share a transaction, but so do all drafts of a restored namespace. */
+    private static String derivedRequest(JsonObject head, ZNode node) {
+        return node.mzxid() + "-" + Integer.toHexString(Objects.hash(
+                Identity.canonicalId(head.getString("author", "")), head.getString("comment", ""), head.getString("first", "")));
+    }
+
+    private static DraftReview review(ZNode draft) {
         ZNode approval = draft.child(APPROVAL.substring(1));
         byte[] data = approval == null ? null : approval.data();
         JsonObject json = data == null ? new JsonObject() : new JsonObject(Buffer.buffer(data));
-        return json.getString("draft", "").equals(Long.toString(draft.mzxid())) ? json : new JsonObject();
+        if (approval == null || !json.getString("draft", "").equals(Long.toString(draft.mzxid()))) {
+            return DraftReview.NONE;
+        }
+        return new DraftReview(
+                names(json.getJsonArray(ALL, new JsonArray().add(json.getString(LAST, "")))),
+                names(json.getJsonArray(PARTIAL, new JsonArray())),
+                json.containsKey(DECLINED_BY) ? new DraftReview.Declined(json.getString(DECLINED_BY), json.getString(REASON, "")) : null,
+                json.getString(REVISION, ""),
+                approval.mzxid());
     }
 
-    /** Returns null unless the latest review of the key's draft declined it. */
-    public @Nullable Declined declined(ConfigKey key) {
-        ZNode node = tree.node(path(key));
-        JsonObject json = node == null ? new JsonObject() : review(node);
-        return json.containsKey(DECLINED_BY)
-                ? new Declined(json.getString(DECLINED_BY), json.getString(REASON, ""))
-                : null;
-    }
-
-    /** Returns whether an approval znode declines its draft. */
-    public static boolean isDecline(@Nullable ZNode approval) {
-        byte[] data = approval == null ? null : approval.data();
-        return data != null && new JsonObject(Buffer.buffer(data)).containsKey(DECLINED_BY);
-    }
-
-    /** Encodes a decline as an approval without approvers, which is how earlier releases read it. */
-    static byte[] decline(Draft draft, Declined declined) {
-        return new JsonObject()
-                .put("v", FORMAT)
-                .put(LAST, "")
-                .put(ALL, new JsonArray())
-                .put("draft", Long.toString(draft.id()))
-                .put(DECLINED_BY, declined.person())
-                .put(REASON, declined.reason())
-                .toBuffer()
-                .getBytes();
-    }
-
-    private static List<String> approvers(ZNode draft) {
-        JsonObject json = review(draft);
-        return json.getJsonArray(ALL, new JsonArray().add(json.getString(LAST, ""))).stream()
-                .map(String::valueOf)
-                .filter(name -> !name.isEmpty())
-                .toList();
+    private static List<String> names(JsonArray stored) {
+        return stored.stream().map(String::valueOf).filter(name -> !name.isEmpty()).toList();
     }
 
     /** @param draft its version is 0 if it is to be derived from the znode */
@@ -177,18 +203,33 @@ public record DraftStore(DataTree tree, String namespace) {
         if (draft.version() != 0) {
             head.put(VERSION, draft.version());
         }
+        Draft.Membership membership = draft.membership();
+        head.put(REQUEST, membership.request());
+        if (!membership.editors().isEmpty()) {
+            head.put(EDITORS, new JsonArray(membership.editors().stream().map(editor -> new JsonObject().put("author", editor.name()).put("person", editor.person())).toList()));
+        }
+        if (membership.savedVersion() != 0) {
+            head.put(SAVED_VERSION, membership.savedVersion());
+        }
         return JsonHeaderCodec.encode(head, value);
     }
 
     /** @param isEnough whether no further approval is required */
-    static byte[] approval(Draft draft, boolean isEnough) {
-        List<String> all = draft.approvers();
-        return new JsonObject()
+    static byte[] encodeReview(Draft draft, DraftReview review, boolean isEnough) {
+        List<String> all = review.approvers();
+        JsonObject json = new JsonObject()
                 .put("v", FORMAT)
                 .put(LAST, isEnough ? all.get(all.size() - 1) : "")
                 .put(ALL, new JsonArray(all))
                 .put("draft", Long.toString(draft.id()))
-                .toBuffer()
-                .getBytes();
+                .put(REVISION, review.revision());
+        if (!review.partial().isEmpty()) {
+            json.put(PARTIAL, new JsonArray(review.partial()));
+        }
+        DraftReview.Declined declined = review.declined();
+        if (declined != null) {
+            json.put(DECLINED_BY, declined.person()).put(REASON, declined.reason());
+        }
+        return json.toBuffer().getBytes();
     }
 }

@@ -48,7 +48,7 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
         AuthenticatedCaller caller = request.caller();
         loop.readInBackground(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
-            DraftJson drafts = new DraftJson(config, caller);
+            DraftJson drafts = new DraftJson(config, caller, loop.wallClockMs());
             Stream<JsonObject> rejected =
                     loop
                             .dependencies()
@@ -93,13 +93,13 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                         .put("instances", each.getValue().size()));
     }
 
-    /** Describes each request by its first draft. */
+    /** Describes each request by an outdated draft, or otherwise by its first. */
     private static Stream<JsonObject> reviews(DraftJson json, String namespace) {
         return json
                 .readable(namespace)
                 .collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(drafts -> json.summary(drafts.get(0)).put("drafts", drafts.size()));
+                .map(drafts -> json.summary(drafts.stream().filter(json::isOutdated).findFirst().orElse(drafts.get(0))).put("drafts", drafts.size()));
     }
 }

@@ -4,14 +4,19 @@ import static io.vertx.core.http.HttpMethod.DELETE;
 import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
+import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.draft.DraftApprovals;
+import io.latchkey.server.config.draft.DraftReview;
+import io.latchkey.server.config.draft.DraftSave;
 import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.config.draft.DraftVersion;
 import io.latchkey.server.config.draft.DraftWrite;
+import io.latchkey.server.config.draft.ReviewRequest;
+import io.latchkey.server.config.draft.ReviewWrite;
 import io.latchkey.server.config.write.KeyWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.config.write.WriteCondition;
@@ -37,10 +42,12 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for drafts, which are proposed changes to live values. {@link ReleaseRoutes} publishes them. */
@@ -52,6 +59,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String FIRST = "first";
     private static final String PLAN = "plan";
     private static final String REQUEST = "request";
+private static final String REQUEST_REVISION = "requestRevision";
     private static final Set<String> OF_SAVE =
             Set.of("changes", ReleaseBody.VERSIONS, FIRST, PLAN, ReleaseBody.AUTHOR, ReleaseBody.COMMENT);
     private static final int ANY = -1;
@@ -64,9 +72,9 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                 Endpoint.of(POST, DRAFTS, RequiredPermission.someKeys(Action.WRITE), this::saveAll)
                         .withBody(RequestBodyType.VALUES),
                 Endpoint.read(DRAFT, RequiredPermission.key(Action.READ), this::get),
-                Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST, PLAN)
+                Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST, PLAN, REQUEST)
                         .withBody(RequestBodyType.VALUE),
-                Endpoint.of(DELETE, DRAFT, RequiredPermission.key(Action.WRITE), this::discard),
+                Endpoint.of(DELETE, DRAFT, RequiredPermission.key(Action.WRITE), this::discard, REQUEST_REVISION),
                 Endpoint.of(
                         POST,
                         ConfigRoutes.NAMESPACE + "/approvals",
@@ -91,7 +99,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                     && new DraftStore(tree, namespace).all().isEmpty()) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
-            DraftJson json = new DraftJson(config, request.caller());
+            DraftJson json = json(config, request);
             ConfigReader reader = loop.reader(tree, request.caller());
             JsonArray drafts = ApiJson.array(
                     json.readable(namespace)
@@ -111,7 +119,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                 throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
             JsonObject json =
-                    new DraftJson(config, request.caller()).detail(draft, loop.reader(tree, request.caller()));
+                    json(config, request).detail(draft, loop.reader(tree, request.caller()));
             return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), json);
         });
     }
@@ -119,46 +127,54 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private void save(ApiRequest request) {
         ConfigKey key = request.key();
         boolean deletion = request.wantsRawValue(DELETION) && request.query(DELETION) != null;
-        DraftWrite write = save(
+        DraftSave.Item item = item(
                 request,
                 new KeyWrite(key, deletion ? null : request.value(), WriteCondition.NONE),
                 request.query(BASE, ANY, 0, Integer.MAX_VALUE),
                 request.note(0),
                 initialAudience(request),
                 expectedVersion(request));
-        new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
-            Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
+        DraftWrite write = new DraftSave(key.namespace(), List.of(item), request.query(REQUEST), hasUniqueVersions());
+ applyAndRespond(request, write, done -> { Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
             if (saved == null) {
                 throw new IllegalStateException("the draft for " + key + " was not saved");
             }
             return new ApiResponse(
                     new DraftStore(done.before().tree(), key.namespace()).get(key) == null ? 201 : 200,
                     Map.of("ETag", EntityTag.of(saved.version())),
-                    new DraftJson(done.after(), request.caller()).receipt(saved));
+                    json(done.after(), request).receipt(saved));
         });
     }
 
-    private DraftWrite.Save save(
-            ApiRequest request, KeyWrite edit, int base, Note note, String audience, int expected) {
-        String author = note.author().isBlank() ? "anonymous" : note.author();
-        return new DraftWrite.Save(
-                new Draft(
-                        edit.key(),
-                        edit.value(),
-                        base,
-                        author,
-                        person(request.caller()),
-                        note.comment(),
-                        audience,
-                        0,
-                        0,
-                        0,
-                        List.of()),
-                expected,
-                loop.unsupportedReason(Feature.DRAFT_VERSIONS) == null);
+    private DraftJson json(ConfigTree config, ApiRequest request) {
+        return new DraftJson(config, request.caller(), loop.wallClockMs());
     }
 
-    /** Parses the body off the event loop, because it may be large. */
+    private void applyAndRespond(ApiRequest request, DraftWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> response) {
+        request.respond(apply(request, ConfigWriteService.provenance(request, new JsonObject()), write, response));
+    }
+
+    /** Builds the response off the event loop, because the state of a request depends on all drafts and users. */
+    private Future<ApiResponse> apply(ApiRequest request, Provenance by, DraftWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> response) {
+        return new ConfigWriteService(loop).perform(request, by, write)
+                .compose(done -> request.context().vertx().executeBlocking(() -> ConfigWriteService.withWarnings(response.apply(done), done.warnings()), false));
+    }
+
+    private boolean hasUniqueVersions() {
+        return loop.unsupportedReason(Feature.DRAFT_VERSIONS) == null;
+    }
+
+    private static Draft.Author author(ApiRequest request, Note note) {
+        return new Draft.Author(note.author().isBlank() ? "anonymous" : note.author(), person(request.caller()));
+    }
+
+    private static DraftSave.Item item(
+            ApiRequest request, KeyWrite edit, int base, Note note, String audience, int expected) {
+        Draft.Author author = author(request, note);
+ return new DraftSave.Item(new Draft(edit.key(), edit.value(), base, author.name(), author.person(), note.comment(), audience, 0, 0, 0, Draft.Membership.NONE, DraftReview.NONE), expected);
+ }
+
+/** Parses the body off the event loop, because it may be large. */
     private void saveAll(ApiRequest request) {
         String namespace = request.namespace();
         loop.requireServing();
@@ -180,8 +196,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
         Provenance by = ConfigWriteService.provenance(request, body);
         String audience = initialAudience(namespace, object(body, FIRST), object(body, PLAN));
         Map<String, Integer> replaced = ReleaseBody.expectedVersions(body);
-        List<DraftWrite.Save> saves = edits.stream()
-                .map(edit -> save(
+        List<DraftSave.Item> items = edits.stream().map(edit -> item(
                         request,
                         edit,
                         version(edit.condition()),
@@ -189,9 +204,9 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
                         audience,
                         replaced.getOrDefault(edit.key().key(), 0)))
                 .toList();
-        return new ConfigWriteService(loop).apply(request, by, new DraftWrite.SaveAll(namespace, saves), done -> {
+        return apply(request, by, new DraftSave(namespace, items, null, hasUniqueVersions()), done -> {
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
-            DraftJson json = new DraftJson(done.after(), request.caller());
+            DraftJson json = json(done.after(), request);
             JsonArray saved =
                     ApiJson.array(edits, edit -> json.receipt(Objects.requireNonNull(drafts.get(edit.key()))));
             return new ApiResponse(201, Map.of(), new JsonObject().put("drafts", saved));
@@ -279,7 +294,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     }
 
     private void discard(ApiRequest request) {
-        DraftWrite write = new DraftWrite.Discard(request.key(), expectedVersion(request));
+        DraftWrite write = new DraftWrite.Discard(request.key(), expectedVersion(request), request.query(REQUEST_REVISION), author(request, request.note(0)), hasUniqueVersions());
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
@@ -319,22 +334,18 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
 
             seen.add(new DraftVersion(key, version));
         }
-        DraftWrite write = new DraftWrite.Review(namespace, seen, person(caller), objection);
-        new ConfigWriteService(loop).applyAndRespond(request, write, done -> {
-            if (declines) {
+        DraftWrite write = new ReviewWrite(namespace, seen, person(caller), objection);
+        applyAndRespond(request, write, done -> { if (declines) {
                 return ApiResponse.ok(new JsonObject().put("declined", seen.size()));
             }
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
-            KeyedMessage missing = DraftApprovals.describeMissing(
-                    caller.policy(),
-                    seen.stream()
-                            .map(one -> drafts.get(one.key()))
-                            .filter(Objects::nonNull)
-                            .toList());
-            JsonObject response = new JsonObject().put("approved", seen.size());
-            return ApiResponse.ok(
-                    missing.isEmpty() ? response : response.put("missing", missing.render(supplied -> true)));
-        });
+            List<ReviewRequest> requests = drafts.requestsOf(seen.stream().map(one -> drafts.get(one.key())).filter(Objects::nonNull).toList());
+ KeyedMessage missing = new DraftApprovals(drafts.tree(), caller.policy()).describeMissing(requests);
+ JsonObject response = new JsonObject().put("approved", seen.size());
+ requests.stream().map(each -> each.drafts().get(0).startTime()).filter(Objects::nonNull).min(Comparator.naturalOrder())
+     .ifPresent(start -> response.put("publishBefore", start.toString()));
+ return ApiResponse.ok(missing.isEmpty() ? response : response.put("missing", missing.render(key -> caller.canReadKey(namespace, key))));
+});
     }
 
     /** Registers the caller as editing a key and returns the other editors. Nothing is persisted. */

@@ -30,13 +30,13 @@ final class AccessOperations {
     private AccessOperations() {}
 
     static void createAccounts(Run run) {
-        run.accounts.put(Actor.ANN, new Account("", "", "", false, ALL_NAMESPACES, ALL_NAMESPACES, ALL_NAMESPACES));
+        run.accounts.put(Actor.ANN, new Account("", "", "", false, false, ALL_NAMESPACES, ALL_NAMESPACES, ALL_NAMESPACES));
         assertThat(putUser(run, Actor.ANN, false) && issueToken(run, Actor.ANN)).isTrue();
         assertThat(run.inspect("PUT", ACCESS + "/roles/anonymous", new JsonObject().put("rules", new JsonArray()))
                         .isSuccess())
                 .isTrue();
         for (Actor actor : MANAGED) {
-            run.accounts.put(actor, new Account("", "", "", false, List.of(), List.of(), List.of()));
+            run.accounts.put(actor, new Account("", "", "", false, false, List.of(), List.of(), List.of()));
             List<String> scopes = actor == Actor.EVE ? List.of("shop/db", "bank/db") : ALL_NAMESPACES;
             assertThat(grant(run, actor, scopes, scopes, actor == Actor.BOB ? scopes : List.of())
                             && (actor == Actor.BOT || putUser(run, actor, false))
@@ -106,7 +106,7 @@ final class AccessOperations {
         }
         Account old = run.accounts.get(actor);
         run.accounts.put(
-                actor, new Account(old.name(), old.tokenId(), old.token(), old.valid(), reads, writes, administers));
+                actor, new Account(old.name(), old.tokenId(), old.token(), old.valid(), old.disabled(), reads, writes, administers));
         return true;
     }
 
@@ -198,7 +198,7 @@ final class AccessOperations {
             if (revoked) {
                 // Fails with a timeout unless the revocation closes the stream.
                 run.disclosures.check(actor, events, stream.readBody(head).text());
-                run.accounts.put(actor, account.withValidity(false));
+                run.accounts.put(actor, account.revoked(disables));
                 checkLeaseIsRevoked(run, actor, lease);
             }
         } catch (IOException e) {

@@ -12,16 +12,16 @@ record Account(
         String name,
         String tokenId,
         String token,
-        boolean valid,
+        boolean valid, boolean disabled,
         List<String> reads,
         List<String> writes,
         List<String> administers) {
     Account withToken(String newName, String id, String secret) {
-        return new Account(newName, id, secret, true, reads, writes, administers);
+        return new Account(newName, id, secret, true, false, reads, writes, administers);
     }
 
-    Account withValidity(boolean isValid) {
-        return new Account(name, tokenId, token, isValid, reads, writes, administers);
+    Account revoked(boolean byDisabling) {
+        return new Account(name, tokenId, token, false, byDisabling, reads, writes, administers);
     }
 
     boolean canRead(Namespace namespace, String key) {
@@ -32,7 +32,11 @@ record Account(
         return covers(writes, namespace.name + "/" + key);
     }
 
-    boolean canReadAny(Namespace namespace) {
+    boolean canReview(Namespace namespace, String key) {
+ return !disabled && canRead(namespace, key) && canWrite(namespace, key);
+ }
+
+ boolean canReadAny(Namespace namespace) {
         return reads.stream().anyMatch(scope -> scope.startsWith(namespace.name));
     }
 

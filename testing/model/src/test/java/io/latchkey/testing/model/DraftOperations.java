@@ -4,6 +4,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** Saves, reads, approves, discards and publishes drafts. */
 final class DraftOperations {
@@ -21,9 +23,14 @@ final class DraftOperations {
             new Operation("read draft", 25, DraftOperations::read),
             new Operation("approve", 70, DraftOperations::approve),
             new Operation("discard draft", 12, DraftOperations::discard),
-            new Operation("publish drafts", 45, DraftOperations::publish));
+            new Operation("discard request", 5, DraftOperations::discardRequest),
+new Operation("publish drafts", 45, DraftOperations::publish));
 
     private DraftOperations() {}
+
+ private static ReviewRequests requests(Attempt attempt) {
+ return new ReviewRequests(attempt.run, attempt.namespace);
+ }
 
     private static String path(Namespace namespace, String key) {
         return namespace.path() + "/drafts/" + key;
@@ -50,28 +57,22 @@ final class DraftOperations {
         } else if (plan != null) {
             query.add("plan=" + Run.encode(plan.json()));
         }
-        String path = path(namespace, key) + (query.isEmpty() ? "" : "?" + String.join("&", query));
-        if (attempt.writes(List.of(key)).send("PUT", path, "", Objects.requireNonNullElse(value, ""))) {
+        String companion = namespace.drafts.isEmpty() || random.nextInt(3) > 0 ? null : pickDrafted(random, namespace);
+ if (companion != null) {
+ query.add("request=" + namespace.drafts.get(companion).request());
+ }
+ Consumer<List<JsonObject>> apply = requests(attempt).predictSave(attempt, Collections.singletonMap(key, value), new ReviewRequests.Delivery(audience, plan), companion);
+ String path = path(namespace, key) + (query.isEmpty() ? "" : "?" + String.join("&", query));
+        if (attempt.send("PUT", path, "", Objects.requireNonNullElse(value, ""))) {
             Invariant.OUTCOMES.checkEquals(
                     namespace.drafts.containsKey(key) ? 200 : 201,
                     attempt.response().status(),
                     "the status");
-            int version = attempt.response().json().getInteger("version");
-            namespace.drafts.put(
-                    key,
-                    new Namespace.Draft(
-                            run.nextId(),
-                            version,
-                            value,
-                            namespace.liveVersion(key),
-                            attempt.actor,
-                            List.of(),
-                            audience,
-                            plan));
-        }
-    }
+            apply.accept(List.of(attempt.response().json()));
+}
+}
 
-    private static void saveAll(Run run, Random random) {
+private static void saveAll(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         Map<String, String> changes = run.changes(random, namespace);
@@ -83,30 +84,13 @@ final class DraftOperations {
             }
             attempt.rejectIf(present != null && !replaced.containsKey(key), Rejection.CONFLICT);
         }
-        if (!attempt.writes(changes.keySet())
-                .send("POST", namespace.path() + "/drafts", Run.body(changes).put("versions", replaced))) {
-            return;
-        }
-        Set<String> requests = new TreeSet<>();
-        for (JsonObject saved : attempt.response().list("drafts")) {
-            String key = saved.getString("key");
-            requests.add(saved.getString("request"));
-            namespace.drafts.put(
-                    key,
-                    new Namespace.Draft(
-                            run.nextId(),
-                            saved.getInteger("version"),
-                            changes.get(key),
-                            namespace.liveVersion(key),
-                            attempt.actor,
-                            List.of(),
-                            null,
-                            null));
-        }
-        Invariant.OUTCOMES.checkEquals(1, requests.size(), "the number of review requests");
-    }
+        Consumer<List<JsonObject>> apply = requests(attempt).predictSave(attempt, changes, ReviewRequests.Delivery.DIRECT, null);
+ if (attempt.send("POST", namespace.path() + "/drafts", Run.body(changes).put("versions", replaced))) {
+ apply.accept(attempt.response().list("drafts"));
+ }
+ }
 
-    private static void decline(Run run, Random random) {
+private static void decline(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = pickDrafted(random, namespace);
@@ -115,7 +99,7 @@ final class DraftOperations {
         if (attempt.writes(List.of(key))
                 .rejectIf(
                         attempt.actor == Actor.BOT
-                                || (draft != null && draft.author().person() == attempt.actor),
+                                || requests(attempt).isAuthor(attempt.actor, key),
                         Rejection.UNREVIEWED)
                 .rejectIf(draft == null, Rejection.NOT_FOUND)
                 .send(
@@ -124,7 +108,7 @@ final class DraftOperations {
                         new JsonObject()
                                 .put("drafts", new JsonArray().add(reviewed))
                                 .put("comment", "no"))) {
-            namespace.drafts.put(key, draft.withApprovers(List.of()));
+            requests(attempt).clearReviews(List.of(key));
         }
     }
 
@@ -143,63 +127,69 @@ final class DraftOperations {
                     draft.value(),
                     attempt.response().json().getJsonObject("after").getString("value"),
                     "the value of the draft");
-            attempt.run.seenDrafts.put(List.of(attempt.actor, key), draft);
+            requests(attempt).see(attempt.actor, key);
         }
     }
 
-    /** Approves the version that the actor read last, which may have been replaced since. */
+    /** Approves a request or one of its drafts, in the versions that the actor read last, which may have been replaced since. */
     private static void approve(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = pickDrafted(random, namespace);
-        if (random.nextInt(4) > 0) {
-            read(new Attempt(run, attempt.actor, namespace), key);
-        }
-        Namespace.Draft seen = run.seenDrafts.get(List.of(attempt.actor, key));
-        Namespace.Draft draft = namespace.drafts.get(key);
-        attempt.writes(List.of(key))
-                .rejectIf(attempt.actor == Actor.BOT, Rejection.UNREVIEWED)
-                .rejectIf(draft == null, Rejection.NOT_FOUND)
-                .rejectIf(
-                        draft != null
-                                && (seen == null
-                                        || seen.id() != draft.id()
-                                        || draft.author().person() == attempt.actor),
-                        Rejection.UNREVIEWED);
-        // Without having read the draft, the actor tries a wildcard.
-        JsonObject reviewed = new JsonObject().put("key", key).put("version", seen == null ? -1 : seen.version());
-        if (attempt.send(
-                "POST",
-                namespace.path() + "/approvals",
-                new JsonObject().put("drafts", new JsonArray().add(reviewed)))) {
-            List<Actor> all = new ArrayList<>(draft.approvers());
-            all.remove(attempt.actor);
-            all.add(attempt.actor);
-            namespace.drafts.put(
-                    key,
-                    draft.withApprovers(all.subList(Math.max(0, all.size() - draft.requiredApprovals()), all.size())));
-        }
-    }
+        Set<String> members = requests(attempt).of(key).keySet();
+ Set<String> listed = members.isEmpty() || random.nextInt(3) == 0 ? Set.of(key) : members;
+ boolean reads = random.nextInt(4) > 0;
+ JsonArray reviewed = new JsonArray();
+ for (String each : listed) {
+   if (reads) {
+     read(new Attempt(run, attempt.actor, namespace), each);
+   }
+   Namespace.Draft seen = run.seenDrafts.get(List.of(attempt.actor, each));
+   Namespace.Draft draft = namespace.drafts.get(each);
+   attempt.rejectIf(draft != null && (seen == null || seen.id() != draft.id()), Rejection.UNREVIEWED);
+   // Without having read the draft, the actor tries a wildcard.
+   reviewed.add(new JsonObject().put("key", each).put("version", seen == null ? -1 : seen.version()));
+ }
+ if (attempt.writes(listed)
+   .rejectIf(!members.stream().allMatch(each -> attempt.account.canReview(namespace, each)), Rejection.FORBIDDEN)
+   .rejectIf(attempt.actor == Actor.BOT || requests(attempt).isAuthor(attempt.actor, key), Rejection.UNREVIEWED)
+   .rejectIf(members.isEmpty(), Rejection.NOT_FOUND)
+   .send("POST", namespace.path() + "/approvals", new JsonObject().put("drafts", reviewed))) {
+   requests(attempt).approve(attempt.actor, listed);
+ }
+ }
 
-    private static void discard(Run run, Random random) {
+private static void discard(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = pickDrafted(random, namespace);
         if (attempt.writes(List.of(key))
                 .rejectIf(!namespace.drafts.containsKey(key), Rejection.NOT_FOUND)
                 .send("DELETE", path(namespace, key))) {
-            namespace.drafts.remove(key);
-        }
-    }
+            requests(attempt).discard(attempt.actor, key);
+ }
+ }
 
-    private static Origin origin(Collection<Namespace.Draft> drafts, Attempt attempt) {
-        Set<String> authors = new TreeSet<>();
+ private static void discardRequest(Run run, Random random) {
+ Attempt attempt = run.attempt(random);
+ Namespace namespace = attempt.namespace;
+ if (namespace.drafts.isEmpty()) {
+ return;
+ }
+ JsonObject draft = Run.pick(random, run.inspect(namespace.path() + "/drafts").list("drafts"));
+ Set<String> members = requests(attempt).of(draft.getString("key")).keySet();
+ if (attempt.writes(members).send("DELETE", path(namespace, draft.getString("key")) + "?requestRevision=" + draft.getString("requestRevision"))) {
+ requests(attempt).remove(members);
+ }
+ }
+
+ private static Origin origin(Collection<Namespace.Draft> drafts, boolean approved, Attempt attempt) {
+Set<String> authors = new TreeSet<>();
         Set<String> approvers = new TreeSet<>();
         for (Namespace.Draft draft : drafts) {
-            authors.add(draft.author().person().userName());
+            ReviewRequests.authors(draft).forEach(author -> authors.add(author.person().userName()));
             draft.approvers().forEach(approver -> approvers.add(approver.userName()));
         }
-        boolean approved = drafts.stream().allMatch(draft -> draft.approvers().size() >= draft.requiredApprovals());
         return new Origin("", authors, approvers, approved, false, false, null).continuedBy(attempt.origin());
     }
 
@@ -220,10 +210,14 @@ final class DraftOperations {
         Namespace namespace = attempt.namespace;
         String one = random.nextInt(5) == 0 ? null : pickDrafted(random, namespace);
         TreeMap<String, Namespace.Draft> drafts = new TreeMap<>(namespace.drafts);
-        drafts.keySet().removeIf(key -> one != null && !key.equals(one));
-        JsonObject body = new JsonObject().put("drafts", one == null ? true : new JsonArray().add(one));
-        attempt.writes(one == null ? drafts.keySet() : List.of(one));
-        if (drafts.isEmpty()) {
+        ReviewRequests requests = requests(attempt);
+ List<String> listed = one == null ? List.copyOf(drafts.keySet())
+   : drafts.isEmpty() || random.nextInt(3) == 0 ? List.of(one) : List.copyOf(requests.of(one).keySet());
+ drafts.keySet().retainAll(listed);
+ JsonObject body = new JsonObject().put("drafts", one == null ? true : new JsonArray(listed));
+ boolean whole = requests.of(listed).equals(drafts);
+ attempt.writes(listed).rejectIf(!whole && namespace.policy().review(), Rejection.UNREVIEWED);
+if (drafts.isEmpty()) {
             attempt.rejectIf(true, Rejection.NOT_FOUND).send("POST", namespace.path() + "/releases", body);
             return;
         }
@@ -244,7 +238,7 @@ final class DraftOperations {
         });
         // A draft that deletes an absent key changes nothing, so it is immaterial whether it is approved.
         attempt.mayRejectIf(changes.size() < drafts.size() && namespace.policy().review(), Rejection.UNREVIEWED);
-        Origin origin = origin(changes.keySet().stream().map(drafts::get).toList(), attempt);
+        Origin origin = origin(changes.keySet().stream().map(drafts::get).toList(), whole && changes.keySet().stream().allMatch(requests::isApproved), attempt);
         if (first.audience() != null) {
             GrayOperations.predictStart(attempt.delivers(changes, origin), changes);
         } else if (plan != null) {
@@ -257,7 +251,10 @@ final class DraftOperations {
             return;
         }
 
-        namespace.drafts.keySet().removeAll(drafts.keySet());
+        if (namespace.policy().review()) {
+ requests.checkSeen(drafts.values());
+ }
+ requests.remove(drafts.keySet());
         JsonObject result = attempt.response().json();
         if (first.audience() != null) {
             namespace.grays.put(

@@ -11,7 +11,7 @@ enum Invariant {
     AUTHORIZED,
     /** A newly delivered value passes the current enforced schema, unless it is restored or forced. */
     VALIDATED,
-    /** Under review, every newly delivered value was overridden, or seen and approved by another person. */
+    /** Under review, every newly delivered value was overridden, or is part of a whole request exactly as another person saw and approved it. */
     REVIEWED,
     /** Where rollouts are required, a value reaches instances only by a careful enough rollout, a rollback or an override. */
     STAGED,

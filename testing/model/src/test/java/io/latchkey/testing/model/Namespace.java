@@ -115,6 +115,9 @@ final class Namespace {
      * @param id differs for every save, unlike the version that the server assigns
      * @param audience the instances that receive it first, or null
      * @param plan the rollout plan, or null
+     * @param approvers those who have approved its whole request
+     * @param partial those who have approved it, but not its whole request
+     * @param editors those who have changed its request by a discard, a merge or another plan
      */
     record Draft(
             int id,
@@ -124,17 +127,17 @@ final class Namespace {
             Actor author,
             List<Actor> approvers,
             Audience audience,
-            Plan plan) {
-        int requiredApprovals() {
-            return author == Actor.BOT ? 2 : 1;
-        }
+            Plan plan, String request, Set<Actor> partial, Set<Actor> editors) {
+ Draft withApprovers(List<Actor> all) {
+ return withReview(all, Set.of());
+ }
 
-        Draft withApprovers(List<Actor> all) {
-            return new Draft(id, version, value, base, author, List.copyOf(all), audience, plan);
-        }
-    }
+ Draft withReview(List<Actor> all, Set<Actor> unfinished) {
+ return new Draft(id, version, value, base, author, List.copyOf(all), audience, plan, request, Set.copyOf(unfinished), editors);
+ }
+ }
 
-    /**
+/**
      * Values that are not published yet.
      *
      * @param bases the live versions that they replace

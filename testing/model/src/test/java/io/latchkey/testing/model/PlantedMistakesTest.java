@@ -45,11 +45,9 @@ class PlantedMistakesTest {
                         "table(tree).getInteger(bucket(key), 0)",
                         "0"),
                 mistake(
-                        "an edit keeps the approval",
-                        "config/draft/DraftStore",
-                        "json.getString(\"draft\", \"\").equals(Long.toString(draft.mzxid()))",
-                        "true"),
-                mistake(
+                        "part of a review request is published", "config/draft/DraftWrite", "!omitted.isEmpty()", "false"),
+ mistake("approving one draft approves its request", "config/draft/ReviewWrite", "boolean whole =", "boolean whole = true ||"),
+mistake(
                         "an override needs no permission",
                         "change/CheckedPlan",
                         "change.authority().require(Action.ADMINISTER,",

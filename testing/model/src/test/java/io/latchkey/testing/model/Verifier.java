@@ -30,7 +30,7 @@ final class Verifier {
             if (hasChanged(tree, "/config/" + namespace.name, List.of(namespace.exists, values))) {
                 verifyValues(namespace, values);
             }
-            if (hasChanged(tree, ReservedPath.DRAFTS + "/" + namespace.name, new TreeMap<>(namespace.drafts))) {
+            if (hasChanged(tree, ReservedPath.DRAFTS + "/" + namespace.name, List.of(new TreeMap<>(namespace.drafts), Map.copyOf(run.accounts)))) {
                 verifyDrafts(namespace);
             }
             if (hasChanged(tree, ReservedPath.DESCRIPTIONS + "/" + namespace.name, Map.copyOf(namespace.descriptions))) {
@@ -76,11 +76,11 @@ final class Verifier {
             response.list("drafts")
                     .forEach(draft -> actual.put(
                             draft.getString("key"),
-                            List.of(draft.getInteger("version"), draft.getValue("approvedBy") != null)));
+                            List.of(draft.getInteger("version"), draft.getString("request"), draft.getValue("approvedBy") != null)));
         }
         namespace.drafts.forEach((key, draft) ->
-                expected.put(key, List.of(draft.version(), draft.approvers().size() >= draft.requiredApprovals())));
-        Invariant.REVIEWED.checkEquals(expected, actual, "the version and approval of each draft in " + namespace.name);
+                expected.put(key, List.of(draft.version(), draft.request(), new ReviewRequests(run, namespace).isApproved(key))));
+        Invariant.REVIEWED.checkEquals(expected, actual, "the version, request and approval of each draft in " + namespace.name);
     }
 
     private void verifyGrayReleases(Namespace namespace) {
