@@ -24,7 +24,7 @@ const TABLE = [
   ['an own approved draft', [{ ...draft, approvedBy: 'cy' }], [], { user: 'ben' }, 'replaced!'],
   ['the edited draft', [draft], [], { saved: draft }, 'edited'],
   ['the edited draft, saved again', [{ ...draft, timeMs: 11 }], [], { saved: draft }, 'replaced!'],
-  ['a correction of a request', request, [], { saved: draft, action: 'propose' }, 'edited'],
+  ['a correction of a request', request, [], { saved: draft, action: 'propose' }, 'edited joined'],
   ['a part of a request', request, [], { saved: draft }, 'split!'],
   ['a review request', [draft], [schedule], { action: 'propose' }, 'replaced! cancelled'],
   ['a second schedule', [], [schedule], { action: 'schedule' }, 'competing!'],

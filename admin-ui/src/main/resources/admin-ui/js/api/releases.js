@@ -86,7 +86,7 @@ export const abortGray = (ns, number, author) => call('DELETE', grayPath(ns, num
 /** @param {{author: string, comment: string, versions: Record<string, number>}} request `versions`: the expected current version of each key */
 export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns, number)}/promote`, json(request));
 
-/** @param {string} ns @param {string} [request] lists only its drafts, with their values */
+/** @param {string} ns @param {string} [request] lists only its drafts, with their values @return {Promise<import('./types.js').Result<'listDrafts'>>} */
 export const drafts = (ns, request) => call('GET', `${namespacePath(ns)}/drafts${query({ request })}`);
 export const draft = (ns, key) => call('GET', draftPath(ns, key));
 export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request)).catch(orIfUnsupported(() => saveEachDraft(ns, request)));
@@ -100,8 +100,9 @@ async function saveEachDraft(ns, { changes, versions, first, plan, author, comme
   }
   return { drafts: saved };
 }
-export const discardDraft = (ns, key, version) => call('DELETE', draftPath(ns, key), { headers: versionHeaders(version) });
-/** @param {{key: string, version: number}[]} seen */
+/** @param {string} [requestRevision] discards the whole request, which must have this revision */
+export const discardDraft = (ns, key, version, requestRevision) => call('DELETE', `${draftPath(ns, key)}${query({ requestRevision })}`, { headers: versionHeaders(version) });
+/** @param {{key: string, version: number}[]} seen @return {Promise<import('./types.js').Result<'approveDrafts'>>} */
 export const approve = (ns, seen) => call('POST', `${namespacePath(ns)}/approvals`, json({ drafts: seen }));
 export const decline = (ns, seen, comment) => call('POST', `${namespacePath(ns)}/declines`, json({ drafts: seen, comment }));
 

@@ -47,10 +47,12 @@ export const Coverage = ({ rollout: { coverage = [] } }) => ROLES.map(role => {
 /** Why the server paused or ended a rollout. */
 export const RolloutCause = ({ event: { cause, key, instances } }) => t(`rollout.cause.${cause}`, { key: key ?? '', names: instances.join(', ') });
 
-export function DraftState({ draft: { outdated, live, declined, approvedBy, approvalsMissing, byProgram } }) {
+export function DraftState({ draft: { outdated, live, declined, approvedBy, approvalsMissing, byProgram, schedule } }) {
+  if (schedule === 'missed') return html`<span class="badge wraps bad">${t('drafts.missed')}</span>`;
   const [tone, text] = outdated ? ['bad', t('drafts.outdated', { n: live })] : declined ? ['bad', t('drafts.declined', declined)] : approvedBy ? ['ok', t('drafts.approved', { by: approvedBy })]
     : ['warn', approvalsMissing > 0 && t(byProgram ? 'drafts.waits.program' : 'drafts.waits', { n: approvalsMissing })];
-  return text && html`<span class="badge wraps ${tone}">${text}</span>`;
+  return html`${text && html`<span class="badge wraps ${tone}">${text}</span>`}
+    ${schedule && html`<span class="badge wraps warn">${t('drafts.unscheduled')}</span>`}`;
 }
 
 /** The steps of a plan with their progress, and how many instances of each application they reach. */

@@ -18,7 +18,7 @@ import { isScheduled } from './rollout.js';
 /**
  * @typedef {object} Warning
  * @property {string} id changes when the warning must be acknowledged again
- * @property {'edited'|'split'|'replaced'|'cancelled'|'ended'|'competing'} kind
+ * @property {'edited'|'joined'|'split'|'replaced'|'cancelled'|'ended'|'competing'} kind
  * @property {boolean} required whether the user must acknowledge it
  * @property {string[]} keys
  * @property {string[]} authors
@@ -63,8 +63,14 @@ export function affectedWork({ drafts, rollouts }, intent) {
   const splits = rest.length > 0 && intent.action !== 'propose';
   /** @type {Warning} */
   const split = { id: 'split', kind: 'split', required: true, keys: rest.map(draft => draft.key), authors: [] };
+  const others = drafts.filter(
+    draft => !keys.includes(draft.key) && draft.request && replaced.some(one => one.request === draft.request),
+  );
+  /** @type {Warning} */
+  const joined = { id: 'joined', kind: 'joined', required: false, keys: others.map(draft => draft.key), authors: [] };
   const warnings = [
     ...(splits ? [split] : replaced.length ? [draftWarning(replaced, fromDraft, user)] : []),
+    ...(intent.action === 'propose' && others.length ? [joined] : []),
     ...rollouts.flatMap(rollout => rolloutWarnings(rollout, intent)),
   ];
   return { replaced, fromDraft, splits, warnings };

@@ -206,7 +206,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
-    void review_request_is_declined_approved_and_partially_published_after_confirmation() throws Exception {
+    void review_request_is_declined_and_approved_and_is_published_in_part_only_without_review() throws Exception {
         requestReview("bank");
         open("config/bank?tab=drafts");
         browser.see("#drafts .request:only-child", "400 → 500");
@@ -221,7 +221,13 @@ class PendingWorkIT extends FleetTestBase {
         browser.see("#drafts .badge", "approved by ann");
 
         browser.click("#drafts button[name=publish]");
-        browser.click("dialog input[aria-label=retries]");
+        browser.see("dialog .plan", "retries");
+ browser.awaitAbsent("dialog input[aria-label=retries]", "");
+ browser.press(Keys.ESCAPE);
+
+ ann.send("PUT", "namespaces/bank/settings", "{'review': false, 'override': true, 'comment': 'test'}");
+ browser.click("#drafts button[name=publish]");
+ browser.click("dialog input[aria-label=retries]");
         browser.see("dialog .banner:has([name=partial]:invalid)", "These drafts remain: retries");
         checkAccessibility("review-partial");
         browser.click("dialog input[name=partial]");
