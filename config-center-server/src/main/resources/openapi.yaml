@@ -1724,7 +1724,7 @@ paths:
       tags: [releases]
       operationId: listAttention
       x-permission: authenticated
-      summary: List active and failed rollouts, rejected values and review requests
+      summary: List rollouts, gray releases, rejected values, crashes and review requests
       parameters:
         - $ref: "#/components/parameters/Consistency"
         - name: namespace
@@ -1746,6 +1746,32 @@ paths:
                       Active rollouts and schedules, and those that were rolled back or cancelled in the last three days,
                       unless a later release or rollout includes one of their keys. Outcomes have no `reason`
                     items: {$ref: "#/components/schemas/Rollout"}
+                  crashes:
+                    type: array
+                    description: >-
+                      Releases within five minutes of which an instance disconnected without a clean exit and did not reconnect,
+                      unless one of the keys has changed since. A crash is listed for ten minutes, and for up to three days
+                      while no instance of its application is connected. A server forgets crashes when it restarts
+                    items:
+                      type: object
+                      required: [namespace, release, timeMs, keys, instances]
+                      properties:
+                        namespace: {type: string}
+                        release: {type: integer}
+                        timeMs: {$ref: "#/components/schemas/Moment", description: Time of the release}
+                        keys: {type: array, items: {type: string}, description: "Up to 1,000 of its keys that the instances subscribed to"}
+                        instances: {type: integer, description: Number of instances that crashed}
+                  grayReleases:
+                    type: array
+                    description: Active gray releases that are not part of a rollout
+                    items:
+                      type: object
+                      required: [namespace, number, timeMs, keys]
+                      properties:
+                        namespace: {type: string}
+                        number: {type: integer}
+                        timeMs: {$ref: "#/components/schemas/Moment"}
+                        keys: {type: array, items: {type: string}}
                   rejected:
                     type: array
                     description: Keys whose current value a connected instance rejects
@@ -3920,6 +3946,7 @@ components:
         status: {type: integer}
         detail: {type: string, description: The cause of the error and how to fix it}
         version: {type: integer, description: "With 412: the key's current version, or 0 if it does not exist"}
+        permission: {type: string, description: "With not-allowed: the permission that the operation requires, such as `read server`"}
         keyFile: {type: string, description: "With 401: the path of the generated admin key file on the server"}
         holder: {$ref: "#/components/schemas/LockPlace", description: "With held: the first lock holder"}
         waiting: {type: integer, description: "With held: the number of waiters"}
@@ -4861,6 +4888,19 @@ components:
         divergences: {type: integer, description: Number of restarts in this process because the data tree diverged from the leader's}
         lastDivergence: {type: [string, "null"], description: Location of the last divergence}
         attention: {type: array, items: {type: string}, description: "Active warnings, one sentence each, as in /readyz?verbose"}
+        warnings:
+          type: array
+          description: The same warnings with their kinds
+          items:
+            type: object
+            required: [kind, message]
+            properties:
+              kind:
+                type: string
+                description: >-
+                  One of access-token, certificate, clock, deadlock, disk-full, disk-stalled, memory, possible-deadlock, quota,
+                  replication, rollout, server-down, webhook and other. Later versions may add kinds
+              message: {type: string}
         sessions: {type: integer}
         nodes: {type: integer}
         dataBytes: {type: integer, format: int64}
@@ -4986,6 +5026,13 @@ components:
                   server: {type: integer}
                   address: {type: string}
                   user: {type: [string, "null"]}
+              renewal:
+                type: [object, "null"]
+                description: The last renewal of an HTTP lease on any server. Each server tracks up to 10,000 leases
+                required: [address, timeMs]
+                properties:
+                  address: {type: string}
+                  timeMs: {type: integer, format: int64, description: "Unix time in milliseconds, from the receiving server's clock"}
               application: {type: string, description: "Application name reported by the client, or empty"}
               holds: &sessionLocks
                 type: array

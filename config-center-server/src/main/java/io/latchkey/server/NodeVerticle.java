@@ -8,6 +8,7 @@ import io.latchkey.server.change.WritePriorities;
 import io.latchkey.server.change.WriteSimulator;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.common.MemoryLedger;
+import io.latchkey.server.common.WallClock;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.history.HistoryPruner;
 import io.latchkey.server.delivery.DeliveryGossip;
@@ -32,6 +33,7 @@ import io.latchkey.server.monitoring.ClusterHistory;
 import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.EditPresenceTracker;
+import io.latchkey.server.monitoring.LeaseRenewals;
 import io.latchkey.server.monitoring.PresenceGossip;
 import io.latchkey.server.monitoring.PresenceType;
 import io.latchkey.server.monitoring.RemotePresenceTable;
@@ -113,6 +115,7 @@ public final class NodeVerticle extends VerticleBase {
     private final EditPresenceTracker editors = new EditPresenceTracker(System::nanoTime);
     private final ClusterEvents events = new ClusterEvents();
     private volatile @Nullable ClusterStatus statuses;
+    private final LeaseRenewals renewals = new LeaseRenewals(WallClock::nowMs);
     private final LocalSessionPresence present = new LocalSessionPresence();
     private final HttpUsage httpUsage = new HttpUsage();
     private @Nullable ZkServer clients;
@@ -227,7 +230,7 @@ public final class NodeVerticle extends VerticleBase {
         }
         return VertxPeerTransport.open(vertx, links)
                 .onSuccess(peers -> remember("peers", peers.tls()))
-                .onSuccess(peers -> attention.addSource(peers::alerts))
+                .onSuccess(peers -> attention.addSource("peers", peers::alerts))
                 .onSuccess(peers -> peers.startGossip(peerGossip()))
                 .compose(peers ->
                         startEngine(storage, peers).onSuccess(engine -> peers.startStatusExchange(statuses(engine))));
@@ -239,7 +242,9 @@ public final class NodeVerticle extends VerticleBase {
                 new DeliveryGossip(deliveries), PresenceType.SESSIONS, sessions, present::snapshot, System::nanoTime);
         PeerGossip people = new PresenceGossip(
                 clients, PresenceType.EDITORS, editors.remoteEditors(), editors::localEditors, System::nanoTime);
-        return new ClusterEventGossip(people, events);
+        PeerGossip leases =
+                new PresenceGossip(people, PresenceType.LEASES, renewals.remote(), renewals::local, System::nanoTime);
+        return new ClusterEventGossip(leases, events);
     }
 
     private void remember(String port, @Nullable ServerTls tls) {
@@ -353,7 +358,7 @@ public final class NodeVerticle extends VerticleBase {
                 .map(server -> {
                     clients = server;
                     present.track(server, vertx);
-                    attention.addSource(server.alerts()::active);
+                    attention.addSource("client port", server.alerts()::active);
                     return engine;
                 });
     }
@@ -391,7 +396,7 @@ public final class NodeVerticle extends VerticleBase {
         if (!config.settings().get(Settings.HTTP_ENABLED) || server == null || watch == null) {
             return Future.succeededFuture();
         }
-        ClusterView cluster = new ClusterView(components.membership(), statuses(engine), sessions, editors);
+        ClusterView cluster = new ClusterView(components.membership(), statuses(engine), sessions, editors, renewals);
         ClusterHistory past = new ClusterHistory(events);
         past.startSampling(vertx, context, engine, cluster, () -> watch.stats().waiting());
         HttpDependencies dependencies = new HttpDependencies(
@@ -459,7 +464,7 @@ public final class NodeVerticle extends VerticleBase {
                 vertx,
                 machine.clock(),
                 new ConfigWriter(lazyView, components.pending, machine.clock()::wallMs),
-                new ClusterView(components.membership(), statuses(engine), sessions, editors),
+                new ClusterView(components.membership(), statuses(engine), sessions, editors, renewals),
                 deliveries,
                 attention,
                 config.settings().get(Settings.CLIENT_ROLLOUT_GRACE_MS));

@@ -1,5 +1,6 @@
 package io.latchkey.server.common;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -7,7 +8,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +29,15 @@ public final class ActiveAlerts {
 
     /** Corrupt data was quarantined. */
     public static final String DAMAGED = "damaged";
+    /** A rollout was paused, rolled back or cancelled automatically. */
+    public static final String ROLLOUT = "rollout";
 
     private final LongSupplier nanoClock;
     private final Map<String, Alert> alerts = new ConcurrentSkipListMap<>();
 
-    private final List<Supplier<List<String>>> sources = new CopyOnWriteArrayList<>();
+    private final List<Source> sources = new CopyOnWriteArrayList<>();
+
+    private record Source(String kind, Supplier<List<String>> alerts) {}
 
     private record Alert(String what, @Nullable Long lastNanos) {}
 
@@ -69,8 +73,8 @@ public final class ActiveAlerts {
     }
 
     /** Adds a source of alerts, which is queried on the thread that lists them. */
-    public void addSource(Supplier<List<String>> source) {
-        sources.add(source);
+    public void addSource(String kind, Supplier<List<String>> source) {
+        sources.add(new Source(kind, source));
     }
 
     /** Returns whether an alert of this kind is active. */
@@ -80,12 +84,16 @@ public final class ActiveAlerts {
 
     /** Returns all active alerts. */
     public List<String> active() {
+        return List.copyOf(kindsByMessage().keySet());
+    }
+
+    /** Returns all active alerts with their kinds. */
+    public Map<String, String> kindsByMessage() {
         long nanos = nanoClock.getAsLong();
         alerts.values().removeIf(error -> error.lastNanos() != null && nanos - error.lastNanos() > TRANSIENT_TTL_NANOS);
-        return Stream.concat(
-                        alerts.values().stream().map(Alert::what),
-                        sources.stream().flatMap(source -> source.get().stream()))
-                .distinct()
-                .toList();
+        Map<String, String> kinds = new LinkedHashMap<>();
+        alerts.forEach((kind, alert) -> kinds.put(alert.what(), kind));
+        sources.forEach(source -> source.alerts().get().forEach(message -> kinds.put(message, source.kind())));
+        return kinds;
     }
 }

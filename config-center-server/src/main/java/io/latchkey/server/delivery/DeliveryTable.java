@@ -25,11 +25,12 @@ public final class DeliveryTable {
     /** How long a lost client stays listed. */
     static final long LOST_MS = 10 * 60_000;
     /** How long a departure is remembered, which must be until no server lists the client as lost. */
-    private static final long LEFT_MS = LOST_MS + 10_000;
+    private static final long LEFT_MS = LOST_MS + 60_000;
 
     /** The maximum number of departed clients retained. The earliest are evicted first. */
     private static final int GONE_MAX = 10_000;
 
+    private final UnreplacedSubscribers unreplaced = new UnreplacedSubscribers();
     private final LongSupplier nowMs;
     private final AnonymousSubscribers anonymous;
     private final AccessStore access = new AccessStore();
@@ -150,6 +151,11 @@ public final class DeliveryTable {
     public void evictExpired() {
         anonymous.evictExpired();
         long now = nowMs.getAsLong();
+        unreplaced.update(
+                all().filter(each -> isLost(each) && isExpired(each.receipt(), now))
+                        .toList(),
+                this::all,
+                now);
         own.values().removeIf(each -> isExpired(each.receipt(), now));
         others.values().forEach(known -> known.values().removeIf(each -> isExpired(each.receipt(), now)));
         List<LocalSubscriber> gone = new ArrayList<>(own.values().stream()
@@ -160,6 +166,18 @@ public final class DeliveryTable {
             gone.subList(0, gone.size() - GONE_MAX)
                     .forEach(each -> own.remove(each.subscriber().id(), each));
         }
+    }
+
+    /** Excludes the clients of other configuration centers, which cannot report a clean exit. */
+    private static boolean isLost(SubscriberEntry entry) {
+        return entry.receipt().presence() == SubscriberPresence.LOST
+                && entry.subscriber().isPush();
+    }
+
+    private Stream<SubscriberEntry> all() {
+        return Stream.concat(
+                own.values().stream().map(each -> new SubscriberEntry(each.subscriber(), each.receipt(), 0)),
+                others.values().stream().flatMap(known -> known.values().stream()));
     }
 
     private static boolean isExpired(DeliveryAck receipt, long now) {
@@ -235,6 +253,24 @@ public final class DeliveryTable {
         return restricted(tree, namespace, merged(namespace).values());
     }
 
+    /** Returns the clients that disconnected without a clean exit and have not reconnected, even if they were restarted. */
+    List<SubscriberEntry> lost(DataTree tree, String namespace) {
+        Map<ConfigSubscriber.Id, SubscriberEntry> found = merged(namespace);
+        unreplaced.stream().forEach(each -> add(each, namespace, found));
+        return restricted(
+                tree,
+                namespace,
+                found.values().stream().filter(DeliveryTable::isLost).toList());
+    }
+
+    /** Returns the namespaces that may have lost clients, sorted. */
+    public Set<String> namespacesWithLost() {
+        return Stream.concat(all(), unreplaced.stream())
+                .filter(DeliveryTable::isLost)
+                .map(each -> each.subscriber().namespace())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
     private List<SubscriberEntry> restricted(DataTree tree, String namespace, Collection<SubscriberEntry> entries) {
         AccessPolicy policy = access.of(tree);
         Map<SubscriberIdentity, Predicate<String>> readable = new HashMap<>();
@@ -273,10 +309,7 @@ public final class DeliveryTable {
 
     /** Returns the namespaces in which a connected subscriber matches, sorted. */
     public Set<String> namespaces(BiPredicate<ConfigSubscriber, DeliveryAck> matches) {
-        return Stream.concat(
-                        own.values().stream().map(each -> new SubscriberEntry(each.subscriber(), each.receipt(), 0)),
-                        others.values().stream().flatMap(known -> known.values().stream()))
-                .filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED
+        return all().filter(each -> each.receipt().presence() == SubscriberPresence.CONNECTED
                         && matches.test(each.subscriber(), each.receipt()))
                 .map(each -> each.subscriber().namespace())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -11,9 +11,14 @@ import io.latchkey.zab.tree.DataTree;
  * @param status the status of the peers
  * @param sessions the clients connected to other servers
  * @param editors the users editing keys on any server
+ * @param renewals the lease renewals on any server
  */
 public record ClusterView(
-        ClusterMembers membership, ClusterStatus status, RemotePresenceTable sessions, EditPresenceTracker editors) {
+        ClusterMembers membership,
+        ClusterStatus status,
+        RemotePresenceTable sessions,
+        EditPresenceTracker editors,
+        LeaseRenewals renewals) {
     /** Returns the data limit for this tree's members; see {@link ClusterCapacity}. */
     public long dataBytesMax(DataTree tree) {
         return status.capacity().bytesMax(membership.of(tree));

@@ -5,7 +5,9 @@ public enum PresenceType {
     /** Clients, by session. */
     SESSIONS(16),
     /** Users editing a key, by window. */
-    EDITORS(18);
+    EDITORS(18),
+    /** The last renewals of leases, by session. */
+    LEASES(22);
 
     final byte cursors;
     final byte resetCode;

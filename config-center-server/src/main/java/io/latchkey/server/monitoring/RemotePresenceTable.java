@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The presence entries that other servers have reported. Thread-safe. */
@@ -36,6 +37,10 @@ public final class RemotePresenceTable {
             }
         }
         return null;
+    }
+
+    Stream<PresenceEntry> findAll(long id) {
+        return byServer.values().stream().flatMap(all -> Stream.ofNullable(all.get(id)));
     }
 
     void forEach(BiConsumer<Long, PresenceEntry> action) {

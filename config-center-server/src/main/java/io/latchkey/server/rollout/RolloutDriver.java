@@ -94,7 +94,7 @@ public final class RolloutDriver {
             ActiveAlerts alerts,
             long graceMs) {
         RolloutDriver driver = new RolloutDriver(vertx, clock, writer, cluster, deliveries, alerts, graceMs);
-        alerts.addSource(driver.evaluator::warnings);
+        alerts.addSource(ActiveAlerts.ROLLOUT, driver.evaluator::warnings);
         clock.every(vertx, TICK_MS, driver::tick);
     }
 

@@ -35,7 +35,7 @@ class ActiveAlertsTest {
     @Test
     void alerts_from_sources_are_included_without_duplicates() {
         alerts.raise("a", "same");
-        alerts.addSource(() -> List.of("same", "other"));
+        alerts.addSource("source", () -> List.of("same", "other"));
         assertThat(alerts.active()).containsExactly("same", "other");
     }
 }

@@ -54,6 +54,50 @@ class AttentionApiTest extends RolloutApiTestBase {
     }
 
     @Test
+    void a_gray_release_is_listed_with_the_keys_that_the_caller_may_read() {
+        publish("trial", "max", "1");
+        ok(send("trial/gray", "'changes': [{'key': 'max', 'value': '2'}, {'key': 'min', 'value': '2'}], 'percent': 1"));
+
+        assertThat(attention("trial", "grayReleases", createUserWithRules("partial", "read trial/min")))
+                .map(each -> each.getJsonArray("keys").encode())
+                .containsExactly("[\"min\"]");
+        assertThat(attention("trial", "grayReleases", createUserWithRules("unrelated", "read trial/other")))
+                .isEmpty();
+    }
+
+    @Test
+    void a_crash_is_listed_for_the_readers_of_its_release_until_the_key_changes() throws Exception {
+        publish("fatal", "max", "1");
+        String instance = "'id': 'subscription-2', 'instance': 'web-2', 'application': 'web', ";
+        String cursor =
+                ok(send("fatal/subscriptions", instance + "'sequence': 1")).getString("cursor");
+        ok(send("fatal/subscriptions", instance + "'sequence': 2, 'waitMs': 0, 'cursor': '" + cursor + "'"));
+
+        publish("fatal", "max", "2");
+
+        Waiting.until(
+                "the instance has timed out",
+                () -> !attention("fatal", "crashes", admin).isEmpty());
+        assertThat(attention("fatal", "crashes", admin).get(0).getMap())
+                .containsEntry("release", 2)
+                .containsEntry("instances", 1);
+        assertThat(attention("fatal", "crashes", createUserWithRules("bystander", "read fatal/min")))
+                .isEmpty();
+        publish("fatal", "max", "1");
+        assertThat(attention("fatal", "crashes", admin)).isEmpty();
+    }
+
+    @Test
+    void session_list_shows_the_address_of_a_lease() {
+        String id = ok(post("/api/v1/leases", body("'ttlMs': 40000"), admin)).getString("session");
+
+        assertThat(objects(ok(get("/api/v1/sessions", admin)), "sessions"))
+                .filteredOn(each -> each.getString("id").equals(id))
+                .map(each -> each.getJsonObject("renewal").getString("address"))
+                .containsExactly("127.0.0.1");
+    }
+
+    @Test
     void instance_list_shows_http_subscribers_only_to_callers_with_read_permission() throws Exception {
         fleet("polled", 1);
         ok(send(

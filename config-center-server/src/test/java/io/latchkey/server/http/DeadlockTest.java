@@ -181,6 +181,11 @@ class DeadlockTest {
                     .isEqualTo(1);
             assertThat(json(server.get("/readyz?verbose")).getJsonArray("attention"))
                     .containsExactly("deadlock: " + deadlock.getString("text"));
+            assertThat(json(server.get("/api/v1/cluster"))
+                            .getJsonArray("warnings")
+                            .getJsonObject(0)
+                            .getString("kind"))
+                    .isEqualTo("deadlock");
             assertThat(server.get("/metrics").body())
                     .contains("\nlatchkey_lock_certain_deadlocks 1\n", "\nlatchkey_lock_possible_deadlocks 0\n");
             withView.cancel(true);

@@ -21,6 +21,7 @@ import io.latchkey.server.monitoring.ClusterHistory;
 import io.latchkey.server.monitoring.ClusterStatus;
 import io.latchkey.server.monitoring.ClusterView;
 import io.latchkey.server.monitoring.EditPresenceTracker;
+import io.latchkey.server.monitoring.LeaseRenewals;
 import io.latchkey.server.monitoring.RemotePresenceTable;
 import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.replica.LocalTreeView;
@@ -71,7 +72,12 @@ final class StandaloneHttpServer extends HttpTestClient {
         ClusterStatus others = new ClusterStatus(engine::status, capacity, new FeatureLevels(1));
         dependencies = new HttpDependencies(
                 engine,
-                new ClusterView(members, others, new RemotePresenceTable(), new EditPresenceTracker(System::nanoTime)),
+                new ClusterView(
+                        members,
+                        others,
+                        new RemotePresenceTable(),
+                        new EditPresenceTracker(System::nanoTime),
+                        new LeaseRenewals(() -> 0)),
                 List::of,
                 () -> 0,
                 StandaloneHttpServer::withoutClientPort,

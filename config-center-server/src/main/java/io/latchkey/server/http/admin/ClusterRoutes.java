@@ -19,6 +19,7 @@ import io.latchkey.server.lock.LockInspector;
 import io.latchkey.server.membership.ClusterCapacity;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.monitoring.ClusterView;
+import io.latchkey.server.monitoring.LeaseRenewals;
 import io.latchkey.server.monitoring.LocatedPresence;
 import io.latchkey.server.monitoring.PresenceEntry;
 import io.latchkey.server.security.account.SessionBinding;
@@ -79,6 +80,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
         ClusterView cluster = loop.cluster();
         EngineStatus status = loop.engine().status();
         ServerState state = status.state();
+        ClusterWarnings warnings = new ClusterWarnings(loop, status, request.caller());
         JsonObject json = new JsonObject()
                 .put("serving", state.serving())
                 .put("serverId", state.serverId())
@@ -95,7 +97,8 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("pending", status.pending())
                 .put("divergences", status.past().divergences())
                 .put("lastDivergence", status.past().lastDivergence())
-                .put("attention", HealthRoutes.alerts(loop, status, request.caller()))
+                .put("attention", warnings.messages())
+                .put("warnings", warnings.json())
                 .put("sessions", tree.sessions().size())
                 .put("nodes", tree.nodeCount())
                 .put("dataBytes", tree.dataBytes())
@@ -196,12 +199,19 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("address", connection == null ? null : connection.address())
                 .put("user", connection == null || connection.user().isEmpty() ? null : connection.user())
                 .put("connection", place == null ? null : json(place))
+                .put("renewal", json(loop.cluster().renewals().latest(session.id())))
                 .put("application", feeds.isEmpty() ? owner : feeds.get(0).application())
                 .put("holds", holds)
                 .put("waits", waits)
                 .put("reads", reads)
                 .put("ephemeralCount", ephemerals.size())
                 .put("ephemerals", paths);
+    }
+
+    private static @Nullable JsonObject json(LeaseRenewals.@Nullable Renewal renewal) {
+        return renewal == null
+                ? null
+                : new JsonObject().put("address", renewal.address()).put("timeMs", renewal.timeMs());
     }
 
     private static JsonObject json(LocatedPresence place) {

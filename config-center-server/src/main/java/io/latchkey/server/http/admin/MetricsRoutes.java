@@ -139,7 +139,9 @@ public final class MetricsRoutes {
         text.gauge(
                         "latchkey_attention",
                         "Number of active warnings. /readyz?verbose lists them.",
-                        HealthRoutes.alerts(loop, status, request.caller()).size())
+                        new ClusterWarnings(loop, status, request.caller())
+                                .messages()
+                                .size())
                 .gauge(
                         "latchkey_audit_file_failing",
                         "1 if the audit log cannot be written to http.auditFile.",

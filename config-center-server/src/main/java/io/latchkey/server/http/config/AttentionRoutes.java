@@ -6,6 +6,7 @@ import io.latchkey.server.config.draft.Draft;
 import io.latchkey.server.config.draft.DraftStore;
 import io.latchkey.server.delivery.DeliveryReport;
 import io.latchkey.server.delivery.DeliveryState;
+import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
@@ -15,6 +16,7 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -62,13 +64,33 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                     .filter(name -> new DraftStore(tree, name).count() > 0
                             && NamespaceSettings.reviewingNamespace(tree, name) != null)
                     .flatMap(name -> reviews(drafts, name));
+            Stream<JsonObject> crashes =
+                    new CrashAttention(loop.dependencies().deliveries(), caller).list(tree, wanted, loop.wallClockMs());
+            Stream<JsonObject> gray =
+                    config.namespaces().stream().filter(wanted).flatMap(name -> grayReleases(tree, caller, name));
             return ApiResponse.ok(new JsonObject()
                     .put(
                             "rollouts",
                             ApiJson.array(rollouts.list(tree, caller, wanted).limit(LISTED_MAX), each -> each))
+                    .put("crashes", ApiJson.array(crashes.limit(LISTED_MAX), each -> each))
+                    .put("grayReleases", ApiJson.array(gray.limit(LISTED_MAX), each -> each))
                     .put("rejected", ApiJson.array(rejected.limit(LISTED_MAX), each -> each))
                     .put("reviews", ApiJson.array(reviews.limit(LISTED_MAX), each -> each)));
         });
+    }
+
+    private static Stream<JsonObject> grayReleases(DataTree tree, AuthenticatedCaller caller, String namespace) {
+        return GrayReleaseStore.read(tree, namespace).stream()
+                .filter(release -> release.rollout() == 0)
+                .flatMap(release -> Stream.of(release.keys().stream()
+                                .filter(key -> caller.canReadKey(namespace, key))
+                                .toList())
+                        .filter(keys -> !keys.isEmpty())
+                        .map(keys -> new JsonObject()
+                                .put(NAMESPACE, namespace)
+                                .put("number", release.number())
+                                .put("timeMs", release.timeMs())
+                                .put("keys", new JsonArray(keys))));
     }
 
     /** Omits the reasons, which can quote values and would therefore be audited on every poll. */

@@ -87,6 +87,9 @@ public record LeaseRoutes(HttpLoopContext loop) {
                 if (!bound) {
                     throw outOfMemory();
                 }
+                loop.cluster()
+                        .renewals()
+                        .renewed(lease.sessionId(), sessions.caller().address(), ttlMs);
                 return new ApiResponse(201, Map.of(), json);
             });
         });
@@ -106,6 +109,7 @@ public record LeaseRoutes(HttpLoopContext loop) {
         LeaseSessions sessions = new LeaseSessions(loop, request.caller());
         request.respond(sessions.find(lease).compose(found -> {
             sessions.touch(found);
+            loop.cluster().renewals().renewed(found.id(), sessions.caller().address(), found.timeoutMs());
             return loop.withTimeout(loop.view().sync()).map(tree -> leaseJson(sessions, lease, tree));
         }));
     }

@@ -8,6 +8,7 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.Identity;
+import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.RequestOrigin;
 import io.latchkey.server.security.authz.Resource;
 import io.vertx.core.Future;
@@ -196,7 +197,7 @@ public final class AuthorizationHandler {
             loop.reader(loop.latest(), caller).recordDenial(target);
         }
         if (!allowed) {
-            throw ProblemException.notAllowed(decision.reason());
+            throw ProblemException.lacksPermission(new Permission(need.verb(), target), decision.reason());
         }
     }
 

@@ -8,6 +8,7 @@ import io.latchkey.server.replica.NotServingException;
 import io.latchkey.server.replica.OverloadedException;
 import io.latchkey.server.replica.ReadOnlyException;
 import io.latchkey.server.security.account.AccessChangeException;
+import io.latchkey.server.security.authz.Permission;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.HttpException;
@@ -171,6 +172,11 @@ public final class ProblemException extends RuntimeException {
     /** The caller is authenticated but lacks the permission. */
     public static ProblemException notAllowed(String detail) {
         return of(403, "not-allowed", "Permission denied", detail);
+    }
+
+    static ProblemException lacksPermission(Permission permission, String detail) {
+        return new ProblemException(
+                403, "not-allowed", "Permission denied", detail, Map.of("permission", permission.toString()));
     }
 
     /** An authenticated user supplied a wrong old password. */
