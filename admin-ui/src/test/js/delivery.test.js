@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import { overridingReleases, countByState, groupByGrayRelease, recipientsOf, totalCount } from '../../main/resources/admin-ui/js/logic/delivery.js';
-import { clusterHealth, memberProblems, otherWarnings } from '../../main/resources/admin-ui/js/logic/health.js';
 
 const client = (/** @type {string} */ state, /** @type {import('../../main/resources/admin-ui/js/logic/delivery.js').GrayValue[]} */ ...grayValues) =>
   ({ state, zxid: '1', application: 'shop', instance: '', address: '', labels: {}, grayValues });
@@ -31,18 +30,4 @@ test('an instance is not a recipient if gray releases override all of its change
   const gray = [{ keys: [{ key: 'a' }], clients: [canary] }];
   assert.deepEqual(recipientsOf([canary, stable], ['a'], gray), [stable]);
   assert.deepEqual(recipientsOf([canary, stable], ['a', 'b'], gray), [canary, stable]);
-});
-
-test('reports a down server once, and does not report a leaderless server as catching up', () => {
-  const servers = [{ serverId: 1, kind: 'VOTER', role: 'LOOKING', state: 'synchronizing' }, { serverId: 2, kind: 'VOTER', role: 'UNKNOWN', state: 'down' }];
-  const status = { serverId: 1, serving: false, readOnly: false, role: 'LOOKING', servers, attention: ['server 2 is not connected', 'server 21 is slow'] };
-  assert.deepEqual(memberProblems(status).map(problem => problem.word), ['down']);
-  assert.deepEqual(otherWarnings(status), ['server 21 is slow']);
-});
-
-test('the cluster is healthy only if nothing needs attention', () => {
-  const status = { serverId: 1, serving: true, readOnly: false, role: 'LEADING', servers: [{ serverId: 1, kind: 'VOTER', role: 'LEADING', state: 'up' }] };
-  assert.equal(clusterHealth(status, null).level, 'ok');
-  assert.deepEqual(clusterHealth({ ...status, attention: ['deadlock: a waits for b'] }, null), { level: 'warn', word: 'deadlocks', values: { n: 1 } });
-  assert.deepEqual(clusterHealth({ ...status, attention: ['possible deadlock: a waits for b'] }, null), { level: 'warn', word: 'possibleDeadlocks', values: { n: 1 } });
 });

@@ -13,6 +13,25 @@ test('sorts folders before later siblings, and allows a key to be a folder', () 
   assert.deepEqual(treeRows(names, () => false).map(row => [row.isKey, row.place, row.of]), [[true, 1, 3], [true, 2, 3], [true, 3, 3]]);
 });
 
+test('groups long dotted names by the segments that they share', () => {
+  const group = 'app/resilience4j.circuitbreaker.instances.';
+  const key = `${group}payment.failureRateThreshold`;
+  const list = toKeyList([key, `${group}payment.slidingWindowSize`, `${group}stock.slidingWindowSize`, 'pool.max', 'pool.min']);
+  const rows = treeRows(list, path => parentFolders(key).includes(path));
+  assert.deepEqual(rows.map(row => `${row.depth} ${row.name}`), [
+    '1 app', '2 resilience4j.circuitbreaker.instances.', '3 payment.', '4 failureRateThreshold', '4 slidingWindowSize', '3 stock.slidingWindowSize', '1 pool.max', '1 pool.min',
+  ]);
+  assert.deepEqual(splitMatch(rows[3], 'payment.fail'), ['', 'fail', 'ureRateThreshold']);
+});
+
+test('every key has one row, wherever its dots are', () => {
+  const long = 'x'.repeat(30);
+  const keys = ['a', `a.${long}`, `a.${long}/b.c`, `a.${long}.d`, `a..${long}`, 'b.', `b.${long}`, `.${long}`, `.${long}.y`];
+  const rows = treeRows(toKeyList(keys), () => true);
+  assert.deepEqual(rows.filter(row => row.isKey).map(row => row.path).sort(), keys.sort());
+  assert.equal(new Set(rows.map(row => row.path)).size, rows.length);
+});
+
 test('sorts numbers in names naturally', () => {
   assert.deepEqual(drawn(toKeyList(['item/10', 'item/9', 'item/100', 'v2.1', 'v10']), ['item']), ['1-item', '2 item/9', '2 item/10', '2 item/100', '1 v2.1', '1 v10']);
 });

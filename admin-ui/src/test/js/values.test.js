@@ -3,7 +3,6 @@ import test from 'node:test';
 import { link, parseRoute } from '../../main/resources/admin-ui/js/logic/routes.js';
 import { fromBytes, lineEnd, toBytes } from '../../main/resources/admin-ui/js/logic/content.js';
 import * as drafts from '../../main/resources/admin-ui/js/logic/draft.js';
-import { clusterHealth } from '../../main/resources/admin-ui/js/logic/health.js';
 
 test('parses routes and detects truncated URLs', () => {
   assert.deepEqual(parseRoute(link('config', 'a b', 'x/y?#ä')).rest, ['a b', 'x/y?#ä']);
@@ -39,21 +38,4 @@ test('a draft keeps its base version until a conflict is resolved', () => {
   assert.deepEqual([both.base.version, both.value, conflicts], [2, 'A\nB\n', 0]);
   assert.ok(drafts.canMerge(draft, two) && !drafts.canMerge(draft, drafts.ABSENT));
   assert.ok(!drafts.canMerge(draft, { ...two, encoding: 'base64' }));
-});
-
-test('the health badge shows the worst condition', () => {
-  const server = (/** @type {number} */ serverId, state = 'up', kind = 'VOTER') => ({ serverId, state, kind, role: 'FOLLOWING' });
-  const status = { serverId: 1, serving: true, readOnly: false, role: 'LEADING', servers: [server(1), server(2)] };
-  const word = (changes = {}, error = /** @type {Error|null} */ (null)) =>
-    clusterHealth({ ...status, ...changes }, error).word;
-  assert.equal(word(), 'serving');
-  assert.equal(clusterHealth(null, null).word, 'asking');
-  assert.equal(clusterHealth(status, new Error()).word, 'unreachable');
-  assert.equal(word({}, Object.assign(new Error(), { status: 403 })), 'hidden');
-  assert.equal(word({ serving: false, readOnly: true }), 'looking');
-  assert.equal(word({ readOnly: true, servers: [server(2, 'down')] }), 'disk');
-  assert.equal(word({ servers: [server(1, 'synchronizing'), server(2, 'down')] }), 'down');
-  assert.equal(word({ servers: [server(1), server(2, 'synchronizing')] }), 'behind');
-  assert.equal(word({ servers: [server(1), { ...server(2), readOnly: true }] }), 'disks');
-  assert.equal(word({ servers: [server(1), server(3, 'down', 'NONE')] }), 'serving');
 });

@@ -3,6 +3,7 @@ import { html, render, useEffect, useState } from '../vendor/ui.js';
 import { OpenPortWarning } from './access/client-port.js';
 import { Account } from './components/account.js';
 import { AdminKeyPrompt } from './components/admin-key-prompt.js';
+import { HealthBadge } from './components/health-badge.js';
 import { Icon } from './components/icon.js';
 import { reportLoadFailure } from './components/lazy.js';
 import { Popup } from './components/popup.js';
@@ -36,12 +37,6 @@ function Navigation({ page }) {
   </nav>`;
 }
 
-function Health() {
-  const { level, word, values } = health.value;
-  const text = t(`health.${word}`, values);
-  return html`<span id="health" class="badge ${level}" role="status" title=${text}><span class="said">${text}</span></span>`;
-}
-
 /** Returns the page component, or null while it is loading. */
 function usePage(name) {
   const [got, setGot] = useState(/** @type {{name: string, Page: any}|null} */ (null));
@@ -64,7 +59,7 @@ function App() {
       <a class="brand" href=${link('home')} aria-label="Latchkey"><img src="favicon.svg" alt="" /><span>Latchkey</span></a>
       <${Navigation} page=${page} />
       <${SearchButton} />
-      <${Health} />
+      <${HealthBadge} />
       <${Account} />
       <${Popup} id="choices" icon="settings" label=${t('choices')}><${Preferences} /></${Popup}>
     </header>

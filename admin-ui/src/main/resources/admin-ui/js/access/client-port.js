@@ -88,7 +88,7 @@ function AnonymousClients() {
   const { answer, error } = usePolled(api.sessions, CLIENTS_SECONDS);
   if (error) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<p class="quiet">${t('loading')}</p>`;
-  const strangers = answer.sessions.filter(x => x.address && !x.user);
+  const strangers = answer.sessions.filter(x => x.address && !x.user && !x.renewal);
   const others = answer.total - answer.sessions.filter(x => x.address).length;
   return html`
     <p>${t(strangers.length ? 'port.clients' : 'port.none', { n: formatNumber(strangers.length) })}</p>

@@ -15,15 +15,16 @@ export const putMember = (id, version, member) => {
   return callAsAdmin('PUT', `/cluster/members/${id}`, { headers: { ...headers, ...ifMatch(version) }, body });
 };
 export const transferLeadership = serverId => callAsAdmin('POST', '/cluster/leader', json({ serverId: Number(serverId) }));
-/** Lists the sessions of the whole cluster, with their connection details flattened. */
+/** Lists the sessions of the whole cluster, with their connection details flattened. A lease's IPv6 address gets brackets, because it has no port. */
 export async function sessions() {
   const answer = await call('GET', '/sessions');
-  return { ...answer, sessions: answer.sessions.map(session => ({ ...session, ...session.connection })) };
+  return { ...answer, sessions: answer.sessions.map(session => ({ ...session, address: session.renewal?.address.replace(/.*:.*/, '[$&]') ?? session.address, ...session.connection })) };
 }
+export const instances = () => call('GET', '/instances').catch(orIfAbsent({ instances: [], total: 0 }));
 /** Lists the sessions and, in the same form, the instances that subscribe over HTTP. */
 export async function clients() {
-  const [answer, { instances, total }] = await Promise.all([sessions(), call('GET', '/instances').catch(orIfAbsent({ instances: [], total: 0 }))]);
-  return { total: answer.total + total, sessions: [...answer.sessions, ...instances.map(one => ({ ...one, id: one.instance, user: one.identity || undefined, ephemerals: [] }))] };
+  const [answer, http] = await Promise.all([sessions(), instances()]);
+  return { total: answer.total + http.total, sessions: [...answer.sessions, ...http.instances.map(one => ({ ...one, id: one.instance, user: one.identity || undefined, ephemerals: [] }))] };
 }
 
 export const endSession = id => callAsAdmin('DELETE', `/sessions/${id}`);

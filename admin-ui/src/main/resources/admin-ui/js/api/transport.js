@@ -1,20 +1,13 @@
 // HTTP transport for the API described in /openapi.yaml.
 import { t } from '../i18n.js';
-import { withoutCliAdvice } from '../logic/advice.js';
+import { describeProblem } from '../logic/problem.js';
 import { API_ROOT } from './urls.js';
-
-/** Translates the problem type. The detail is the server's untranslated text. */
-function problemMessage({ type = '', title = '', detail = '' }) {
-  const key = `problem.${type.split(':').at(-1)}`;
-  const kind = t(key);
-  return [kind === key ? title : kind, withoutCliAdvice(detail)].filter(Boolean).join(': ');
-}
 
 /** An error response (RFC 9457 problem details). */
 export class Problem extends Error {
   /** @param {number} status @param {{type?: string, title?: string, detail?: string, keyFile?: string}} body */
   constructor(status, body) {
-    super(problemMessage(body) || `HTTP ${status}`);
+    super(describeProblem(body, t) || `HTTP ${status}`);
     this.status = status;
     this.body = body;
   }

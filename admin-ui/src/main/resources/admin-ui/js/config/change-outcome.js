@@ -17,7 +17,7 @@ function Release({ change: { ns, steps }, result }) {
   const [tone, state] = report?.refused ? ['bad', 'rejected'] : !report || report.pending ? ['plain', 'pending'] : report.applied === all ? ['ok', 'applied'] : ['warn', 'partly'];
   const only = steps.length === 1 && steps[0].after ? { name: steps[0].key, value: steps[0].after } : {};
   return html`<p class="banner ${tone} outcome" role="status">${t(`change.outcome.${state}`, { ns, n: formatNumber(report?.refused ?? 0), all: formatNumber(all) })}
-      ${state === 'rejected' && result.number && html`<button type="button" name="undo" onClick=${() => confirmChange(rollbackOf(ns, result.number))}>${t('releases.undo')}</button>`}</p>
+      ${(state === 'rejected' || report?.offline > 0) && result.number && html`<button type="button" name="undo" onClick=${() => confirmChange(rollbackOf(ns, result.number))}>${t('releases.undo')}</button>`}</p>
     ${report && html`<${DeliveryProgress} ns=${ns} ...${only} counts=${report} latency=${report.latencyMicros} /><${InstanceTable} clients=${report.clients} />`}`;
 }
 

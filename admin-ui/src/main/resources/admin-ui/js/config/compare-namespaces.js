@@ -2,6 +2,7 @@
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Icon } from '../components/icon.js';
+import { KeyName } from '../components/key-name.js';
 import { Skeleton } from '../components/skeleton.js';
 import { ValueDiff } from '../components/value-diff.js';
 import { usePermission } from '../hooks/permission.js';
@@ -11,7 +12,6 @@ import { compareEntries, sameEntry } from '../logic/comparison.js';
 import { ABSENT } from '../logic/draft.js';
 import { environmentsOf } from '../logic/environments.js';
 import { matches } from '../logic/filter.js';
-import { escapeInvisible } from '../logic/invisible.js';
 import { basedOn, stepOf } from '../logic/plan.js';
 import { route, setQuery } from '../state.js';
 import { confirmChange } from './change.js';
@@ -72,7 +72,7 @@ function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCopy }) {
   };
   return html`<tr>
       <td>${row.differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
-      <th scope="row"><a class="mono" href=${namespaceUrl(names[entries.findIndex(Boolean)], row.key)}>${escapeInvisible(row.key)}</a></th>
+      <th scope="row"><a class="mono" href=${namespaceUrl(names[entries.findIndex(Boolean)], row.key)}><${KeyName} name=${row.key} /></a></th>
       <${ValueCells} row=${row} labels=${names} action=${copyButton} />
       <td class="row-actions">${row.differs && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button>`}</td></tr>
     ${open && html`<tr key="open"><td colspan=${names.length + 3}>${pairs.map(i => html`<${ValueDiff} key=${i} name=${row.key} before=${entries[i] ?? ABSENT} after=${entries[i + 1] ?? ABSENT} labels=${[names[i], names[i + 1]]} />`)}</td></tr>`}`;

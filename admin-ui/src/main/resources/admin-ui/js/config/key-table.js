@@ -2,6 +2,7 @@
 import { html, useEffect, useMemo, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
+import { KeyName } from '../components/key-name.js';
 import { Skeleton } from '../components/skeleton.js';
 import { useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
@@ -26,7 +27,8 @@ const Head = ({ all, selected, onAll }) => html`<thead><tr>
   <th scope="col" class="num">${t('keys.version')}</th><th scope="col">${t('keys.changed')}</th><th scope="col">${t('keys.by')}</th></tr></thead>`;
 
 /** Returns the tone, icon and text of each badge. */
-const badgesOf = ({ draft, gray, rollouts, rejected }) => [
+const badgesOf = ({ draft, gray, rollouts, rejected, crashed }) => [
+  crashed > 0 && ['bad', 'error', t('crash.badge', { n: formatNumber(crashed) })],
   rejected > 0 && ['bad', 'refused', t('delivery.n.refused', { n: formatNumber(rejected) })],
   draft && ['', draft.approvedBy ? 'check' : 'draft', t('flag.draft')],
   gray.length > 0 && ['warn', 'gray', t('flag.gray')],
@@ -49,7 +51,7 @@ function Row({ ns, one, description, nsState, previews, step, mayWrite, selected
   const inputs = [one, description, format, String(badges), previews.audited, previews.valueOf(one), step, mayWrite, selected];
   return useMemo(() => html`<tr class=${step ? 'edited' : ''}>
     ${mayWrite && html`<td><input type="checkbox" aria-label=${one.key} checked=${selected} onChange=${e => onSelect(one, e.target.checked)} /></td>`}
-    <th scope="row" class="long" title=${escapeInvisible(one.key)}><a class="mono" href=${link('config', ns, one.key)}><${Icon} name=${format} /> ${escapeInvisible(one.key)}</a>
+    <th scope="row" class="long" title=${escapeInvisible(one.key)}><a href=${link('config', ns, one.key)}><${Icon} name=${format} /><span><${KeyName} name=${one.key} /></span></a>
       ${description && html`<div class="description quiet" title=${escapeInvisible(description)}>${escapeInvisible(description)}</div>`}</th>
     <td>${badges.map(([tone, icon, text]) => html`<span class="badge ${tone}"><${Icon} name=${icon} />${text}</span> `)}</td><${ValueColumn} ns=${ns} one=${one} previews=${previews} step=${step} mayWrite=${mayWrite} />
     <td class="num">${formatNumber(one.version)}</td>

@@ -28,7 +28,8 @@ function useFolders(filter, selected) {
   const above = selected ? parentFolders(selected) : [];
   // A new set rebuilds all rows.
   useEffect(() => setOpen(old => (above.every(path => old.has(path)) ? old : new Set([...old, ...above]))), [selected]);
-  const inUrl = [...open].filter(path => !above.includes(path)).slice(0, URL_FOLDERS_MAX).join(',');
+  // Selecting a key opens all of its dotted prefixes, most of which are not groups.
+  const inUrl = [...open].filter(path => !above.includes(path) && !path.endsWith('.')).slice(0, URL_FOLDERS_MAX).join(',');
   useEffect(() => setQuery({ open: inUrl }, true), [inUrl]);
   const flip = path => (filter ? setClosed : setOpen)(old => {
     const next = new Set(old);
@@ -63,7 +64,7 @@ function Row({ row, index, at, selected, filter, flags, formats, onActivate, onF
       aria-level=${row.depth} aria-posinset=${row.place} aria-setsize=${row.of}
       aria-expanded=${row.folder ? String(row.open) : undefined} aria-selected=${String(selected)}
       title=${escapeInvisible(row.path)} onClick=${onActivate}>
-    <span class="twist" style=${{ marginLeft: `${(row.depth - 1) * 14}px` }} onClick=${e => { e.stopPropagation(); onFold(); }}>
+    <span class="twist" style=${{ marginLeft: `${(row.depth - 1) * 10}px` }} onClick=${e => { e.stopPropagation(); onFold(); }}>
       ${row.folder && html`<${Icon} name=${row.open ? 'down' : 'right'} />`}</span>
     <${Icon} name=${row.isKey ? formatOf(row.path, formats) : row.open ? 'folder-open' : 'folder'} />
     <span class="name">${before}${match && html`<mark>${match}</mark>`}${behind}</span>

@@ -187,7 +187,7 @@ export function KeyView({ ns, name, names, nsState }) {
           { id: 'delete', name: t('key.delete'), icon: 'delete', danger: true, disabled: !draft.base.version, act: remove }]} />`}
     </div>
     ${refused}
-    ${fixed && html`<p id="fixed" class="quiet">${t('key.fixed', { because: write.because })}</p>`}
+    ${fixed && html`<p id="fixed" class="quiet">${t('key.fixed', { ns })}</p>`}
     <${KeyDescription} ns=${ns} name=${name} mayWrite=${write.allowed} exists=${Boolean(newest.version || proposed || gray.length || rollouts.length)} />
     <${Meta} draft=${draft} format=${format}>${write.allowed && html`<${OtherEditors} ns=${ns} name=${name} dirty=${dirty} />`}</${Meta}>
     ${proposed && html`<div class="banner plain" id="proposed"><${Icon} name="draft" />${t('key.proposed', { author: proposed.author })}

@@ -1,6 +1,7 @@
 // The page of a namespace: keys, releases, drafts and instances.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { isCrashDismissed } from '../attention.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Icon } from '../components/icon.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
@@ -11,6 +12,7 @@ import { formatNumber, t } from '../i18n.js';
 import { toKey } from '../logic/keys.js';
 import { link, route, toast } from '../state.js';
 import { ActiveRollouts } from './active-rollouts.js';
+import { CrashNotice } from './crash-notice.js';
 import { KeyTable } from './key-table.js';
 import { colorOf, loadNamespaces, namespaces } from './namespaces.js';
 import { RowEditsBar } from './row-edits-bar.js';
@@ -52,22 +54,23 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
     return html`<div class="empty"><h1>${t('namespace.absent', { ns })}</h1><p>${t('namespace.absent.text')}</p><a href=${`${link('config', ns)}?tab=deleted`}>${t('deleted.title')}</a></div>`;
   }
   return html`
-    <div class="row"><h1 class="ns" data-color=${colorOf(ns)}>${ns}</h1>
+    <div class="row namespace-heading"><h1 class="ns" data-color=${colorOf(ns)}>${ns}</h1>
       ${known?.review && html`<span class="badge flat"><${Icon} name="review" />${t('namespace.review')}</span>`}
       <span class="quiet">${known?.description}</span><span class="spacer"></span>
-      ${write && html`<button type="button" id="import" onClick=${() => setDialog('import')}><${Icon} name="upload" />${t('import.open')}</button>`}
+      ${write && html`<button type="button" id="import" onClick=${() => setDialog('import')}><${Icon} name="upload" /><span>${t('import.open')}</span></button>`}
       <button type="button" id="export" disabled=${!names?.length} onClick=${() => exportNamespace(ns)}>
-        <${Icon} name="download" />${t('export.go')}</button>
-      ${write && html`<button type="button" class="primary" id="new-key-here" onClick=${onNewKey}><${Icon} name="plus" />${t('key.new')}</button>`}
+        <${Icon} name="download" /><span>${t('export.go')}</span></button>
+      ${write && html`<button type="button" class="primary" id="new-key-here" onClick=${onNewKey}><${Icon} name="plus" /><span>${t('key.new')}</span></button>`}
       ${administer && html`<${Popup} id="namespace-menu" icon="more" label=${t('namespace.menu')} items=${[
         { name: t('namespace.settings'), icon: 'settings', act: () => setDialog('settings') },
         { name: t('namespace.remove'), icon: 'delete', danger: true, act: () => setDialog('remove') },
       ]} />`}
     </div>
     ${nsState.pendingUnknown && html`<div class="banner warn" role="status">${t('pending.unknown')}</div>`}
-    <${ActiveRollouts} ns=${ns} rollouts=${nsState.rollouts} mayWrite=${write} onChanged=${nsState.refresh} />
-    ${nsState.gray.filter(release => !release.rollout).map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
+    ${nsState.crashes.filter(crash => !isCrashDismissed(crash)).map(crash => html`<div key=${crash.release} class="banner bad" role="status"><${CrashNotice} crash=${crash} /></div>`)}
     <${Tabs} tabs=${TABS.map(tab => ({ name: tab, text: t(`tab.${tab}`), count: counts[tab] && formatNumber(counts[tab]) }))} shown=${shown}>${shown === 'keys' && html`<${TimePicker} at=${at} />`}</${Tabs}>
+    <${ActiveRollouts} compact=${shown !== 'keys'} ns=${ns} rollouts=${nsState.rollouts} mayWrite=${write} onChanged=${nsState.refresh} />
+    ${nsState.gray.filter(release => !release.rollout).map(release => html`<${GrayReleasePanel} key=${release.number} brief ns=${ns} release=${release} all=${nsState.gray} mayWrite=${write} onChanged=${nsState.refresh} />`)}
     <div class="fill" role="tabpanel" id=${`panel-${shown}`} aria-labelledby=${`tab-${shown}`}>
       ${shown === 'keys' && at && html`<${PointInTimeView} key=${at} ns=${ns} at=${at} gray=${nsState.gray} mayWrite=${write} />`}
       ${shown === 'keys' && !at && html`<${KeyTable} ns=${ns} keys=${keys} nsState=${nsState} mayWrite=${write} onNewKey=${onNewKey} />`}

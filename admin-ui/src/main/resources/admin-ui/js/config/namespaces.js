@@ -53,7 +53,7 @@ export function useNamespaceState(ns) {
   const { answer, refresh } = usePolled(ns ? load : null, POLL_S, [ns]);
   return {
     drafts: answer?.drafts ?? NONE, gray: answer?.gray ?? NONE, rollouts: answer?.rollouts ?? NONE, rejected: answer?.rejected ?? NONE,
-    pendingUnknown: Boolean(answer?.unknown), formats: answer?.formats ?? null, refresh,
+    crashes: answer?.crashes ?? NONE, pendingUnknown: Boolean(answer?.unknown), formats: answer?.formats ?? null, refresh,
   };
 }
 
@@ -66,6 +66,7 @@ export function flagsOf(nsState, key) {
     draft: nsState.drafts.find(draft => draft.key === key),
     gray: nsState.gray.filter(release => !release.rollout && includes(release)),
     rollouts: nsState.rollouts.filter(includes),
+    crashed: nsState.crashes.find(crash => crash.keys.includes(key))?.instances ?? 0,
     rejected: nsState.rejected.find(one => one.key === key)?.instances ?? 0,
   };
 }

@@ -2,8 +2,12 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
+import { KeyName } from '../components/key-name.js';
 import { Skeleton } from '../components/skeleton.js';
 import { ValueDiff, versionLabel } from '../components/value-diff.js';
+import { ShortChange } from '../components/value.js';
+import { cachedChanges } from '../home/release-summary.js';
+import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { ABSENT } from '../logic/draft.js';
@@ -17,6 +21,7 @@ import { rolloutName, RolloutState } from './rollout-summary.js';
 import { RolloutEvent, RolloutPanel } from './rollout.js';
 
 const SHOWN = 50;
+const KEYS_SHOWN = 3;
 const POLL_S = 5;
 
 const valueOf = side => (side.value === null ? { ...ABSENT, version: side.version } : side);
@@ -32,7 +37,7 @@ function useRelease(ns, n) {
   return state;
 }
 
-const Changes = ({ changes }) => changes.map(({ key, kind, before, after }) => html`<section key=${key} class="part" aria-label=${key}><h2 class="mono">${escapeInvisible(key)}</h2>
+const Changes = ({ changes }) => changes.map(({ key, kind, before, after }) => html`<section key=${key} class="part" aria-label=${key}><h2 class="mono"><${KeyName} name=${key} /></h2>
   ${before.kept && after.kept ? html`<${ValueDiff} name=${key} before=${valueOf(before)} after=${valueOf(after)} labels=${[versionLabel(before), kind === 'DELETE' ? t('publish.deleted') : versionLabel(after)]} />`
     : html`<p class="quiet">${t('releases.gone')}</p>`}</section>`);
 
@@ -58,9 +63,14 @@ const Reviewed = ({ release }) => html`${release.approvedBy && html`<div class="
   { authors: (release.draftedBy ?? []).join(', '), approvers: release.approvedBy.join(', ') })}</div>`}${
   release.overriddenBy && html`<div class="quiet">${t(release.reviewBypassed === false ? 'releases.overridden.rollout' : 'releases.overridden', { by: escapeInvisible(release.overriddenBy) })}</div>`}`;
 
-/** The first few keys of a release. */
-const Keys = ({ ns, keys, total }) => html`${keys.slice(0, 3).map(key => html`<a class="mono" href=${link('config', ns, key)}>${escapeInvisible(key)}</a> `)}
-  ${total > 3 && html`<span class="quiet">+${formatNumber(total - 3)}</span>`}`;
+/** The first few keys of a release, with their short values if `release` is given and has no other keys. */
+function Keys({ ns, keys, total, release }) {
+  const [element, changes] = useLoadWhenVisible(release && total <= KEYS_SHOWN ? () => cachedChanges({ ...release, namespace: ns }) : null);
+  return html`<div ref=${element}>${keys.slice(0, KEYS_SHOWN).map(key => {
+    const change = changes?.find(one => one.key === key);
+    return html`<div><a class="mono" href=${link('config', ns, key)}><${KeyName} name=${key} /></a> ${change && html`<${ShortChange} name=${key} before=${change.before} after=${change.after} />`}</div>`;
+  })}${total > KEYS_SHOWN && html`<span class="quiet">+${formatNumber(total - KEYS_SHOWN)}</span>`}</div>`;
+}
 
 const GrayRow = ({ ns, event }) => html`<tr><td></td><td><${Age} ms=${event.timeMs} /></td><td>${event.author}</td>
   <td class="long"><${Keys} ns=${ns} keys=${event.keys} total=${event.changed} /></td><td><${GrayEvent} event=${event} />${event.comment && ` · ${event.comment}`}</td><td></td></tr>`;
@@ -88,19 +98,25 @@ export function Releases({ ns, mayWrite }) {
   const [before, setBefore] = useState(/** @type {{number: number, timeMs: number}[]} */ ([]));
   const { answer, error, refresh } = usePolled(() => loadPage(ns, before.at(-1)?.number), POLL_S, [ns, before.at(-1)]);
   const open = Number(route.value.query.get('release'));
+  const undo = Number(route.value.query.get('undo'));
+  useEffect(() => {
+    if (!undo || !mayWrite) return;
+    setQuery({ undo: '' }, true);
+    confirmChange(rollbackOf(ns, undo, refresh));
+  }, [undo, mayWrite]);
   if (error && !answer) return html`<div class="banner bad" role="alert">${error.message}</div>`;
   if (!answer) return html`<${Skeleton} />`;
   const fromMs = answer.next ? answer.releases.at(-1)?.timeMs ?? 0 : 0;
   const rows = withRollouts(withGrayEvents(answer.releases, answer.grayEvents ?? []), answer.rollouts, { fromMs, toMs: before.at(-1)?.timeMs ?? Infinity });
   if (!rows.length) return html`<p class="empty">${t('releases.none')}</p>`;
-  return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('tab.releases')}><table id="releases">
+  return html`<div class="scroll" tabindex="0" role="group" aria-label=${t('tab.releases')}><table id="releases" class="stacked">
     <thead><tr><th scope="col" class="num">${t('releases.number')}</th><th scope="col">${t('releases.when')}</th><th scope="col">${t('releases.who')}</th>
       <th scope="col">${t('releases.keys')}</th><th scope="col">${t('releases.why')}</th><th scope="col"><span class="unseen">${t('releases.see')}</span></th></tr></thead>
     <tbody>${rows.map(release => (release.summary
       ? html`<${RolloutRow} key=${`rollout ${release.summary.number}`} ns=${ns} rollout=${release.summary} timeMs=${release.timeMs} mayWrite=${mayWrite} onChanged=${refresh} />`
       : release.action ? html`<${GrayRow} key=${`gray ${release.number} ${release.zxid}`} ns=${ns} event=${release} />` : html`<tr key=${release.number}>
         <th scope="row" class="num">${release.number}</th><td><${Age} ms=${release.timeMs} /></td><td>${release.author}<${Reviewed} release=${release} /></td>
-        <td class="long"><${Keys} ns=${ns} keys=${release.changes.map(change => change.key)} total=${release.changed} /></td>
+        <td class="long"><${Keys} ns=${ns} keys=${release.changes.map(change => change.key)} total=${release.changed} release=${release} /></td>
         <td>${release.kind !== 'CHANGE' && html`<span class="badge flat">${t(`release.${release.kind}`)}</span> `}${release.comment}</td>
         <td class="row-actions">${mayWrite && html`<button type="button" class="plain undo" aria-label=${`${t('releases.undo')} ${release.number}`} onClick=${() => confirmChange(rollbackOf(ns, release.number, refresh))}>${t('releases.undo')}</button>`}
           <button type="button" class="plain" aria-expanded=${String(open === release.number)} aria-label=${`${t('releases.see')} ${release.number}`}

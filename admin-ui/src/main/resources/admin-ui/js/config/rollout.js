@@ -150,8 +150,9 @@ function useFocusAfterEnd(active) {
  * @param onChanged called when its state changes
  * @param onDismiss offered after the rollout has ended
  * @param expanded whether a schedule shows more than one line
+ * @param compact whether any other rollout also starts as one line
  */
-export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, onChanged, onDismiss }) {
+export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, compact = false, onChanged, onDismiss }) {
   const { rollout, error, refresh } = useRollout(ns, summary, onChanged);
   const { state, active, steps, outcome } = rollout;
   const [open, setOpen] = useState(expanded);
@@ -159,18 +160,19 @@ export function RolloutPanel({ ns, summary, mayWrite = true, expanded = false, o
   if (!state) return error ? html`<p class="banner bad" role="alert">${error.message}</p>` : html`<${Skeleton} />`;
   const names = escapeInvisible(listNames(rollout.keys.map(one => one.key)));
   const name = rolloutName(rollout);
+  const collapsible = compact || state === 'scheduled';
   const started = active && !isScheduled(rollout);
   return html`<div class="rollout" data-state=${state}>
     <div class="row rollout-header ${started ? 'pinned' : ''}" role="group" aria-label=${name} tabindex="-1" ...${focus}>
       <span class="row" role="status"><strong>${name}</strong> <${RolloutState} rollout=${rollout} />${started && html` <span>${t('rollout.step', { n: Math.max(1, rollout.step), all: steps.length })}</span>`}</span>
-      ${state === 'scheduled' ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${rollout.waiting ? t('rollout.queued') : formatZonedTime(Date.parse(rollout.at))}</span></span>
+      ${collapsible ? html`<span class="cut schedule-line"><span class="mono">${names}</span> <span class="quiet">${state !== 'scheduled' ? outcome?.cause && html`<${RolloutCause} event=${outcome} />` : rollout.waiting ? t('rollout.queued') : formatZonedTime(Date.parse(rollout.at))}</span></span>
         <button type="button" name="details" class="plain" aria-expanded=${String(open)} onClick=${() => setOpen(!open)}>${t('rollout.details')}</button>` : html`<span class="spacer"></span>`}
       ${rollout.retryable && rollout.changes && mayWrite && [false, true].map(edit => html`<button type="button" name=${edit ? 'edit' : 'retry'}
         onClick=${() => confirmChange(retryOf(ns, rollout, edit))}>${t(edit ? 'rollout.retry.edit' : 'rollout.retry')}</button>`)}
       ${active && mayWrite && html`<${Controls} ns=${ns} rollout=${rollout} onDone=${refresh} />`}
       ${!active && onDismiss && html`<button type="button" name="dismiss" onClick=${onDismiss}>${t('close')}</button>`}
     </div>
-    <div class="rollout-body" hidden=${state === 'scheduled' && !open && !error}>
+    <div class="rollout-body" hidden=${collapsible && !open && !error}>
       ${error && html`<p class="banner bad" role="alert">${t('rollout.outdated', { reason: error.message })}</p>`}
       ${outcome && html`<p class="banner ${toneOf(rollout)} outcome" role="status"><${RolloutEvent} event=${outcome} unstarted=${!rollout.gray} />
         ${rollout.release > 0 && html`<a href=${`${namespaceUrl(ns)}?tab=releases&release=${rollout.release}`}>${t('rollout.release', { n: rollout.release })}</a>`}</p>`}

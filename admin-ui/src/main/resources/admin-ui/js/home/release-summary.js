@@ -1,6 +1,7 @@
 // Summarizes a release: the values of a few keys, if they are short, or else the number of keys.
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { KeyName } from '../components/key-name.js';
 import { ShortChange } from '../components/value.js';
 import { isAudited } from '../config/read-audit.js';
 import { useLoadWhenVisible } from '../hooks/load-when-visible.js';
@@ -25,7 +26,7 @@ async function loadChanges({ namespace, number: n }) {
   return changes.map(({ key, kind, before, after }) => ({ key, kind, before: brief(before), after: brief(after) }));
 }
 
-function cachedChanges(event) {
+export function cachedChanges(event) {
   const name = `${event.namespace} ${event.number} ${event.timeMs}`;
   const answer = cache.get(name) ?? loadChanges(event);
   cache.set(name, answer);
@@ -39,6 +40,6 @@ export const keyNames = event => (event.changed > FEW ? t('timeline.keys', { n: 
 /** @param early whether to load the values before the first interaction */
 export function ReleaseSummary({ event, address, early }) {
   const [line, found] = useLoadWhenVisible(event.changed <= FEW ? () => (early ? Promise.resolve() : api.firstInteraction).then(() => cachedChanges(event)) : null);
-  return html`<span ref=${line}>${found?.map(({ key, kind, before, after }, i) => html`${i > 0 && ', '}<a href=${address}>${nameOf(key)}</a> ${
+  return html`<span ref=${line}>${found?.map(({ key, kind, before, after }, i) => html`${i > 0 && ', '}<a href=${address}><${KeyName} name=${nameOf(key)} /></a> ${
     kind === 'DELETE' ? t('kind.DELETE') : html`<${ShortChange} name=${key} before=${before} after=${after} />`}`) ?? html`<a href=${address}>${keyNames(event)}</a>`}</span>`;
 }

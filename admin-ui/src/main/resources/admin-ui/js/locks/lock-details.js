@@ -8,18 +8,20 @@ import { usePolled } from '../hooks/requests.js';
 import { useSessions } from '../hooks/sessions.js';
 import { formatNumber, t } from '../i18n.js';
 import { withOwnerLabels } from '../logic/instance-names.js';
-import { route, setQuery, useTitle } from '../state.js';
+import { link, route, setQuery, useTitle } from '../state.js';
+import { LastRenewal } from './last-renewal.js';
 import { LockHistory } from './lock-history.js';
 import { RemoveEntryDialog } from './remove-entry-dialog.js';
 import { HeldSince, LockKind, MinHold, TableHead, TokenCell } from './shared.js';
 import { LockSummary } from './summaries.js';
 
-function EntryRow({ place, entry, held, answer, at, onTake }) {
+function EntryRow({ place, entry, session, held, answer, at, onTake }) {
   return html`<tr>
     <td>${place}</td>
     <td>${t(`locks.mode.${entry.mode === 'DELAY' && entry.minHoldUntilMs ? 'MIN_HOLD' : entry.mode}`)}<${MinHold} entry=${entry} answer=${answer} at=${at} /></td>
     <th scope="row">${entry.owner || '–'}</th>
-    <td class="mono" data-label=${t('locks.session')}>${entry.session}</td>
+    <td class="mono" data-label=${t('locks.session')}>${session
+      ? html`<a href=${`${link('sessions')}?filter=${session.id}`}>${session.id}</a><${LastRenewal} session=${session} />` : entry.session}</td>
     <${TokenCell} token=${entry.token} />
     <td data-label=${t('locks.since.long')}><${Age} ms=${entry.sinceMs} now=${answer.nowMs} at=${at} /></td>
     <td data-label=${t('locks.granted.long')}>${held ? html`<${HeldSince} entry=${entry} answer=${answer} at=${at} />` : '–'}</td>
@@ -42,7 +44,7 @@ export function LockDetails({ path }) {
   }, [Boolean(asked)]);
   useTitle(lock?.name ?? path, t('locks.title'));
   if (!answer) return html`<${PagePlaceholder} title=${path} error=${error} />`;
-  const row = (entry, place, held) => html`<${EntryRow} key=${entry.entry} place=${place} entry=${entry} held=${held} answer=${answer} at=${at}
+  const row = (entry, place, held) => html`<${EntryRow} key=${entry.entry} place=${place} entry=${entry} session=${sessions.get(entry.session)} held=${held} answer=${answer} at=${at}
     onTake=${mayTake && (() => setTaking({ lock, entry, held }))} />`;
   return html`<div class="page">
     <p><a href="#/locks">${t('locks.back')}</a></p>

@@ -99,9 +99,9 @@ export function LockList() {
       <div class="row">
         <input type="search" size="32" placeholder=${t('locks.filter')} aria-label=${t('locks.filter')} value=${filter}
           onInput=${e => setQuery({ filter: e.target.value }, true)} />
-        <select aria-label=${t('locks.order')} value=${order} onChange=${e => setQuery({ order: e.target.value === 'waiting' ? '' : e.target.value }, true)}>
+        <label class="choice">${t('locks.order')}<select aria-label=${t('locks.order')} value=${order} onChange=${e => setQuery({ order: e.target.value === 'waiting' ? '' : e.target.value }, true)}>
           ${['waiting', 'held', 'name'].map(x => html`<option value=${x}>${t(`locks.order.${x}`)}</option>`)}
-        </select>
+        </select></label>
         <a class="button" href="#/locks?view=history">${t('holds.title')}</a>
       </div></div>
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}

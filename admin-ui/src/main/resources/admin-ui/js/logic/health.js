@@ -1,51 +1,45 @@
-// Derives the health badge from the cluster status. The worst known condition wins.
+// Derives the state of the servers from the cluster status.
+/** @import { Schema } from '../api/types.js' */
 
-/** @typedef {{serverId: number, kind: string, role: string, state: string, address?: string, clients?: string|null, readOnly?: boolean}} Server */
-/** @typedef {{serverId: number, serving: boolean, readOnly: boolean, role: string, servers: Server[], attention?: string[]}} Status */
-/** @typedef {{level: 'ok'|'warn'|'bad'|'flat', word: string, values: Record<string, string|number>}} Verdict */
+/** @typedef {Pick<Schema<'Server'>, 'serverId'|'kind'|'role'|'state'|'readOnly'>} Server */
+/** @typedef {Pick<Schema<'Cluster'>, 'serving'|'readOnly'|'attention'|'warnings'> & {servers: Server[]}} Status */
+/** `word` completes a `health.` message key. @typedef {{level: 'ok'|'warn'|'bad'|'flat', word: string, values: Record<string, string|number>}} Verdict */
 
 /** @param {Verdict['level']} level @param {string} word @param {Verdict['values']} values @return {Verdict} */
-const known = (level, word, values = {}) => ({ level, word, values });
-/** Message parameters that list the servers. @param {Server[]} servers */
-const those = servers => ({ n: servers.length, ids: servers.map(s => s.serverId).join(', ') });
+export const verdictOf = (level, word, values = {}) => ({ level, word, values });
 
-/** Whether a note reports a certain or possible deadlock. @param {string} note */
-export const isDeadlock = note => /^(possible )?deadlock:/.test(note);
-
-/** The API reports a server without a leader as synchronizing, although it has nothing to catch up with. @param {Server} server */
-export const stateOf = server => (server.state === 'synchronizing' && server.role === 'LOOKING' ? 'leaderless' : server.state);
-
-/** Returns the server's warnings, except for deadlocks and those that repeat `memberProblems`. @param {Status} status */
-export const otherWarnings = status => (status.attention ?? []).filter(note => !isDeadlock(note)
-  && !status.servers.some(s => s.state === 'down' && note.startsWith(`server ${s.serverId} `)));
+/**
+ * The API reports a server without a leader as synchronizing, although it has nothing to catch up with.
+ * @param {Server} server
+ */
+export const stateOf = server =>
+  server.state === 'synchronizing' && server.role === 'LOOKING' ? 'leaderless' : server.state;
 
 /** Returns the problems of cluster members, worst first. @param {Status} status @return {Verdict[]} */
 export function memberProblems(status) {
-  const members = status.servers.filter(s => s.kind !== 'NONE');
-  const down = members.filter(s => s.state === 'down');
-  const behind = members.filter(s => stateOf(s) === 'synchronizing');
-  const full = members.filter(s => s.readOnly);
-  return [
-    ...(down.length ? [known('warn', 'down', those(down))] : []),
-    ...(behind.length ? [known('warn', 'behind', those(behind))] : []),
-    ...(full.length ? [known('warn', 'disks', those(full))] : []),
-  ];
+  const members = status.servers.filter(server => server.kind !== 'NONE');
+  return Object.entries({
+    down: members.filter(server => server.state === 'down'),
+    behind: members.filter(server => stateOf(server) === 'synchronizing'),
+    disks: members.filter(server => server.readOnly),
+  })
+    .filter(([, servers]) => servers.length)
+    .map(([word, servers]) =>
+      verdictOf('warn', word, { n: servers.length, ids: servers.map(server => server.serverId).join(', ') }),
+    );
 }
 
 /**
+ * Returns the worst condition of the servers.
  * @param {Status|null} status the last status received
  * @param {(Error & {status?: number})|null} failure the error of the latest request, if it failed
- * @return {Verdict} its `word` is a message key
+ * @return {Verdict}
  */
 export function clusterHealth(status, failure) {
-  if (failure?.status === 403) return known('flat', 'hidden');
-  if (failure) return known('bad', 'unreachable');
-  if (!status) return known('warn', 'asking');
-  if (!status.serving) return known('bad', 'looking');
-  if (status.readOnly) return known('bad', 'disk');
-  const noted = status.attention?.length ?? 0;
-  const deadlocks = status.attention?.filter(isDeadlock) ?? [];
-  const certain = deadlocks.filter(note => note.startsWith('deadlock:')).length;
-  return memberProblems(status)[0] ?? (certain ? known('warn', 'deadlocks', { n: certain })
-    : deadlocks.length ? known('warn', 'possibleDeadlocks', { n: deadlocks.length }) : noted ? known('warn', 'attention', { n: noted }) : known('ok', 'serving', { id: status.serverId }));
+  if (failure?.status === 403) return verdictOf('flat', 'hidden');
+  if (failure) return verdictOf('bad', 'unreachable');
+  if (!status) return verdictOf('flat', 'asking');
+  if (!status.serving) return verdictOf('bad', 'looking');
+  if (status.readOnly) return verdictOf('bad', 'disk');
+  return memberProblems(status)[0] ?? verdictOf('ok', 'serving');
 }

@@ -1,5 +1,6 @@
 // Stores the keys of a namespace as one sorted list and derives tree rows from it. With 20,000 keys, copying and searching a list is much
 // cheaper than rebuilding an object tree on each change.
+import { groupAtDots } from './key-groups.js';
 
 /** Replaces the slash. It sorts before every valid character, so a folder's contents directly follow the folder. */
 const SLASH = '\u0001';
@@ -62,8 +63,8 @@ export function filterKeys(names, text) {
 
 /**
  * @typedef {object} Row a tree row
- * @property {string} path path of the key or folder
- * @property {string} name last path segment
+ * @property {string} path path of the key or folder; that of a group ends with a dot
+ * @property {string} name the part of the path after the parent's
  * @property {number} depth 1-based
  * @property {Row|null} parent
  * @property {boolean} isKey
@@ -94,47 +95,57 @@ export const naturalSortKey = name => name.replace(/\d+/g, digits => digits.padS
 export const sortNaturally = names => names.map(name => [naturalSortKey(name), name])
   .sort(([a], [b]) => (a < b ? -1 : Number(a > b))).map(([, name]) => name);
 
-/**
- * @template {{row: Row}} T
- * @param {T[]} siblings
- */
+/** A key or folder. `inside` and `next` delimit its descendants in the list. @typedef {{name: string, isKey: boolean, inside: number, next: number}} Entry */
+
+/** @param {Entry[]} siblings */
 function naturally(siblings) {
-  if (siblings.length < 2 || !siblings.some(one => /\d/.test(one.row.name))) return siblings;
-  return siblings.map(one => ({ one, order: naturalSortKey(one.row.name) })).sort((a, b) => (a.order < b.order ? -1 : Number(a.order > b.order))).map(({ one }) => one);
+  if (siblings.length < 2 || !siblings.some(one => /\d/.test(one.name))) return siblings;
+  return siblings.map(one => ({ one, order: naturalSortKey(one.name) })).sort((a, b) => (a.order < b.order ? -1 : Number(a.order > b.order))).map(({ one }) => one);
+}
+
+/** Lists the contents of a folder. @param {string[]} names @param {number} from @param {number} to @param {number} start where their names begin */
+function entriesOf(names, from, to, start) {
+  /** @type {Entry[]} */
+  const entries = [];
+  for (let i = from; i < to;) {
+    const slash = names[i].indexOf(SLASH, start);
+    const isKey = slash < 0;
+    const length = isKey ? names[i].length : slash;
+    const inside = isKey ? i + 1 : i;
+    const folder = !isKey || (inside < to && names[inside][length] === SLASH && names[inside].startsWith(names[i]));
+    const next = folder ? search(names, names[i].slice(0, length) + BEHIND, inside, to) : inside;
+    entries.push({ name: names[i].slice(start, length), isKey, inside, next });
+    i = next;
+  }
+  return naturally(entries);
 }
 
 /**
- * Returns the visible tree rows in order, skipping the contents of closed folders.
+ * Returns the visible tree rows in order, skipping the contents of closed folders. A group of dotted names acts as a folder.
  * @param {string[]} names
  * @param {(path: string) => boolean} isOpen
  */
 export function treeRows(names, isOpen) {
   /** @type {Row[]} */
   const all = [];
-  /** @param {number} from @param {number} to @param {number} start @param {number} depth @param {Row|null} parent */
-  const level = (from, to, start, depth, parent) => {
-    /** Each row with the index range of its descendants. @type {{row: Row, inside: number, next: number, length: number}[]} */
-    const siblings = [];
-    for (let i = from; i < to;) {
-      const slash = names[i].indexOf(SLASH, start);
-      const isKey = slash < 0;
-      const length = isKey ? names[i].length : slash;
-      const inside = isKey ? i + 1 : i;
-      const folder = !isKey || (inside < to && names[inside][length] === SLASH && names[inside].startsWith(names[i]));
-      const name = names[i].slice(start, length);
-      const path = parent ? `${parent.path}/${name}` : name;
-      const next = folder ? search(names, names[i].slice(0, length) + BEHIND, inside, to) : inside;
-      siblings.push({ row: { path, name, depth, parent, isKey, folder, open: folder && isOpen(path), place: 0, of: 0 }, inside, next, length });
-      i = next;
-    }
-    naturally(siblings).forEach(({ row, inside, next, length }, i) => {
-      all.push(Object.assign(row, { place: i + 1, of: siblings.length }));
-      if (row.open) level(inside, next, length + 1, depth + 1, row);
-    });
-  };
-  level(0, names.length, 0, 1, null);
+  /** @param {Entry[]} entries @param {string} base their folder's path and a slash @param {number} start the length of their group's prefix @param {Row|null} parent */
+  const level = (entries, base, start, parent) => groupAtDots(entries, start).forEach((one, i, siblings) => {
+    const group = 'members' in one;
+    const name = group ? one.prefix : one.name;
+    const path = base + name;
+    const folder = group || one.next > one.inside;
+    const row = {
+      path, name: name.slice(start), depth: (parent?.depth ?? 0) + 1, parent,
+      isKey: !group && one.isKey, folder, open: folder && isOpen(path), place: i + 1, of: siblings.length,
+    };
+    all.push(row);
+    if (!row.open) return;
+    if (group) level(one.members, base, name.length, row);
+    else level(entriesOf(names, one.inside, one.next, path.length + 1), `${path}/`, 0, row);
+  });
+  level(entriesOf(names, 0, names.length, 0), '', 0, null);
   return all;
 }
 
-/** @param {string} key */
-export const parentFolders = key => key.split('/').slice(0, -1).map((_, i, all) => all.slice(0, i + 1).join('/'));
+/** Returns the paths of the folders that contain a key, and of the groups that may. @param {string} key */
+export const parentFolders = key => [...key.matchAll(/(?=\/)|(?<=\.)/g)].map(({ index }) => key.slice(0, index));

@@ -2,7 +2,7 @@
 
 /**
  * Returns the connect string of a cluster. A server that advertises only a port is assumed to listen on the host of its peer address.
- * @param {{serverId: number, servers: import('./health.js').Server[]}|null} status null if the user may not view the cluster
+ * @param {{serverId: number, servers: {serverId: number, kind: string, role: string, state: string, address?: string, clients?: string|null}[]}|null} status null if the user may not view the cluster
  * @param {{host: string, port?: number}} local this server, as the browser reaches it
  */
 export function connectString(status, { host, port = 0 }) {

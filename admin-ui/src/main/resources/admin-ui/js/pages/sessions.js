@@ -8,6 +8,7 @@ import { usePermission } from '../hooks/permission.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { me } from '../identity.js';
+import { LastRenewal } from '../locks/last-renewal.js';
 import { matches } from '../logic/filter.js';
 import { applicationOf, hostOf, instanceLabel } from '../logic/instance-names.js';
 import { nameLabel } from '../logic/znode-names.js';
@@ -42,11 +43,11 @@ function Row({ session: s, signIn, nodes, part, onEnd }) {
   return html`<tr>
     <th scope="row" class=${part ? 'part-of' : 'single'}>${s.application || '–'} <span class="mono quiet">${s.id}</span></th>
     <td class="mono whole">${s.address?.replace(/^\//, '') ?? '–'}${s.server && html` <span class="quiet">→ ${s.server}</span>`}</td>
-    ${signIn && html`<td>${s.user ?? (s.address ? t('sessions.nobody') : '–')}</td>`}
+    ${signIn && html`<td>${s.user ?? (s.address && !s.renewal ? t('sessions.nobody') : '–')}</td>`}
     <td><${Locks} locks=${s.holds} /></td><td><${Locks} locks=${s.waits} /></td>
     <${Reads} prefixes=${s.reads} />
     ${nodes && html`<td class="mono"><${Few} all=${nodesOf(s)} of=${path => html`<a href=${`${link('tree')}?path=${encodeURIComponent(path)}`}>${nameLabel(path)}</a> `} /></td>`}
-    <td class="whole">${s.instance ? 'HTTP' : t('seconds', { n: formatNumber(s.timeoutMs / 1000) })}</td>
+    <td class="whole">${s.instance ? 'HTTP' : t('seconds', { n: formatNumber(s.timeoutMs / 1000) })}<${LastRenewal} session=${s} /></td>
     <td class="row-actions">${onEnd && !s.instance && html`<button type="button" class="plain danger" aria-label=${`${t('sessions.end')} ${s.application || s.id}`}
       onClick=${() => onEnd(s)}>${t('sessions.end')}</button>`}</td>
   </tr>`;

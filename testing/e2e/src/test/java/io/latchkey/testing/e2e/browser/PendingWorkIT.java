@@ -91,6 +91,7 @@ class PendingWorkIT extends FleetTestBase {
         browser.see(".attention li", "payments: review of 2 keys requested by anna");
         browser.see(".attention li", "orders: Scheduled release 1");
         assertThat(browser.see(".attention").getText()).doesNotContain("latchkey rollout");
+        browser.see("#health.bad", "Needs attention: 3");
         checkAccessibility("home-attention");
         browser.illustrate("admin-ui-home");
 
@@ -152,6 +153,26 @@ class PendingWorkIT extends FleetTestBase {
 
         browser.see("#arriving .outcome.ok");
         assertThat(ann.text("undone", KEY)).isEqualTo("10");
+    }
+
+    @Test
+    void a_release_after_which_an_instance_crashed_is_rolled_back_from_home() throws Exception {
+        ann.publish("fatal", KEY, "10");
+        String path = "namespaces/fatal/subscriptions";
+        String instance = "{'id': 'subscription-1', 'instance': 'web-1', 'application': 'web', ";
+        String cursor = ann.send("POST", path, instance + "'sequence': 1}").getString("cursor");
+        ann.send("POST", path, instance + "'sequence': 2, 'waitMs': 0, 'cursor': '" + cursor + "'}");
+        ann.publish("fatal", KEY, "0");
+
+        open("config/fatal");
+        browser.see("#keys .badge.bad", "1 crashed");
+        browser.click("#health.bad");
+        browser.click("#attention .undo");
+        browser.click("#publish-now");
+
+        browser.awaitAbsent("main .banner", "crashed");
+        browser.see("#releases", "0 → 10");
+        assertThat(ann.text("fatal", KEY)).isEqualTo("10");
     }
 
     @Test

@@ -212,7 +212,7 @@ class SignInIT extends BrowserTestBase {
         open("config/orders/pool.max");
         browser.see("#publish");
         openAs("vic", PASSWORD, "config/orders/pool.max");
-        browser.see("#fixed", "no rule of vic (viewer) allows: write config:orders/pool.max");
+        browser.see("#fixed", "ask an administrator for write permission in orders");
         browser.awaitAbsent("#publish, #key-menu, #new-key, #new-namespace", "");
         browser.append("typed");
         assertThat(browser.editorText()).isEqualTo("17");
@@ -334,8 +334,8 @@ class SignInIT extends BrowserTestBase {
         browser.see(".own-names a", "orders");
         browser.awaitAbsent("nav.main", "Clients");
         browser.run("location.hash = '#/sessions'");
-        browser.see("main .banner.bad", "no rule of sam (service) allows: read server");
-        browser.see("#health", "No permission to view cluster status");
+        browser.see("main .banner.bad", "requires the permission “read server”");
+        browser.see("#health", "No problems in your namespaces");
         browser.screenshot("not-shown");
         go("config");
         browser.see("[role=treeitem]", "pool.max");

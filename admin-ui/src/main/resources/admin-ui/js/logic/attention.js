@@ -1,0 +1,97 @@
+// The one list of problems and pending work. Home shows it, and the header summarizes it.
+/** @import { Result, Schema } from '../api/types.js' */
+/** @import { Status, Verdict } from './health.js' */
+import { memberProblems, verdictOf } from './health.js';
+import { isScheduled } from './rollout.js';
+
+/** `unknown` is set if the server is too old to report it. @typedef {Result<'listAttention'> & {unknown?: boolean}} Work */
+/** @typedef {NonNullable<Work['crashes']>[number]} Crash */
+/** @typedef {NonNullable<Status['warnings']>[number]} Warning */
+/**
+ * @typedef {{kind: 'crash', crash: Crash}
+ *   | {kind: 'rollout', rollout: Schema<'Rollout'>}
+ *   | {kind: 'rejected', rejected: Work['rejected'][number]}
+ *   | {kind: 'review', review: Work['reviews'][number]}
+ *   | {kind: 'gray', gray: NonNullable<Work['grayReleases']>[number]}
+ *   | {kind: 'members' | 'deadlocks', verdict: Verdict}
+ *   | {kind: 'warning', warning: Warning}
+ *   | {kind: 'unknown', error?: Error}} Subject
+ */
+/** A plain item is in progress and needs no action from this user. @typedef {Subject & {tone: 'bad'|'warn'|'plain'}} Item */
+
+const TONES = ['bad', 'warn', 'plain'];
+
+/** @param {Item['tone']} tone @param {Subject} subject @return {Item} */
+const itemOf = (tone, subject) => ({ tone, ...subject });
+
+/** @param {Item} item */
+export const needsAttention = item => item.tone !== 'plain';
+
+/** @param {Work['reviews'][number]} review */
+const isWaitingForUser = review => review.actions?.includes('approve');
+
+/** @param {Schema<'Rollout'>} rollout */
+const startOf = rollout => (isScheduled(rollout) && rollout.at ? Date.parse(rollout.at) : 0);
+
+/** @param {Work} work */
+function workItems({ crashes = [], rollouts, rejected, reviews, grayReleases = [], unknown }) {
+  if (unknown) return [itemOf('warn', { kind: 'unknown' })];
+  return [
+    ...crashes.map(crash => itemOf('bad', { kind: 'crash', crash })),
+    ...rollouts
+      .toSorted((a, b) => startOf(a) - startOf(b))
+      .map(rollout =>
+        itemOf(!rollout.active ? 'bad' : rollout.state === 'paused' ? 'warn' : 'plain', { kind: 'rollout', rollout }),
+      ),
+    ...rejected.map(one => itemOf('bad', { kind: 'rejected', rejected: one })),
+    ...reviews.map(review => itemOf(isWaitingForUser(review) ? 'warn' : 'plain', { kind: 'review', review })),
+    ...grayReleases.map(gray => itemOf('plain', { kind: 'gray', gray })),
+  ];
+}
+
+/** @param {Status} status */
+function clusterItems(status) {
+  // An older server reports only the messages.
+  const warnings = status.warnings ?? status.attention?.map(message => ({ kind: 'other', message })) ?? [];
+  const members = memberProblems(status);
+  const deadlocks = Object.entries({ deadlocks: 'deadlock', possibleDeadlocks: 'possible-deadlock' })
+    .map(([word, kind]) => verdictOf('warn', word, { n: warnings.filter(warning => warning.kind === kind).length }))
+    .filter(verdict => verdict.values.n);
+  // Other items cover these. Unlike its item, the warning about a rollout outlasts the correction.
+  const covered = ['deadlock', 'possible-deadlock', 'rollout', 'server-down', 'disk-full'];
+  return [
+    ...members.map(verdict => itemOf('warn', { kind: 'members', verdict })),
+    ...deadlocks.map(verdict => itemOf('warn', { kind: 'deadlocks', verdict })),
+    ...warnings
+      .filter(({ kind }) => !covered.includes(kind))
+      .map(warning => itemOf('warn', { kind: 'warning', warning })),
+  ];
+}
+
+/**
+ * Returns the items, most urgent first.
+ * @param {Status|null} status null if the user may not view the cluster
+ * @param {Work|null} work the last response
+ * @param {Error|null} error why the work could not be refreshed
+ */
+export const attentionItems = (status, work, error) =>
+  [
+    ...(status ? clusterItems(status) : []),
+    ...(work ? workItems(work) : []),
+    ...(error && status?.serving !== false ? [itemOf('warn', { kind: 'unknown', error })] : []),
+  ].sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone));
+
+/**
+ * Summarizes the list for the header. An outage takes precedence, and a single problem of the cluster is named.
+ * @param {Verdict} cluster
+ * @param {Item[]|null} items null while loading
+ */
+export function summarize(cluster, items) {
+  if (cluster.level === 'bad') return cluster;
+  if (!items) return verdictOf('flat', 'asking');
+  const urgent = items.filter(needsAttention);
+  const [first] = urgent;
+  if (!first) return cluster;
+  if (urgent.length === 1 && 'verdict' in first) return first.verdict;
+  return verdictOf(first.tone === 'bad' ? 'bad' : 'warn', 'attention', { n: urgent.length });
+}
