@@ -2,6 +2,7 @@
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Dialog } from '../components/dialog.js';
+import { Icon } from '../components/icon.js';
 import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { oneLine } from '../logic/descriptions.js';
@@ -53,7 +54,7 @@ export function KeyDescription({ ns, name, mayWrite, exists }) {
   };
   if (!text && !editing && !(mayWrite && exists)) return null;
   const button = html`<button type="button" class="plain" id="describe" disabled=${!answer}
-    onClick=${() => setEditing(true)}>${t(text ? 'description.edit' : 'description.add')}</button>`;
+    onClick=${() => setEditing(true)}><${Icon} name="edit" />${t(text ? 'description.edit' : 'description.add')}</button>`;
   return html`<p id="description">${text && html`<bdi>${escapeInvisible(text)}</bdi>`} ${mayWrite && button}</p>
     ${editing && html`<${DescriptionDialog} ns=${ns} name=${name} initial=${text} onClose=${close} />`}`;
 }

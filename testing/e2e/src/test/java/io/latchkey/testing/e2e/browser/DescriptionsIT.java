@@ -33,8 +33,9 @@ class DescriptionsIT extends BrowserTestBase {
         browser.press(Keys.ENTER);
         browser.fill("dialog input[name=author]", "Ann");
         browser.click("#publish-now:enabled");
-        browser.awaitAbsent("#publish-now", "");
-        go("config/shop");
+        browser.see(".where h1", "limit");
+        browser.see("#description", "Connections");
+        open("config/shop");
         browser.see("#keys th[title=limit] .description", "Connections");
         browser.screenshot("description-table");
 
@@ -42,7 +43,7 @@ class DescriptionsIT extends BrowserTestBase {
         browser.click("#sides .next");
         browser.click("#publish-now:enabled");
         browser.awaitAbsent("#publish-now", "");
-        go("config/other");
+        browser.run("location.hash = '#/config/other';");
         browser.see("#keys th[title=limit] .description", "Connections");
     }
 }
