@@ -9,6 +9,7 @@ import { decide, policyOf, routeOf } from '../logic/confirmation.js';
 import { ABSENT } from '../logic/draft.js';
 import { author, toast } from '../state.js';
 import { stepsTo } from './change.js';
+import { remoteClusters } from './namespaces.js';
 import { useRecipients } from './recipients.js';
 import { usePlanPreview } from './rollout-plan.js';
 import { publish, saveDrafts } from './submit-change.js';
@@ -37,6 +38,14 @@ async function loadPending(ns) {
 async function loadNamespace(ns) {
   const [settings, pending] = await Promise.all([api.settings(ns).catch(api.orIfAbsent({})), loadPending(ns)]);
   return { policy: policyOf(settings), ...pending };
+}
+
+/** Returns the name under which the namespace's cluster records the user's changes. @param {string} ns */
+function userIn(ns) {
+  const remote = remoteClusters.value.find(cluster => ns.startsWith(`${cluster.name}/`));
+  /** @type {{name?: string|null}|null|undefined} */
+  const identity = remote ? remote.identity : me.value;
+  return identity?.name || author.value;
 }
 
 /** The result for values that the server already has, as after a lost response. @param {Step[]} steps @return {Result} */
@@ -80,7 +89,7 @@ export function useConfirmation(change, onResult) {
     startable: preview.ready,
   });
   const { action } = decision;
-  const intent = { action, keys, user: me.value?.name || author.value, stored, saved: form.saved, endsRollouts };
+  const intent = { action, keys, user: userIn(ns), stored, saved: form.saved, endsRollouts };
   const { replaced, fromDraft, splits, warnings } = affectedWork(namespace ?? { drafts: [], rollouts: [] }, intent);
 
   /** @param {boolean} asDraft @return {Promise<Result>} */

@@ -47,13 +47,13 @@ function Differences({ change: { ns, editable, selectable }, state }) {
 }
 
 /** @param {Props} props */
-function Targets({ state: { policy, route, recipients, preview, decision, update } }) {
+function Targets({ state: { policy, route, recipients, preview, update } }) {
   const { fresh, choice, planForm, stepsOnly, plan } = route;
   if (fresh) {
     return (
       policy &&
       html`<${AudiencePicker} choice=${choice} planForm=${planForm} stepsOnly=${stepsOnly} onChange=${update}
-      recipients=${recipients} preview=${{ ...preview, deferred: decision.action === 'propose' }} />`
+      recipients=${recipients} preview=${preview} />`
     );
   }
   return html`${
@@ -71,6 +71,10 @@ function Failure({ error }) {
     ${findings ? html`${t('change.invalid')}<${FindingList} findings=${findings} withKeys />` : error.message}</div>`;
 }
 
+/** Why the plan cannot start, which does not prevent a review request. @param {{error: Error, proposes: boolean}} props */
+const PlanError = ({ error, proposes }) => html`<p class="banner ${proposes ? 'warn' : 'bad'}" role="alert">
+  ${proposes ? t('rollout.notNow', { reason: error.message }) : error.message}</p>`;
+
 /** @param {Props} props */
 function Warnings({ change: { ns, stored }, state }) {
   const { chosen, left, findings, decision, error } = state;
@@ -78,6 +82,7 @@ function Warnings({ change: { ns, stored }, state }) {
   const lateVersions = late.map(step => `${step.key} ${step.before?.version}`).join();
   const concurrent = useConcurrentChange(ns, state.steps);
   const update = concurrent && t('publish.meanwhile', { n: concurrent.version, key: concurrent.key });
+  const planError = state.route.fresh && state.preview.error;
   const partial = stored && left.length > 0 && t('drafts.partial', { keys: left.join(', ') });
   return html`
     ${
@@ -95,6 +100,7 @@ function Warnings({ change: { ns, stored }, state }) {
       }
       <${WorkWarnings} warnings=${state.warnings} />
     </div>
+    ${planError && html`<${PlanError} error=${planError} proposes=${decision.action === 'propose'} />`}
     ${update && !state.busy && html`<div class="banner warn" role="alert">${update}</div>`}
     ${error && html`<${Failure} error=${error} />`}`;
 }

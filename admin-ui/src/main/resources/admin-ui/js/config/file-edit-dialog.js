@@ -34,7 +34,15 @@ export function FileEditDialog({ ns, initial, formats }) {
     stage([withValue(initial, content)]);
     if (editor.current) editor.current.value = content.value;
   };
-  return html`<${Dialog} title=${t('edits.edit', { key })} onClose=${close}><div class="file-edit">
+  const lastKey = useRef('');
+  /** In the editor, the first Escape lets Tab move the focus, and only the second closes the dialog. @param {KeyboardEvent} event */
+  const onKeyDown = event => {
+    if (event.target === editor.current && event.key === 'Escape' && lastKey.current !== 'Escape')
+      event.preventDefault();
+    lastKey.current = event.key;
+  };
+  return html`<${Dialog} title=${t('edits.edit', { key })} onClose=${close}>
+    <div class="file-edit" onKeyDown=${onKeyDown}>
     <${ValueEditor} name=${key} draft=${step?.after ?? initial.before} editor=${editor} fixed=${false} mayWrite
       format=${formatOf(key, formats)} schema=${schemaOf(key, formats)} findings=${findings}
       onText=${onText} onContent=${onContent} />

@@ -24,11 +24,9 @@ export function usePlanPreview(ns, keys, plan, override) {
   return { answer, error, ready: !stepped || Boolean(answer && !error) };
 }
 
-/** @param preview is `deferred` if the plan starts only after a review @param confirms whether a plan without a canary step requires confirmation */
-export function PlanPreview({ preview: { answer, error, deferred }, confirms }) {
-  if (error && deferred) return html`<p class="banner warn" role="status">${t('rollout.notNow', { reason: error.message })}</p>`;
-  if (error) return html`<p class="banner bad" role="alert">${error.message}</p>`;
-  if (!answer) return null;
+/** @param confirms whether a plan without a canary step requires confirmation */
+export function PlanPreview({ preview: { answer, error }, confirms }) {
+  if (error || !answer) return null;
   const { reach, holdMs } = answer;
   return html`<div class="part" id="steps-preview"><${Steps} rollout=${answer} /><p class="quiet">${t('rollout.preview', { time: formatDuration(reach.steps.length * holdMs) })}</p>
     <${Coverage} rollout=${answer} /></div>

@@ -89,9 +89,10 @@ class UnsavedEditsIT extends BrowserTestBase {
         browser.fill("#keys textarea", "9");
         browser.click("#keys button[title='Edit app.yaml']");
         browser.see("dialog code-editor:focus-within");
-        browser.append("0");
         new AccessibilityCheck(browser).checkBothThemes("file-edit");
-        browser.click("#file-done");
+        browser.append("0");
+        browser.press(Keys.ESCAPE, Keys.TAB);
+        browser.click("#file-done:focus");
         browser.click("#keys input[aria-label=old]");
         browser.click("#mark-deleted");
         browser.click("#new-key");
