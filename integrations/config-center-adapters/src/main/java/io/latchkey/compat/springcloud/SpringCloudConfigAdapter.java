@@ -185,11 +185,7 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         ClientDescriptor requester = identifyClient(request, sources);
         WatchState state = WatchState.parse(request.header(STATE));
         Future<DataTree> tree = state == null ? contents.syncedTree() : changed(request, sources, requester, state);
-        request.respond(tree.compose(now -> {
-            ClientDescriptor current = contents.reauthorize(requester, now);
-            DeliveredKeys.parse(request.header(STATE)).requireAvailable(now, current.caller(), sources.namespaces());
-            return reply(now, sources, current);
-        }));
+        request.respond(tree.compose(now -> reply(request, now, sources, contents.reauthorize(requester, now))));
     }
 
     /** Returns the tree once it has a change that the client lacks, or the timeout elapses. */
@@ -249,27 +245,43 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
         return DeliveredKeys.of(tree, caller, namespaces, (namespace, key) -> true);
     }
 
-    private Future<ApiResponse> reply(DataTree tree, Sources sources, ClientDescriptor requester) {
+    private Future<ApiResponse> reply(ApiRequest request, DataTree tree, Sources sources, ClientDescriptor requester) {
+        DeliveredKeys.parse(request.header(STATE)).requireAvailable(tree, requester.caller(), sources.namespaces());
         Map<String, @Nullable ClientNamespaceView> namespaces = views(tree, sources, requester);
         if (namespaces.entrySet().stream()
                 .allMatch(each -> each.getValue() == null && HeldKeys.isUnknown(tree, each.getKey()))) {
             namespaces.clear(); // The data may be lost. A client keeps an omitted source, but clears an empty one.
         }
         WatchState state = new WatchState(changedAt(tree, sources), WallClock.nowMs());
-        return contents.compute(
-                namespaces.values().stream().filter(Objects::nonNull).toList(),
-                () -> ApiResponse.ok(
-                        json(sources, namespaces, state, deliveredKeys(tree, sources, requester.caller()))));
+        List<ClientNamespaceView> existing =
+                namespaces.values().stream().filter(Objects::nonNull).toList();
+        return contents.compute(existing, () -> {
+                    Map<String, List<PropertyDocument>> documents = new LinkedHashMap<>();
+                    namespaces.forEach((name, namespace) ->
+                            documents.put(name, namespace == null ? List.of() : contents.documents(namespace)));
+                    Sources all = sources.withActivatedProfiles(documents);
+                    return new Rendering(
+                            all,
+                            all.equals(sources)
+                                    ? ApiResponse.ok(json(
+                                            sources,
+                                            documents,
+                                            state,
+                                            deliveredKeys(tree, sources, requester.caller())))
+                                    : null);
+                })
+                .compose(rendering -> rendering.response() == null
+                        ? reply(request, tree, rendering.sources(), requester)
+                        : Future.succeededFuture(rendering.response()));
     }
 
-    private JsonObject json(
-            Sources sources,
-            Map<String, @Nullable ClientNamespaceView> namespaces,
-            WatchState state,
-            DeliveredKeys keys) {
+    /** @param response null if the files activate further profiles, whose namespaces must be read too */
+    private record Rendering(Sources sources, @Nullable ApiResponse response) {}
+
+    private static JsonObject json(
+            Sources sources, Map<String, List<PropertyDocument>> namespaces, WatchState state, DeliveredKeys keys) {
         JsonArray list = new JsonArray();
-        namespaces.forEach((name, namespace) -> {
-            List<PropertyDocument> documents = namespace == null ? List.of() : contents.documents(namespace);
+        namespaces.forEach((name, documents) -> {
             sources.of(name, documents)
                     .forEach((title, properties) -> list.add(new JsonObject()
                             .put("name", title)
@@ -361,6 +373,29 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
             }
             Collections.reverse(namespaces);
             return namespaces;
+        }
+
+        /**
+         * Adds the profiles that the files activate. A client without a profile activates them itself: it may not have
+         * determined its profiles yet, and must then not receive the group of the default profile.
+         *
+         * @param namespaces the documents by namespace, highest precedence first
+         */
+        Sources withActivatedProfiles(Map<String, List<PropertyDocument>> namespaces) {
+            if (profiles.equals(List.of(NO_PROFILE))) {
+                return this;
+            }
+            List<PropertyDocument> ordered = new ArrayList<>();
+            namespaces.forEach((namespace, documents) -> {
+                List<PropertyDocument> own = new ArrayList<>(isForProfile(namespace) ? List.of() : documents);
+                own.sort(Comparator.comparing(
+                                (PropertyDocument document) -> document.name().isEmpty())
+                        .thenComparing(Sources::fileOrder));
+                Collections.reverse(own);
+                ordered.addAll(own);
+            });
+            List<String> all = ProfileGroups.expand(profiles, ordered);
+            return profiles.containsAll(all) ? this : new Sources(names, all);
         }
 
         /** Returns the candidate names of a text file, in order of preference. */

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,26 @@ class SpringCloudConfigAdapterTest {
                         .getJsonObject("source")
                         .forEach(each -> all.putIfAbsent(each.getKey(), each.getValue())));
         return all;
+    }
+
+    @Test
+    void profile_groups_and_includes_add_their_namespaces() {
+        server.publish(
+                "grouped", "a.yml", "spring.profiles: {include: log, group: {prod: [db], db: prod, default: dev}}");
+        server.publish("grouped-prod", "a.yml", "{a: prod, b: prod, c: prod}");
+        server.publish("grouped-db", "a.yml", "{b: db, c: db}");
+        server.publish("grouped-log", "c", "log");
+        server.publish("grouped-dev", "d", "dev");
+        assertThat(properties(fetch("grouped/prod"))).containsAllEntriesOf(Map.of("a", "prod", "b", "db", "c", "log"));
+        assertThat(properties(fetch("grouped/log,prod,db"))).containsEntry("c", "db");
+        assertThat(properties(fetch("grouped/default"))).doesNotContainKey("d");
+
+        server.publish(
+                "grouped",
+                "spring.profiles.group.prod",
+                IntStream.range(0, 100).mapToObj(i -> "p" + i).collect(Collectors.joining(",")));
+        assertThat(server.send(server.request("/spring/grouped/prod").GET()).statusCode())
+                .isEqualTo(400);
     }
 
     @Test
