@@ -75,7 +75,8 @@ public final class ApplyCommand extends ApiCommand {
         }
         rollouts.validate();
         if (InputFiles.isOneFile(from)) {
-            throw new CliException(from + " is a single file, but apply requires a directory with one subdirectory per namespace."
+            throw new CliException(from
+                    + " is a single file, but apply requires a directory with one subdirectory per namespace."
                     + " To publish the file, run: latchkey put NAMESPACE --file " + KeyName.shellQuote(from.toString())
                     + (options.isDryRun() ? " --dry-run" : ""));
         }
@@ -114,7 +115,11 @@ public final class ApplyCommand extends ApiCommand {
             KeyName to = KeyName.parsePrefix(folder.getKey());
             SortedMap<String, byte[]> values = new InputFiles(folder.getValue()).values(to.namespace());
             ChangePlan plan = Declaration.plan(client, to, values, prune, options.isDryRun());
-            MergedProfilesWarning.print(to.namespace(), values.keySet(), key -> plan.steps().stream().anyMatch(step -> step.key().equals(key)), this::printNote);
+            MergedProfilesWarning.print(
+                    to.namespace(),
+                    values.keySet(),
+                    key -> plan.steps().stream().anyMatch(step -> step.key().equals(key)),
+                    this::printNote);
             plans.add(plan);
         }
         PrintWriter out = humanOutput();
@@ -133,9 +138,11 @@ public final class ApplyCommand extends ApiCommand {
     private void requireNoSkippedKeys(InputFiles given, Set<String> namespaces) {
         for (String path : given.files().keySet()) {
             if (!path.contains("/") && !REPOSITORY_FILE.matcher(path).matches()) {
-                throw new CliException("cannot prune, because " + path + " is not in a namespace directory; nothing was changed. If "
-                        + from + " is one namespace, apply its parent directory. If its subdirectories are namespaces, add --owns "
-                        + KeyName.shellQuote(String.join(",", namespaces)));
+                throw new CliException(
+                        "cannot prune, because " + path + " is not in a namespace directory; nothing was changed. If "
+                                + from
+                                + " is one namespace, apply its parent directory. If its subdirectories are namespaces, add --owns "
+                                + KeyName.shellQuote(String.join(",", namespaces)));
             }
         }
     }

@@ -138,7 +138,7 @@ public final class ImportCommand extends ApiCommand {
             names = "--from",
             paramLabel = "files|nacos|apollo|spring",
             description = "Source format, if it is not detected automatically. Use spring for a Spring Cloud Config"
- + " repository, whose files go to one namespace per application and profile.")
+                    + " repository, whose files go to one namespace per application and profile.")
     private SourceFormat origin = SourceFormat.auto;
 
     @Override
@@ -213,7 +213,8 @@ public final class ImportCommand extends ApiCommand {
                     + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
                     + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
         } else if (to == null || !environment.isEmpty()) {
-            throw usageError("--all and --env require an Apollo export, but " + from + " is not one. For a Spring Cloud Config repository, run: " + SpringRepository.COMMAND);
+            throw usageError("--all and --env require an Apollo export, but " + from
+                    + " is not one. For a Spring Cloud Config repository, run: " + SpringRepository.COMMAND);
         }
         SortedMap<String, byte[]> unpacked = NacosExport.withoutFolder(files);
         if (origin == SourceFormat.nacos || (!asTheyAre && NacosExport.isExport(unpacked.keySet()))) {

@@ -34,8 +34,8 @@ final class MergedProfilesWarning {
         List<String> files =
                 keys.stream().filter(SpringRepository::isPropertyFile).sorted().toList();
         Map<String, Set<String>> families = new HashMap<>();
-        files.forEach(file -> families.computeIfAbsent(family(file), first -> new HashSet<>())
-                .add(baseName(file)));
+        files.forEach(file ->
+                families.computeIfAbsent(family(file), first -> new HashSet<>()).add(baseName(file)));
         return files.stream()
                 .filter(file -> {
                     String name = baseName(file);
@@ -43,7 +43,9 @@ final class MergedProfilesWarning {
                             && !name.startsWith("application-")
                             && !(namespace + "-").startsWith(name + "-")
                             && (name.startsWith(namespace + "-")
-                                    || families.getOrDefault(family(file), Set.of()).size() > 1);
+                                    || families.getOrDefault(family(file), Set.of())
+                                                    .size()
+                                            > 1);
                 })
                 .toList();
     }

@@ -32,7 +32,8 @@ final class SpringImportOptions {
         if (InputFiles.isOneFile(source)) {
             throw new CliException(ExitCode.USAGE, source + " must be the repository's directory or a zip archive");
         }
-        InputFiles given = InputFiles.read(source, SpringRepository::isPropertyFile).under(prefix);
+        InputFiles given =
+                InputFiles.read(source, SpringRepository::isPropertyFile).under(prefix);
         check.rejectUnintendedContent(given.files());
         List<String> others = given.skipped().stream()
                 .filter(path -> path.startsWith(prefix.replaceFirst("^/+", "")) && !KeyPathMapper.hasIgnoredName(path))

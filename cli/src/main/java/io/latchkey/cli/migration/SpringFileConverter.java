@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
 /** Converts the encodings and the legacy profile syntax that config servers read, but Latchkey's clients do not. */
 final class SpringFileConverter {
     private static final Pattern LEGACY_NAME = Pattern.compile("spring\\.profiles(\\[\\d+])?");
-    private static final Pattern LEGACY_KEY =
-            Pattern.compile("^(\\uFEFF?\\s*(?:spring\\.)?)profiles(?=\\s*[:=\\[])");
+    private static final Pattern LEGACY_KEY = Pattern.compile("^(\\uFEFF?\\s*(?:spring\\.)?)profiles(?=\\s*[:=\\[])");
     private static final Pattern AFTER_LINE = Pattern.compile("(?<=\\n)|(?<=\\r)(?!\\n)");
 
     private SpringFileConverter() {}
@@ -37,8 +36,8 @@ final class SpringFileConverter {
             List<Property> legacy = document.properties().stream()
                     .filter(property -> LEGACY_NAME.matcher(property.name()).matches())
                     .toList();
-            String profiles = String.join(
-                    ",", legacy.stream().map(Property::value).toList());
+            String profiles =
+                    String.join(",", legacy.stream().map(Property::value).toList());
             // The meaning of a list with a negation depends on the version of Spring Boot, so it is not converted.
             if (!(profiles.contains("!") && profiles.contains(","))) {
                 legacy.forEach(property -> renameKey(lines, property.line()));

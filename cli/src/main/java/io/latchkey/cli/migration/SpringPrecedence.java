@@ -86,8 +86,10 @@ final class SpringPrecedence {
         } else if (SpringFile.belongsTo(lower, SHARED)) {
             return higher.endsWith(lower.substring(SHARED.length()));
         }
-        return !hasProfile(lower) && (higher.startsWith(lower + "-") || higher.startsWith(SHARED + "-"))
-                && files.stream().noneMatch(file -> higher.equals(file.location().application()));
+        return !hasProfile(lower)
+                && (higher.startsWith(lower + "-") || higher.startsWith(SHARED + "-"))
+                && files.stream()
+                        .noneMatch(file -> higher.equals(file.location().application()));
     }
 
     private static List<String> differingProperties(SpringFile one, SpringFile other) {

@@ -33,6 +33,7 @@ public final class SpringRepository {
 
     private static final Pattern HIDDEN = Pattern.compile("(^|/)\\.");
     private static final Pattern DOCUMENTATION = Pattern.compile("(?i)(^|/)(readme|license|notice)[^/]*$");
+    private static final Pattern PROFILE_SELECTION = Pattern.compile("spring\\.profiles\\.(active|include)(\\[0])?");
 
     private final SortedMap<String, byte[]> contents;
     private final Consumer<String> notes;
@@ -116,7 +117,8 @@ public final class SpringRepository {
                 check(file);
                 files.add(file);
             } catch (MalformedValueException e) {
-                problems.add(path + ", line " + e.fault().line() + ": " + e.fault().message());
+                problems.add(
+                        path + ", line " + e.fault().line() + ": " + e.fault().message());
             } catch (MalformedFileException e) {
                 problems.add(path + ": " + e.getMessage());
             }
@@ -147,6 +149,10 @@ public final class SpringRepository {
                     encrypted.add(name);
                 } else if (PropertyDocument.listName(name).equals("spring.config.import")) {
                     checkImport(file, value);
+                } else if (PROFILE_SELECTION.matcher(name).matches()) {
+                    notes.accept("WARNING: " + file.path() + " sets " + PropertyDocument.listName(name)
+                            + ", so applications may select or order profiles differently than the config server;"
+                            + " move it to the application's own configuration");
                 }
             });
         }
@@ -177,8 +183,9 @@ public final class SpringRepository {
                 .sorted()
                 .toList();
         if (!others.isEmpty()) {
-            notes.accept("WARNING: skipped files that do not end in .yml, .yaml or .properties: " + Table.abbreviate(others)
-                    + "; if an application downloads one, publish it with: latchkey put APPLICATION/FILE -f FILE");
+            notes.accept(
+                    "WARNING: skipped files that do not end in .yml, .yaml or .properties: " + Table.abbreviate(others)
+                            + "; if an application downloads one, publish it with: latchkey put APPLICATION/FILE -f FILE");
         }
     }
 

@@ -29,7 +29,10 @@ final class SpringSearchPaths {
      * @param application the only application that receives its files, or null for all
      * @param profile the only profile that receives its files, or null for all
      */
-    record Location(int rank, @Nullable String application, @Nullable String profile) {
+    record Location(
+            int rank,
+            @Nullable String application,
+            @Nullable String profile) {
         /** Returns the namespace for a file name without its extension, or null if no application receives the file. */
         @Nullable
         String namespaceOf(String baseName) {
@@ -58,7 +61,8 @@ final class SpringSearchPaths {
                 Matcher match = pattern.matcher(directory);
                 // A directory that is listed by name, such as "common", is not also an application or a profile.
                 if (match.matches() && !((byApplication || byProfile) && isListed(directory, searchPaths))) {
-                    add(locations,
+                    add(
+                            locations,
                             directory,
                             new Location(
                                     searchPath.contains("*") ? locations.size() : rank,
@@ -82,7 +86,8 @@ final class SpringSearchPaths {
 
     private static boolean isListed(String directory, List<String> searchPaths) {
         return searchPaths.stream()
-                .anyMatch(path -> !path.contains("{") && compile(path).matcher(directory).matches());
+                .anyMatch(path ->
+                        !path.contains("{") && compile(path).matcher(directory).matches());
     }
 
     private static Pattern compile(String searchPath) {

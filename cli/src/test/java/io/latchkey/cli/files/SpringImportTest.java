@@ -113,13 +113,15 @@ class SpringImportTest {
         write("negated.yml", "spring.profiles: a,!b");
         CliRun run = run("--search-paths", "common");
         assertThat(run.exitCode()).isNotZero();
-        assertThat(run.err()).contains("'pool.maxSize' of good.yml", "broken.yml, line 2", "importing.yml", "negated.yml");
+        assertThat(run.err())
+                .contains("'pool.maxSize' of good.yml", "broken.yml, line 2", "importing.yml", "negated.yml");
         assertAbsent("good/good.yml");
     }
 
     @Test
     void legacy_profiles_and_encodings_are_converted() throws Exception {
-        String legacy = "my:\r\n  profiles: a\r\n---\r\nspring:\r\n  %1$s:\r\n  - a\r\n  - b\r\n---\r\nspring.%1$s: c\r\n";
+        String legacy =
+                "my:\r\n  profiles: a\r\n---\r\nspring:\r\n  %1$s:\r\n  - a\r\n  - b\r\n---\r\nspring.%1$s: c\r\n";
         write("old.yml", legacy.formatted("profiles"));
         Files.writeString(repository.resolve("old.properties"), "city=Zürich\n", ISO_8859_1);
         Files.writeString(repository.resolve("old.yaml"), "city: 北京\n", UTF_16);
@@ -127,6 +129,12 @@ class SpringImportTest {
         assertThat(server.runOk("get", "old/old.yml")).isEqualTo(legacy.formatted("config.activate.on-profile"));
         assertThat(server.runOk("get", "old/old.properties")).isEqualTo("city=Zürich\n");
         assertThat(server.runOk("get", "old/old.yaml")).isEqualTo("city: 北京\n");
+    }
+
+    @Test
+    void a_file_that_selects_profiles_is_reported() throws Exception {
+        write("selecting.yml", "spring.profiles.include: [a, b]");
+        assertThat(runOk().err()).containsOnlyOnce("selecting.yml sets spring.profiles.include");
     }
 
     @Test

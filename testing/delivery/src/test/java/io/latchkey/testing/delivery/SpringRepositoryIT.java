@@ -36,19 +36,25 @@ class SpringRepositoryIT {
 
     static Stream<String> repositories() throws IOException {
         try (InputStream in = SpringRepositoryIT.class.getResourceAsStream("spring-repositories.txt")) {
-            return Stream.of(new String(in.readAllBytes(), UTF_8).split("(?m)^=== ")).skip(1);
+            return Stream.of(new String(in.readAllBytes(), UTF_8).split("(?m)^=== "))
+                    .skip(1);
         }
     }
 
     @ParameterizedTest(name = "repository {index}")
     @MethodSource("repositories")
-    void the_adapter_and_the_starter_agree_with_the_config_server(String repository, @TempDir Path dir) throws Exception {
+    void the_adapter_and_the_starter_agree_with_the_config_server(String repository, @TempDir Path dir)
+            throws Exception {
         List<String> parts = List.of(repository.split("(?m)^== "));
         String searchPaths = parts.get(0).strip();
         write(parts.subList(1, parts.size()), dir);
         try (LatchkeyServer server = LatchkeyServer.started()) {
             CliRun run = CliRun.of(
-                    "import", "--from=spring", dir.toString(), "--search-paths=" + searchPaths, "--api=" + server.httpUrl());
+                    "import",
+                    "--from=spring",
+                    dir.toString(),
+                    "--search-paths=" + searchPaths,
+                    "--api=" + server.httpUrl());
             assertThat(run.exitCode()).as(run.err()).isZero();
             for (String application : APPLICATIONS) {
                 for (String profiles : PROFILES) {
@@ -82,14 +88,18 @@ class SpringRepositoryIT {
         List<String> locations = new ArrayList<>();
         for (String path : (".," + searchPaths).split(",", -1)) {
             for (String profile : profiles.split(",", -1)) {
-                Path location = dir.resolve(path.replace("{application}", application).replace("{profile}", profile));
+                Path location =
+                        dir.resolve(path.replace("{application}", application).replace("{profile}", profile));
                 locations.add("optional:file:" + location.normalize() + "/");
             }
         }
         return load(Map.of(
-                "spring.profiles.active", profiles,
-                "spring.config.name", "application," + application,
-                "spring.config.location", String.join(";", locations)));
+                "spring.profiles.active",
+                profiles,
+                "spring.config.name",
+                "application," + application,
+                "spring.config.location",
+                String.join(";", locations)));
     }
 
     private static Map<String, String> fromStarter(LatchkeyServer server, String application, String profiles) {
