@@ -10,6 +10,7 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission.Note;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Presents drafts to the controls that apply to all pending values. */
