@@ -135,8 +135,9 @@ public final class GrayCommand extends CommandGroup {
             ObjectNode body =
                     signature.attribution().body().put("priority", priority).put("dryRun", dryRun);
             audience.addTo(body);
-            body.putArray("changes")
-                    .add(new KeyChange(name.key(), value.read(context().stdin()), null).json());
+            KeyChange change = new KeyChange(name.key(), value.read(context().stdin()), null);
+            body.putArray("changes").add(change.json());
+            PlanPreview.readDocuments(client(), name, List.of(change)).noteExistingDocuments(this::printNote);
             JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/gray", check.headers(), body);
             ForceOption.printWarnings(answer, this::printNote);
             warnAboutAudience(answer, this::printNote);

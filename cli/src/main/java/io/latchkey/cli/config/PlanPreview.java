@@ -26,6 +26,11 @@ public record PlanPreview(String namespace, List<Row> rows) {
         return new PlanPreview(plan.to().namespace(), rows);
     }
 
+    /** Like {@link #read}, but only for keys that are named like files, so that other writes need no further request. */
+    static PlanPreview readDocuments(ApiClient client, KeyName target, List<KeyChange> changes) throws InterruptedException {
+        return read(client, target, changes.stream().filter(change -> PropertyPreview.isNamedLikeDocument(change.key())).toList());
+    }
+
     /** Reads the current values of the keys. */
     static PlanPreview read(ApiClient client, KeyName target, List<KeyChange> changes) throws InterruptedException {
         PropertyPreview properties = new PropertyPreview(client, target);

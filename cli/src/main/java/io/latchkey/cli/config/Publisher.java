@@ -9,7 +9,6 @@ import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponseException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -91,8 +90,7 @@ record Publisher(
 
     /** Lists the effect on existing documents on standard error, because scripts parse the standard output. */
     void noteProperties(ChangeRequest request) throws InterruptedException {
-        List<KeyChange> documents = request.changes().stream().filter(change -> PropertyPreview.isNamedLikeDocument(change.key())).toList();
-        PlanPreview.read(client, request.target(), documents).noteExistingDocuments(notes);
+        PlanPreview.readDocuments(client, request.target(), request.changes()).noteExistingDocuments(notes);
     }
 
     /** Validates a rollout as if the one in progress had been aborted. */

@@ -202,6 +202,7 @@ public final class RolloutCommand extends CommandGroup {
             Publisher publisher =
                     new Publisher(client(), signature.attribution(), check, following, humanOutput(), this::printNote);
             ChangeRequest request = new ChangeRequest(name, changes, requested);
+            publisher.noteProperties(request);
             return dryRun ? preview(publisher.preview(request)) : publisher.submit(request, detach);
         }
 

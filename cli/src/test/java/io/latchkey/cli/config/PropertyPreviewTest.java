@@ -67,6 +67,8 @@ class PropertyPreviewTest {
             assertThat(preview.out()).as(command).contains(REMOVAL).doesNotContain("hunter");
             assertThat(run(command + " --dry-run -o json").out()).as(command).contains("\"pool.max\"").doesNotContain("hunter");
         }
+        assertThat(run("rollout start orders/app.yaml {} --dry-run").err()).contains(REMOVAL);
+        assertThat(run("gray start orders/app.yaml {} --percent 5 --dry-run").err()).contains(REMOVAL);
         assertThat(run("rm orders -r").out()).as("before the prompt").contains(REMOVAL);
         assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
 
