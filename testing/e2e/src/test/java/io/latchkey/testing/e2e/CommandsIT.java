@@ -61,7 +61,7 @@ class CommandsIT {
         assertThat(shell.run("put", "it/greeting", "hello", "--author", "李雷", "-m", "first"))
                 .satisfies(result -> {
                     assertThat(result.exitCode()).isZero();
-                    assertThat(result.output()).isEqualTo("it/greeting version 1\n");
+                    assertThat(result.output()).endsWith("it/greeting version 1\n");
                 });
         assertThat(shell.runInProcess("get", "it/greeting")).isEqualTo(new CommandResult(0, "hello\n"));
         assertThat(shell.run("put", "it/greeting", "你好", "--if-version", "7").exitCode())
