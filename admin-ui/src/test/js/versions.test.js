@@ -53,6 +53,8 @@ const EXEMPT = {
   deleteNamespace: 'rejected while the namespace has keys',
   openKey: 'modifies no stored data',
   closeKey: 'modifies no stored data',
+  splitFile: 'modifies no stored data',
+  joinKeys: 'modifies no stored data',
   removeUser: 'applies to any version of the user',
   signOutUser: 'applies to any version of the user',
   removeRole: 'rejected while the role is assigned',

@@ -1372,6 +1372,95 @@ paths:
                             before: {type: string, description: Absent if the property is added}
                             after: {type: string, description: Absent if the property is removed}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/split:
+    post:
+      tags: [configuration]
+      operationId: splitFile
+      x-permission: read NS/KEY
+      summary: Split a file into keys, without storing them
+      description: Fails with status 400 and the line number if the file is malformed or ambiguous.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [fileName, contentBase64]
+              properties:
+                fileName: {type: string, description: "The file's name, which implies the default format"}
+                contentBase64: {type: string, description: "The file, at most 1,000,000 bytes"}
+                format: {$ref: "#/components/schemas/FileFormat"}
+                yamlScalars:
+                  type: string
+                  enum: [strict, spring, literal]
+                  description: Whether an unquoted value such as `1.10` is rejected (the default), converted as in Spring Boot, or kept as written
+                existingKeys: {type: array, items: {type: string}, description: "The destination's keys, so that the property `db.url` updates an existing `db/url`"}
+      responses:
+        "200":
+          description: The keys
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [keys, warnings]
+                properties:
+                  keys:
+                    type: array
+                    description: The keys, sorted by name
+                    items:
+                      type: object
+                      required: [key, value, description]
+                      properties:
+                        key: {type: string, description: The key's name}
+                        value: {type: string, description: The key's value}
+                        description: {type: string, description: "The comment above the property, or empty"}
+                  warnings: {type: array, items: {type: string}, description: How some applications read the keys differently from the file}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/namespaces/{namespace}/join:
+    post:
+      tags: [configuration]
+      operationId: joinKeys
+      x-permission: read NS/KEY
+      summary: Join the keys in the request into one file
+      description: Fails with status 400 if one file cannot represent the keys.
+      parameters:
+        - $ref: "#/components/parameters/Namespace"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [format, keys]
+              properties:
+                format: {$ref: "#/components/schemas/FileFormat"}
+                keys:
+                  type: array
+                  description: The keys to join
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [key, valueBase64]
+                    properties:
+                      key: {type: string, description: The key's name}
+                      valueBase64: {type: string, description: The key's value}
+                      description: {type: string, description: The comment to write above the property}
+      responses:
+        "200":
+          description: The file
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [content, warnings]
+                properties:
+                  content: {type: string, description: The file's text}
+                  warnings: {type: array, items: {type: string}, description: "Omitted values, and names that some readers reject"}
+        default: {$ref: "#/components/responses/Problem"}
   /api/v1/namespaces/{namespace}/preflight:
     post:
       tags: [releases]
@@ -3802,6 +3891,10 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
   schemas:
+    FileFormat:
+      type: string
+      enum: [properties, yaml, json, env]
+      description: The format of a file of properties
     AccessName: {type: string, maxLength: 100, description: "Letters, digits and . _ @ + -, starting with a letter or digit"}
     Password: {type: string, minLength: 8, maxLength: 1000, description: The new password}
     Rule: {type: string, description: "An action and a target, such as `read orders/`, `lock orders/`, `lock election:scheduler` or `write path:/app`"}

@@ -140,6 +140,8 @@ async function releases() {
   const replacement = { changes: [{ key: "pool.max", value: "41" }], versions: { "pool.max": 1 } };
   await done(client.POST("/api/v1/namespaces/{namespace}/drafts", { params: of, body: replacement }));
   await done(client.POST("/api/v1/namespaces/{namespace}/values", { params: of, body: { keys: ["pool.max"] } }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/split", { params: of, body: { fileName: ".env", contentBase64: "QT0x" } }));
+  await done(client.POST("/api/v1/namespaces/{namespace}/join", { params: of, body: { format: "env", keys: [{ key: "A", valueBase64: "MQ==" }] } }));
   expect((await done(client.GET("/api/v1/attention"))).reviews.length === 0, "no review is required");
   await done(client.GET("/api/v1/instances"));
   await empty(client.DELETE("/api/v1/namespaces/{namespace}/drafts/{key}", { params: key }));

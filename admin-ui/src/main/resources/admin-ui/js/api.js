@@ -5,6 +5,7 @@ export * from './api/cluster.js';
 export * from './api/remote-clusters.js';
 export * from './api/config.js';
 export * from './api/descriptions.js';
+export * from './api/files.js';
 export * from './api/locks.js';
 export * from './api/releases.js';
 export * from './api/rollouts.js';

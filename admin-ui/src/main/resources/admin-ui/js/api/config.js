@@ -15,7 +15,7 @@ export const formats = ns => call('GET', `${namespacePath(ns)}/formats`);
 export const search = (words, limit, signal) => call('GET', `/search${query({ q: words, limit })}`, { signal });
 
 export const value = (ns, key, signal) => call('GET', keyPath(ns, key), { signal });
-/** Loads all values of a namespace. */
+/** Loads all values of a namespace. @param {string} ns @return {Promise<import('./types.js').Result<'listValues'>['entries']>} */
 export const values = async ns => (await valuesAt(ns)).entries;
 
 /**

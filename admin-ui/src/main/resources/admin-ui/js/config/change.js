@@ -16,6 +16,7 @@ import { toast } from '../state.js';
  * @property {Step[]} steps
  * @property {Form} [form]
  * @property {string} [note] a further consequence
+ * @property {string[]} [warnings] about the source of the values
  * @property {boolean} [endsRollouts] whether it ends all rollouts and schedules of the namespace
  * @property {boolean} [selectable] whether keys can be left out
  * @property {boolean} [editable] whether the values can be edited
@@ -23,7 +24,7 @@ import { toast } from '../state.js';
  * @property {import('./submit-change.js').Stored} [stored] set if the server already has the values
  * @property {(form: Form) => void} [onForm]
  * @property {(theirs: any) => void} [onConflict] resolves a concurrent update instead of the dialog; receives the first key's version
- * @property {(result: import('./submit-change.js').Result) => void} [onDone] called when the server has accepted the change
+ * @property {(result: import('./submit-change.js').Result, keys: string[]) => void} [onDone] called when the server has accepted the change to these keys
  */
 
 export const pendingChange = signal(/** @type {Change & {id: number}|null} */ (null));

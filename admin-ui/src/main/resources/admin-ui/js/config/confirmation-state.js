@@ -133,7 +133,7 @@ export function useConfirmation(change, onResult) {
       if (!api.isVersionConflict(e) || (stored && !stored.conditional)) throw e;
       return rebase(e);
     });
-    if (result) change.onDone?.(result);
+    if (result) change.onDone?.(result, keys);
     return result;
   };
 

@@ -134,7 +134,7 @@ function Signature({ state: { form, update, override } }) {
 
 /** @param {{change: Change, onResult: (result: Result|null) => void}} props */
 export function Confirmation({ change, onResult }) {
-  const { ns, stored, note } = change;
+  const { ns, stored, note, warnings = [] } = change;
   const state = useConfirmation(change, onResult);
   const { action, canSubmit, canDraft, offersDraft } = state.decision;
   const props = { change, state };
@@ -145,6 +145,7 @@ export function Confirmation({ change, onResult }) {
       <${Targets} ...${props} />
       ${createsNamespace && html`<p class="banner warn">${t('change.newNamespace', { ns })}</p>`}
       ${note && html`<p class="banner plain">${note}</p>`}
+      ${warnings.map(warning => html`<p class="banner warn">${warning}</p>`)}
     </div>
     <${Warnings} ...${props} />
     ${action !== 'approve' && html`<${Requirements} ...${props} /><${Signature} ...${props} />`}

@@ -6,6 +6,7 @@ import { formatNumber, t } from '../i18n.js';
 import { fromBytes } from '../logic/content.js';
 import { detectExporter, pathsToKeys, planOf } from '../logic/plan.js';
 import { confirmChange } from './change.js';
+import { SplitDialog } from './split-dialog.js';
 
 /** Maximum total size of an import. */
 const BYTES_MAX = 16_000_000;
@@ -45,6 +46,8 @@ const Pick = ({ id, text, folder, onPick }) => html`<label class="button" tabind
 
 export function ImportDialog({ ns, onClose }) {
   const [error, setError] = useState('');
+  const [splitting, setSplitting] = useState(false);
+  if (splitting) return html`<${SplitDialog} ns=${ns} onClose=${onClose} />`;
   const title = t('import.title', { ns });
   const pick = list => planImport(ns, list).then(steps => {
     const same = steps.filter(step => step.kind === 'same').length;
@@ -53,6 +56,8 @@ export function ImportDialog({ ns, onClose }) {
   }, e => setError(e.message));
   return html`<${Dialog} small title=${title} onClose=${onClose}><div class="part"><p class="quiet">${t('import.text')}</p>
     <div class="row"><${Pick} id="import-files" text=${t('import.files')} onPick=${pick} /><${Pick} id="import-folder" text=${t('import.folder')} folder onPick=${pick} /></div>
+    <p class="quiet">${t('split.offer')}</p>
+    <div class="row"><button type="button" id="import-split" onClick=${() => setSplitting(true)}>${t('split.open')}</button></div>
     ${error && html`<div class="banner bad" role="alert">${error}</div>`}
     <div class="actions"><button type="button" onClick=${onClose}>${t('cancel')}</button></div></div></${Dialog}>`;
 }

@@ -28,14 +28,14 @@ const CompareNamespaces = lazy(() => import('./compare-namespaces.js').then(m =>
 const Releases = lazy(() => import('./releases.js').then(m => m.Releases));
 const ImportDialog = lazy(() => import('./import-dialog.js').then(m => m.ImportDialog), NoPlaceholder);
 const SettingsDialog = lazy(() => import('./settings-dialog.js').then(m => m.SettingsDialog), NoPlaceholder);
-const exportNamespace = ns => import('./export.js').then(m => m.exportNamespace(ns)).catch(e => toast(e.message, 'bad'));
+const ExportDialog = lazy(() => import('./export-dialog.js').then(m => m.ExportDialog), NoPlaceholder);
 
 const TABS = ['keys', 'releases', 'drafts', 'clients', 'compare', 'deleted'];
 
 /** @param {{ns: string, keys: ReturnType<typeof import('../hooks/live-values.js').useKeys>, nsState: import('./namespaces.js').NamespaceState, onNewKey: () => void}} props */
 export function NamespaceView({ ns, keys, nsState, onNewKey }) {
   const { names } = keys;
-  const [dialog, setDialog] = useState(/** @type {'import'|'settings'|'remove'|null} */ (null));
+  const [dialog, setDialog] = useState(/** @type {'import'|'export'|'settings'|'remove'|null} */ (null));
   const close = () => setDialog(null);
   const write = usePermission('write', `config:${ns}`).some;
   const administer = usePermission('administer', `config:${ns}`).allowed;
@@ -58,7 +58,7 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
       ${known?.review && html`<span class="badge flat"><${Icon} name="review" />${t('namespace.review')}</span>`}
       <span class="quiet">${known?.description}</span><span class="spacer"></span>
       ${write && html`<button type="button" id="import" onClick=${() => setDialog('import')}><${Icon} name="upload" /><span>${t('import.open')}</span></button>`}
-      <button type="button" id="export" disabled=${!names?.length} onClick=${() => exportNamespace(ns)}>
+      <button type="button" id="export" disabled=${!names?.length} onClick=${() => setDialog('export')}>
         <${Icon} name="download" /><span>${t('export.go')}</span></button>
       ${write && html`<button type="button" class="primary" id="new-key-here" onClick=${onNewKey}><${Icon} name="plus" /><span>${t('key.new')}</span></button>`}
       ${administer && html`<${Popup} id="namespace-menu" icon="more" label=${t('namespace.menu')} items=${[
@@ -82,6 +82,7 @@ export function NamespaceView({ ns, keys, nsState, onNewKey }) {
     </div>
     <${RowEditsBar} ns=${ns} names=${names} formats=${nsState.formats} onNewKey=${onNewKey} />
     ${dialog === 'import' && html`<${ImportDialog} ns=${ns} onClose=${close} />`}
+    ${dialog === 'export' && html`<${ExportDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'settings' && html`<${SettingsDialog} ns=${ns} onClose=${close} />`}
     ${dialog === 'remove' && html`<${ConfirmDialog} danger title=${t('namespace.remove.title', { ns })} text=${t('namespace.remove.text')}
       go=${t('namespace.remove.go')} act=${remove} onClose=${close} />`}`;

@@ -10,6 +10,7 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.split.FileFormat;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,11 +33,13 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Export keys to files, or all data for ZooKeeper.",
-            "Values are written byte for byte. The key db/url becomes the file url in the directory db."
+            "Values are written byte for byte. The key db/url becomes the file url in the directory db.",
+            "A destination that ends in .properties, .yaml, .json or .env receives all keys as one file."
         },
         footer = {
             "  latchkey export orders                        to the directory orders",
             "  latchkey export orders orders.zip",
+            "  latchkey export orders orders.yaml            as one file",
             "  latchkey export orders/db/ backup/db --at 12  as of release 12",
             "  latchkey export orders nacos.zip --for nacos",
             "  latchkey export orders apollo.zip --for apollo --as orders/PRO",
@@ -58,7 +61,7 @@ public final class ExportCommand extends ClientCommand {
     @Parameters(
             index = "1",
             arity = "0..1",
-            paramLabel = "DIR|FILE.zip",
+            paramLabel = "DIR|FILE",
             description = "Destination. Default: a directory named after the namespace.")
     private @Nullable Path to;
 
@@ -67,6 +70,13 @@ public final class ExportCommand extends ClientCommand {
 
     @Option(names = "--prune", description = "Delete files in DIR that no longer have a key.")
     private boolean prune;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Write one file in this format: " + FileFormat.NAMES
+                    + ". Default: implied by the destination's name.")
+    private @Nullable FileFormat format;
 
     @Option(
             names = "--for",
@@ -98,8 +108,19 @@ public final class ExportCommand extends ClientCommand {
             throw usageError("specify a namespace, or 'zookeeper' to export all data in ZooKeeper's format");
         }
         KeyName from = KeyName.parsePrefix(namespace);
-        if (reader != null) {
+        if (format != null && (reader != null || prune)) {
+            throw usageError("--format cannot be combined with --for or --prune");
+        } else if (reader != null) {
             return writeFor(reader, from);
+        }
+        FileFormat single = format == null ? impliedFormat() : format;
+        if (single != null) {
+            Path file = to == null ? Path.of(from.namespace() + "." + single.externalName()) : to;
+            int count = new SingleFileExport(api.client(), ImportCommand.folder(namespace), this::printNote)
+                    .write(file, single, at);
+            out().println("exported " + count + (count == 1 ? " property of " : " properties of ") + from + " to "
+                    + file);
+            return ExitCode.OK;
         }
         Path target = to == null ? Path.of(from.namespace()) : to;
         ApiClient client = api.client();
@@ -118,6 +139,13 @@ public final class ExportCommand extends ClientCommand {
             throw new CliException("cannot write to " + target + ": " + IoErrorMessages.describe(e));
         }
         return ExitCode.OK;
+    }
+
+    /** Returns null if the destination is an archive or a directory, whose name may also have an extension. */
+    private @Nullable FileFormat impliedFormat() {
+        return to == null || prune || to.toString().endsWith(ZIP) || Files.isDirectory(to)
+                ? null
+                : FileFormat.ofFile(String.valueOf(to.getFileName()));
     }
 
     private int writeFor(ExportFormat reader, KeyName from) throws InterruptedException {

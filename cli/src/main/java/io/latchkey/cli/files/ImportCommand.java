@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  latchkey import orders orders.zip",
+            "  latchkey import orders application.yaml --split        a key for each property",
             "  latchkey import orders config/ --on-conflict overwrite --dry-run",
             "  latchkey import orders nacos_config_export.zip",
             "  latchkey import --all apollo_config_export.zip --env PRO",
@@ -83,6 +84,9 @@ public final class ImportCommand extends ApiCommand {
     @Mixin
     private final RolloutOptions rollouts = new RolloutOptions();
 
+    @Mixin
+    private final SplitOptions split = new SplitOptions();
+
     @Parameters(
             index = "0",
             arity = "0..1",
@@ -94,7 +98,7 @@ public final class ImportCommand extends ApiCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "DIR|FILE",
-            description = "Directory, zip archive or export file to import.")
+            description = "Directory, zip archive, export file or file to split.")
     private @Nullable Path from;
 
     @Option(names = "--all", description = "Import every application of an Apollo export into its own namespaces.")
@@ -143,7 +147,7 @@ public final class ImportCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        if (origin == SourceFormat.spring) {
+        if (origin == SourceFormat.spring && !split.isSpecified()) {
             if (namespace == null || from != null || !environment.isEmpty() || released != null) {
                 throw usageError("--from spring requires a directory, and no namespace, --env or --released; use '"
                         + SpringRepository.COMMAND + "'");
@@ -151,6 +155,8 @@ public final class ImportCommand extends ApiCommand {
             return publish(spring.read(Path.of(namespace), prefix, options.check(), this::printNote));
         } else if (spring.hasSearchPaths()) {
             throw usageError("--search-paths requires --from spring");
+        } else if (split.isSpecified()) {
+            return publish(List.of(splitFile()));
         }
         if (all && namespace != null && from == null) {
             from = Path.of(namespace);
@@ -210,7 +216,8 @@ public final class ImportCommand extends ApiCommand {
             return ofApollo(files, to);
         } else if (InputFiles.isOneFile(from)) {
             throw usageError(from
-                    + " is not a directory, a zip archive or an Apollo item list. To publish it as a key, run: latchkey"
+                    + " is not a directory, a zip archive or an Apollo item list. To create a key for each property,"
+                    + " add --split. To publish it as one key, which plain Java reads only as a document, run: latchkey"
                     + " put " + to + " -f " + from + ". For an export from Apollo 1.x, add --from apollo");
         } else if (to == null || !environment.isEmpty()) {
             throw usageError("--all and --env require an Apollo export, but " + from
@@ -226,6 +233,15 @@ public final class ImportCommand extends ApiCommand {
             MergedProfilesWarning.print(to.namespace(), chosen.keySet(), key -> true, this::printNote);
         }
         return List.of(new ImportBatch(to, chosen, chosen.size(), List.of(), Map.of()));
+    }
+
+    private ImportBatch splitFile() throws InterruptedException {
+        if (namespace == null || from == null) {
+            throw usageError("missing arguments; use 'latchkey import NAMESPACE FILE --split'");
+        } else if (all || origin != SourceFormat.auto || !prefix.isEmpty() || !environment.isEmpty() || released != null) {
+            throw usageError("--split cannot be combined with --all, --from, --prefix, --env or --released");
+        }
+        return split.read(client(), folder(namespace), from, options.check(), this::printNote);
     }
 
     private List<ImportBatch> ofApollo(SortedMap<String, byte[]> files, @Nullable KeyName to)

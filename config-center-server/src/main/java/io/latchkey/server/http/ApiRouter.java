@@ -35,6 +35,7 @@ import io.latchkey.server.http.config.PropertyChangeRoutes;
 import io.latchkey.server.http.config.ReleaseRoutes;
 import io.latchkey.server.http.config.SearchRoutes;
 import io.latchkey.server.http.config.SettingsRoutes;
+import io.latchkey.server.http.config.SplitRoutes;
 import io.latchkey.server.http.config.SubscriptionRoutes;
 import io.latchkey.server.http.locks.ForcedReleaseRoutes;
 import io.latchkey.server.http.locks.LeaseRoutes;
@@ -151,6 +152,7 @@ final class ApiRouter {
         endpoints.addAll(new ReleaseRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new PreflightRoutes(loop).endpoints());
         endpoints.addAll(new PropertyChangeRoutes(loop).endpoints());
+        endpoints.addAll(new SplitRoutes(loop).endpoints());
         endpoints.addAll(new PointInTimeRoutes(loop).endpoints());
         endpoints.addAll(new DraftRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new SettingsRoutes(loop, new RolloutDrafts(loop)).endpoints());

@@ -33,6 +33,8 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             POST   /api/v1/namespaces/{namespace}/property-changes     changes nothing
             POST   /api/v1/namespaces/{namespace}/preflight            changes nothing
             POST   /api/v1/namespaces/{namespace}/values               changes nothing
+            POST   /api/v1/namespaces/{namespace}/split                changes nothing
+            POST   /api/v1/namespaces/{namespace}/join                 changes nothing
             POST   /api/v1/namespaces/{namespace}/subscriptions        changes nothing
             POST   /api/v1/access/sign-in                              changes nothing of others
             POST   /api/v1/access/sign-out                             changes nothing of others

@@ -25,6 +25,7 @@ final class Coverage {
                     "lists connections and registrations, not values"),
             entry("POST .*/property-changes", "compares the values in the request, and reads no stored value"),
             entry("GET /(livez|readyz|healthz|metrics|openapi.yaml)", "involves no namespace"),
+            entry("POST /api/v1/namespaces/\\{namespace}/(split|join)", "converts its body, and uses no stored data"),
             entry("DELETE /api/v1/sessions/.*", "the model has no ephemeral keys"),
             entry(".* /api/v1/(locks|elections).*", "the simulator and the fault test check locks and elections"),
             entry(".* /api/v1/leases/.*", "the simulator and the fault test check locks and elections"),

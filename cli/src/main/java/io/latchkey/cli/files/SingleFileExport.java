@@ -1,0 +1,43 @@
+package io.latchkey.cli.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.latchkey.cli.config.KeyDescriptions;
+import io.latchkey.cli.config.RemoteValues;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.server.config.split.ConversionException;
+import io.latchkey.server.config.split.FileFormat;
+import io.latchkey.server.config.split.JoinedFile;
+import io.latchkey.server.config.split.KeyJoiner;
+import io.latchkey.server.settings.IoErrorMessages;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Exports the keys under a prefix as the properties of one file. */
+record SingleFileExport(ApiClient client, KeyName from, Consumer<String> notes) {
+    /** Replaces the file atomically, and returns the number of properties. */
+    int write(Path target, FileFormat format, String at) throws InterruptedException {
+        Map<String, byte[]> values = RemoteValues.read(client, from, at).bytes();
+        if (values.isEmpty()) {
+            throw new CliException(ExitCode.NOT_FOUND, "no keys found under '" + from + "'; nothing was written");
+        }
+        try {
+            JoinedFile file = KeyJoiner.join(format, values, new KeyDescriptions(client, from).read());
+            file.warnings().forEach(warning -> notes.accept("WARNING: " + warning));
+            new DirectoryWriter(target.resolveSibling("."))
+                    .write(
+                            String.valueOf(target.getFileName()),
+                            FileContent.plain(file.text().getBytes(UTF_8)));
+            return file.properties();
+        } catch (ConversionException e) {
+            throw new CliException("cannot export " + from + " as one file: " + e.getMessage());
+        } catch (IOException e) {
+            throw new CliException("cannot write to " + target + ": " + IoErrorMessages.describe(e));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.latchkey.server.config.split;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Properties nested into mappings and lists, such that flattening them restores exactly their names. */
+final class PropertyNode {
+    /** SnakeYAML rejects more than 50 levels. */
+    private static final int DEPTH_MAX = 32;
+
+    private final Map<String, PropertyNode> children = new LinkedHashMap<>();
+    private final @Nullable String property;
+
+    private PropertyNode(@Nullable String property) {
+        this.property = property;
+    }
+
+    static PropertyNode of(Set<String> names) {
+        PropertyNode root = new PropertyNode(null);
+        names.forEach(name -> root.add(name, names));
+        return root;
+    }
+
+    private void add(String name, Set<String> names) {
+        PropertyNode node = this;
+        int start = 0;
+        int depth = 0;
+        boolean bracketed = false;
+        for (int i = 0; i < name.length() - 1 && depth < DEPTH_MAX; i++) {
+            char c = name.charAt(i);
+            // Flattening adds no dot before a bracket, so "a.[b]" must stay in one piece.
+            boolean boundary = !bracketed
+                    && i > start
+                    && ((c == '.' && name.charAt(i + 1) != '[') || (c == '[' && name.charAt(i - 1) != '.'));
+            depth += boundary ? 1 : 0;
+            // A property cannot also be a mapping, so "a.b" becomes a sibling of the property "a".
+            if (boundary && !names.contains(name.substring(0, i))) {
+                node = node.children.computeIfAbsent(name.substring(start, i), level -> new PropertyNode(null));
+                start = c == '.' ? i + 1 : i;
+            }
+            bracketed = c == '[' || (bracketed && c != ']');
+        }
+        node.children.put(name.substring(start), new PropertyNode(name));
+    }
+
+    /** Returns the full name of a leaf, or null for a mapping or list. */
+    @Nullable
+    String property() {
+        return property;
+    }
+
+    Map<String, PropertyNode> children() {
+        return children;
+    }
+
+    /** Returns the items in index order, or none unless the children are the indexes from 0 without gaps. */
+    List<PropertyNode> items() {
+        List<PropertyNode> items = new ArrayList<>();
+        for (int i = 0; i < children.size(); i++) {
+            PropertyNode item = children.get("[" + i + "]");
+            if (item == null) {
+                return List.of();
+            }
+            items.add(item);
+        }
+        return items;
+    }
+}
