@@ -37,7 +37,11 @@ class ConcurrentRolloutEditsIT extends FleetTestBase {
     private static final String STEPS = "'steps': ['1'], 'holdMs': 3600000";
 
     /** What the second user does to the file. */
-    enum Interference { DRAFT, PUBLISH, DELETE }
+    enum Interference {
+        DRAFT,
+        PUBLISH,
+        DELETE
+    }
 
     private int namespaces;
     private String namespace = "";
@@ -51,7 +55,9 @@ class ConcurrentRolloutEditsIT extends FleetTestBase {
         namespace = "shop" + ++namespaces;
         ann.publish(namespace, POOL, "10");
         ann.publish(namespace, FILE, ORIGINAL);
-        for (ConfigClient client : clients) { client.view(namespace).ready(Waiting.DEADLINE); }
+        for (ConfigClient client : clients) {
+            client.view(namespace).ready(Waiting.DEADLINE);
+        }
     }
 
     static Stream<Arguments> afterEachOfThreeSteps() {
@@ -225,7 +231,9 @@ class ConcurrentRolloutEditsIT extends FleetTestBase {
         assertThat(valuesOf(rollout)).isEqualTo(Map.of(POOL, "20", FILE, merges ? MERGED : MINE));
         assertThat(ann.text(namespace, POOL)).isEqualTo("10");
         switch (interference) {
-            case DRAFT -> assertThat(get("/drafts/" + FILE).getJsonObject("after").getString("value")).isEqualTo(THEIRS);
+            case DRAFT ->
+                assertThat(get("/drafts/" + FILE).getJsonObject("after").getString("value"))
+                        .isEqualTo(THEIRS);
             case PUBLISH -> assertThat(ann.text(namespace, FILE)).isEqualTo(THEIRS);
             case DELETE -> assertThat(ann.has(namespace, FILE)).isFalse();
         }
@@ -241,7 +249,10 @@ class ConcurrentRolloutEditsIT extends FleetTestBase {
     }
 
     private void start(ConcurrentEditor user, String plan) throws Exception {
-        user.send("POST", path("/rollouts"), "{'changes': [%s, %s], %s}".formatted(change(POOL, "20"), change(FILE, MINE), plan));
+        user.send(
+                "POST",
+                path("/rollouts"),
+                "{'changes': [%s, %s], %s}".formatted(change(POOL, "20"), change(FILE, MINE), plan));
     }
 
     private static String later() {
