@@ -16,7 +16,7 @@ enum ClientMutations implements SourceMutation {
                     "czxid = itsCzxid;",
                     "czxid = Long.parseLong(entry.substring(entry.length() - 10));")),
     READS_COUNTED(
-            90,
+            1230,
             "a client treats read responses as proof that its session is alive",
             edit("session/ServerConnection", "error == 0 && pending.request.ordered", "error == 0")),
     VALID_FROM_RECEIPT(
@@ -81,7 +81,9 @@ enum ClientMutations implements SourceMutation {
     EVENT_COUNTED(
             7,
             "an event is treated as a response, so a disconnect loses the second event of a transaction",
-            edit("session/ServerConnection", "long relativeZxid = responseZxid;", "long relativeZxid = lastZxid;")),
+            edit("session/ServerConnection", "long relativeZxid = responseZxid;", "long relativeZxid = lastZxid;"),
+            // A semaphore's waiter also rechecks after a reconnect, which would hide the lost event.
+            edit("lock/PermitAttempt", "queues.session().addListener(sessionListener);", "")),
     EVICTED_VERSION_GUESSED(
             1,
             "a publisher whose version has been evicted from the history reports the newest evicted one",
