@@ -101,8 +101,11 @@ final class HoldRecorder {
         if (current.zxid() != last.zxid() || current.digest() != last.digest()) {
             boolean restored = last.timeMs() > 0 && RestoreMarker.isRestored(current, last.zxid());
             timeMs = Math.max(timeMs, nowMs);
-            log.addGap(new HistoryGap(
-                    last.timeMs(), timeMs, restored ? HistoryGap.Reason.RESTORED : HistoryGap.Reason.NOT_OBSERVED));
+            // A backup may come from a cluster that this server never observed, such as one that lost its disks.
+            log.addGap(
+                    restored
+                            ? new HistoryGap(0, timeMs, HistoryGap.Reason.RESTORED)
+                            : new HistoryGap(last.timeMs(), timeMs, HistoryGap.Reason.NOT_OBSERVED));
             ended.forEach(hold -> log.add(hold.ended(timeMs, Hold.Outcome.UNKNOWN)));
         }
     }

@@ -174,6 +174,7 @@ class HoldRecorderTest {
         start(new RestoredTreeFactory(List.of()).of(backup, 1L << 48, List.of()));
         assertThat(history().holds()).extracting(Hold::outcome).containsExactly(Outcome.UNKNOWN, Outcome.RELEASED);
         assertThat(history().gaps()).extracting(HistoryGap::reason).containsExactly(HistoryGap.Reason.RESTORED);
+        assertThat(history().gaps()).extracting(HistoryGap::fromMs).containsExactly(0L);
     }
 
     @Test
