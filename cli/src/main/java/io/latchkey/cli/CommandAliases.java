@@ -15,7 +15,10 @@ final class CommandAliases {
         List<String> words = new ArrayList<>(List.of(args));
         if (!words.isEmpty() && words.get(0).equals("help")) {
             // Without options, nothing can consume --help and run the command.
-            words = new ArrayList<>(Stream.of(args).skip(1).takeWhile(word -> !word.startsWith("-")).toList());
+            words = new ArrayList<>(Stream.of(args)
+                    .skip(1)
+                    .takeWhile(word -> !word.startsWith("-"))
+                    .toList());
             words.add("--help");
         }
         if (!words.isEmpty()) {

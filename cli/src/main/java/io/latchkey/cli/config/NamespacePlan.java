@@ -35,7 +35,10 @@ record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
 
     /** Returns whether the namespace is known not to exist. An overlay inherits settings even before it exists. */
     boolean isAbsent(ApiClient client, KeyName namespace) throws InterruptedException {
-        return notFound || (isInherited() && !Table.texts(client.get("/namespaces").path("namespaces"), "name").contains(namespace.namespace()));
+        return notFound
+                || (isInherited()
+                        && !Table.texts(client.get("/namespaces").path("namespaces"), "name")
+                                .contains(namespace.namespace()));
     }
 
     /** Returns whether a rollout is the default way to publish. */

@@ -19,7 +19,9 @@ enum Obstacle {
     }
 
     static List<Obstacle> in(JsonNode response) {
-        return Stream.of(values()).filter(each -> response.path(each.field).asBoolean()).toList();
+        return Stream.of(values())
+                .filter(each -> response.path(each.field).asBoolean())
+                .toList();
     }
 
     String describe(KeyName target) {

@@ -27,8 +27,14 @@ public record PlanPreview(String namespace, List<Row> rows) {
     }
 
     /** Like {@link #read}, but only for keys that are named like files, so that other writes need no further request. */
-    static PlanPreview readDocuments(ApiClient client, KeyName target, List<KeyChange> changes) throws InterruptedException {
-        return read(client, target, changes.stream().filter(change -> PropertyPreview.isNamedLikeDocument(change.key())).toList());
+    static PlanPreview readDocuments(ApiClient client, KeyName target, List<KeyChange> changes)
+            throws InterruptedException {
+        return read(
+                client,
+                target,
+                changes.stream()
+                        .filter(change -> PropertyPreview.isNamedLikeDocument(change.key()))
+                        .toList());
     }
 
     /** Reads the current values of the keys. */
@@ -37,13 +43,17 @@ public record PlanPreview(String namespace, List<Row> rows) {
         List<Row> rows = new ArrayList<>();
         for (KeyChange change : changes) {
             try {
-                RemoteValues.Value current = RemoteValues.readKey(client, new KeyName(target.namespace(), change.key()));
+                RemoteValues.Value current =
+                        RemoteValues.readKey(client, new KeyName(target.namespace(), change.key()));
                 if (current != null || change.value() != null) {
                     rows.add(row(properties, step(change, current != null, current)));
                 }
             } catch (AccessDeniedException e) {
-                rows.add(new Row(step(change, true, null), PropertyPreview.isNamedLikeDocument(change.key())
-                        ? PropertyDiff.unknown("the comparison requires read permission on the key") : null));
+                rows.add(new Row(
+                        step(change, true, null),
+                        PropertyPreview.isNamedLikeDocument(change.key())
+                                ? PropertyDiff.unknown("the comparison requires read permission on the key")
+                                : null));
             }
         }
         return new PlanPreview(target.namespace(), rows);
@@ -58,16 +68,19 @@ public record PlanPreview(String namespace, List<Row> rows) {
 
     private static Row row(PropertyPreview properties, ChangePlan.Step step) throws InterruptedException {
         RemoteValues.Value current = step.current();
-        return new Row(step, step.kind() == ChangePlan.StepType.KEEP
-                ? null
-                : properties.changes(step.key(), current == null ? null : current.bytes(), step.value()));
+        return new Row(
+                step,
+                step.kind() == ChangePlan.StepType.KEEP
+                        ? null
+                        : properties.changes(step.key(), current == null ? null : current.bytes(), step.value()));
     }
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (Row row : rows) {
             ChangePlan.Step step = row.step();
-            lines.add(step.kind().sign + " " + namespace + "/" + step.key() + (step.version() == 0 ? "" : "  (version " + step.version() + ")"));
+            lines.add(step.kind().sign + " " + namespace + "/" + step.key()
+                    + (step.version() == 0 ? "" : "  (version " + step.version() + ")"));
             lines.addAll(PropertyPreview.describe(row.properties()));
         }
         return lines;
@@ -75,7 +88,9 @@ public record PlanPreview(String namespace, List<Row> rows) {
 
     /** Prints the rows of documents that already exist. */
     public void noteExistingDocuments(Consumer<String> notes) {
-        List<Row> documents = rows.stream().filter(row -> row.properties() != null && row.step().current() != null).toList();
+        List<Row> documents = rows.stream()
+                .filter(row -> row.properties() != null && row.step().current() != null)
+                .toList();
         new PlanPreview(namespace, documents).lines().forEach(notes);
     }
 

@@ -36,11 +36,13 @@ public final class PropertyPreview {
     }
 
     /** Returns indented lines with secrets masked, or none if the key is not a document. A null value is absent. */
-    public List<String> lines(String key, byte @Nullable [] before, byte @Nullable [] after) throws InterruptedException {
+    public List<String> lines(String key, byte @Nullable [] before, byte @Nullable [] after)
+            throws InterruptedException {
         return describe(changes(key, before, after));
     }
 
-    @Nullable PropertyDiff changes(String key, byte @Nullable [] before, byte @Nullable [] after) throws InterruptedException {
+    @Nullable
+    PropertyDiff changes(String key, byte @Nullable [] before, byte @Nullable [] after) throws InterruptedException {
         return isNamedLikeDocument(key) || hasSeparator(before) || hasSeparator(after)
                 ? PropertyDiff.between(key, format(key), before, after)
                 : null;
@@ -51,7 +53,8 @@ public final class PropertyPreview {
     }
 
     private static boolean hasSeparator(byte @Nullable [] value) {
-        return value != null && new String(value, StandardCharsets.ISO_8859_1).chars().anyMatch(c -> SEPARATORS.indexOf(c) >= 0);
+        return value != null
+                && new String(value, StandardCharsets.ISO_8859_1).chars().anyMatch(c -> SEPARATORS.indexOf(c) >= 0);
     }
 
     /** Returns the declared format, or the one that the name implies if the user may not read the declarations. */
@@ -59,12 +62,16 @@ public final class PropertyPreview {
         if (formats == null) {
             Map<String, ValueFormat> declared = new HashMap<>();
             try {
-                client.get(namespace.namespaceApiPath() + "/formats").path("keys").properties().forEach(rule -> {
-                    ValueFormat format = ValueFormat.fromName(rule.getValue().path("format").asText());
-                    if (format != null) {
-                        declared.put(rule.getKey(), format);
-                    }
-                });
+                client.get(namespace.namespaceApiPath() + "/formats")
+                        .path("keys")
+                        .properties()
+                        .forEach(rule -> {
+                            ValueFormat format = ValueFormat.fromName(
+                                    rule.getValue().path("format").asText());
+                            if (format != null) {
+                                declared.put(rule.getKey(), format);
+                            }
+                        });
             } catch (CliException e) {
                 if (e.exitCode() != ExitCode.NOT_FOUND && !(e instanceof AccessDeniedException)) {
                     throw e;
@@ -84,7 +91,8 @@ public final class PropertyPreview {
             return List.of(INDENT + "no property changes");
         }
         List<String> lines = new ArrayList<>();
-        lines.add(INDENT + "properties: " + changes.removed() + " removed, " + changes.changed() + " changed, " + changes.added() + " added");
+        lines.add(INDENT + "properties: " + changes.removed() + " removed, " + changes.changed() + " changed, "
+                + changes.added() + " added");
         changes.changes().forEach(change -> lines.add(INDENT + line(change).replace("\n", "\\n")));
         if (changes.omitted() > 0) {
             lines.add(INDENT + "and " + changes.omitted() + " more");

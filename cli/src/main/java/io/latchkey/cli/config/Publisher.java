@@ -67,7 +67,8 @@ record Publisher(
         }
         JsonNode response = preview(request);
         printPreview(request, response);
-        ObjectNode json = ApiClient.object().put("namespace", target.namespace()).put("createsNamespace", creates);
+        ObjectNode json =
+                ApiClient.object().put("namespace", target.namespace()).put("createsNamespace", creates);
         json.set("changes", effect.json());
         for (Obstacle each : Obstacle.in(response)) {
             json.put(each.field, true);
@@ -81,7 +82,8 @@ record Publisher(
         ForceOption.printWarnings(response, notes);
         RolloutPlan plan = request.plan();
         if (plan != null) {
-            out.println(request.target().namespace() + ": would start a rollout (" + RolloutPlan.of(response).describe() + ")");
+            out.println(request.target().namespace() + ": would start a rollout ("
+                    + RolloutPlan.of(response).describe() + ")");
             RolloutReport.reach(response).forEach(out::println);
             EvidenceReport.coverage(response).forEach(out::println);
             RolloutReport.reachWarning(response).forEach(notes);

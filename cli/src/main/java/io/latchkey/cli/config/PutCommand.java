@@ -82,7 +82,9 @@ public final class PutCommand extends ApiCommand {
             description = RolloutPlanOptions.AT_HELP)
     private @Nullable Instant at;
 
-    @Option(names = "--dry-run", description = "Validate the change and list the affected properties without publishing.")
+    @Option(
+            names = "--dry-run",
+            description = "Validate the change and list the affected properties without publishing.")
     private boolean dryRun;
 
     @Override
@@ -142,9 +144,11 @@ public final class PutCommand extends ApiCommand {
         Path file = files.isEmpty() ? null : files.get(0);
         byte[] bytes = bytes(file);
         if (value != null && !check.isGiven() && isFileName(name, value)) {
-            throw new CliException("'" + value + "' is the name of a file, but " + name + " must be a document; nothing was changed."
-                    + " To publish the file, run: latchkey put " + KeyName.shellQuote(name.toString()) + " --file " + KeyName.shellQuote(value)
-                    + ". To publish the name, add --force");
+            throw new CliException(
+                    "'" + value + "' is the name of a file, but " + name + " must be a document; nothing was changed."
+                            + " To publish the file, run: latchkey put " + KeyName.shellQuote(name.toString())
+                            + " --file " + KeyName.shellQuote(value)
+                            + ". To publish the name, add --force");
         }
         String encoding = ValueFormatter.text(bytes) != null ? null : guessEncoding(bytes);
         if (encoding != null) {

@@ -68,7 +68,8 @@ public final class RmCommand extends KeyCommand {
                     + "/ --recursive");
         } else if (recursive) {
             return all(KeyName.parsePrefix(key), namespace);
-        } else if (namespace && (confirmation.dryRun() || signature.attribution().override())) {
+        } else if (namespace
+                && (confirmation.dryRun() || signature.attribution().override())) {
             throw usageError((confirmation.dryRun() ? "--dry-run" : "--override")
                     + " requires --recursive; nothing was deleted");
         } else if (namespace && condition.expected() != null) {

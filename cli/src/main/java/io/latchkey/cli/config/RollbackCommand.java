@@ -80,9 +80,7 @@ public final class RollbackCommand extends ApiCommand {
             description = "For a namespace: bypass review. Requires --comment and the administer permission.")
     private boolean override;
 
-    @Option(
-            names = "--dry-run",
-            description = "List the affected keys and properties without changing anything.")
+    @Option(names = "--dry-run", description = "List the affected keys and properties without changing anything.")
     private boolean dryRun;
 
     @Option(names = PreflightReport.FLAG, description = PreflightReport.FLAG_HELP)
@@ -90,7 +88,9 @@ public final class RollbackCommand extends ApiCommand {
 
     @Override
     protected String notFoundHint() {
-        return KeyName.parsePrefix(key).key().isEmpty() ? "; see latchkey releases " + key : "; see latchkey history " + key;
+        return KeyName.parsePrefix(key).key().isEmpty()
+                ? "; see latchkey releases " + key
+                : "; see latchkey history " + key;
     }
 
     @Override
@@ -194,7 +194,9 @@ public final class RollbackCommand extends ApiCommand {
         return Table.texts(client.get("/namespaces").path("namespaces"), "name").contains(name.namespace());
     }
 
-    private CommandResult describe(KeyName name, @Nullable PreflightReport report, @Nullable String moment, List<Integer> releases) throws InterruptedException {
+    private CommandResult describe(
+            KeyName name, @Nullable PreflightReport report, @Nullable String moment, List<Integer> releases)
+            throws InterruptedException {
         if (report == null) {
             throw new CliException("the server is too old to support --dry-run for a rollback; nothing was changed");
         }
@@ -247,7 +249,9 @@ public final class RollbackCommand extends ApiCommand {
             throw new CliException(ExitCode.NOT_FOUND, name + " has no previous version");
         }
         JsonNode newest = versions.get(0);
-        long current = newest.path("kind").asText().equals("DELETE") ? 0 : newest.path("version").asLong();
+        long current = newest.path("kind").asText().equals("DELETE")
+                ? 0
+                : newest.path("version").asLong();
         return key(versions.get(1).path("version").asLong(), Objects.requireNonNullElse(condition.expected(), current));
     }
 
@@ -259,7 +263,8 @@ public final class RollbackCommand extends ApiCommand {
         }
         if (dryRun) {
             if (expected != null && expected != currentVersion(name)) {
-                throw new CliException(ExitCode.CONFLICT, name + " is not at version " + expected + "; see latchkey history " + name);
+                throw new CliException(
+                        ExitCode.CONFLICT, name + " is not at version " + expected + "; see latchkey history " + name);
             }
             ObjectNode json = ApiClient.object().put("namespace", name.namespace());
             show(new RollbackPreview(client(), name).toVersion(version), json);

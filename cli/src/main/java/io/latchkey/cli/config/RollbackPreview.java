@@ -14,8 +14,10 @@ record RollbackPreview(ApiClient client, KeyName target) {
     PlanPreview toVersion(long version) throws InterruptedException {
         byte[] value = valueAt(target.key(), version);
         if (value == null) {
-            throw new CliException(ExitCode.CONFLICT, "version " + version + " of " + target
-                    + " is a deletion and has no value; choose another version, or delete the key");
+            throw new CliException(
+                    ExitCode.CONFLICT,
+                    "version " + version + " of " + target
+                            + " is a deletion and has no value; choose another version, or delete the key");
         }
         return PlanPreview.read(client, target, List.of(new KeyChange(target.key(), value, null)));
     }
@@ -29,10 +31,13 @@ record RollbackPreview(ApiClient client, KeyName target) {
         RemoteValues live = RemoteValues.read(client, target);
         Map<String, byte[]> wanted = live.bytes();
         for (int number : releases) {
-            for (JsonNode change : client.get(target.namespaceApiPath() + "/releases/" + number).path("changes")) {
+            for (JsonNode change : client.get(target.namespaceApiPath() + "/releases/" + number)
+                    .path("changes")) {
                 String key = change.path("key").asText();
                 JsonNode before = change.path("before");
-                byte[] value = before.path("kept").asBoolean() ? valueOf(before) : valueAt(key, before.path("version").asLong());
+                byte[] value = before.path("kept").asBoolean()
+                        ? valueOf(before)
+                        : valueAt(key, before.path("version").asLong());
                 if (value == null) {
                     wanted.remove(key);
                 } else {

@@ -50,7 +50,11 @@ public final class DiffCommand extends ClientCommand {
     @Mixin
     private final CopyCommand.OtherCluster other = new CopyCommand.OtherCluster();
 
-    @Parameters(index = "0", paramLabel = "OLD", description = "NAMESPACE, NAMESPACE/FOLDER/, DIR, FILE.zip or FILE. A FILE can also be compared with NAMESPACE/KEY.")
+    @Parameters(
+            index = "0",
+            paramLabel = "OLD",
+            description =
+                    "NAMESPACE, NAMESPACE/FOLDER/, DIR, FILE.zip or FILE. A FILE can also be compared with NAMESPACE/KEY.")
     private String old = "";
 
     @Parameters(index = "1", paramLabel = "NEW", description = "Same forms as OLD.")
@@ -88,7 +92,8 @@ public final class DiffCommand extends ClientCommand {
             byte[] two = after.get(key);
             if (!Arrays.equals(one, two)) {
                 different++;
-                List<String> properties = brief ? List.of() : (second.preview() != null ? second : first).properties(key, one, two);
+                List<String> properties =
+                        brief ? List.of() : (second.preview() != null ? second : first).properties(key, one, two);
                 show(key, one, two, properties);
             }
         }
@@ -96,8 +101,12 @@ public final class DiffCommand extends ClientCommand {
     }
 
     /** @param preview null for local files, which have no declared formats */
-    private record Side(SortedMap<String, byte[]> values, String prefix, @Nullable PropertyPreview preview) {
-        List<String> properties(String key, byte @Nullable [] before, byte @Nullable [] after) throws InterruptedException {
+    private record Side(
+            SortedMap<String, byte[]> values,
+            String prefix,
+            @Nullable PropertyPreview preview) {
+        List<String> properties(String key, byte @Nullable [] before, byte @Nullable [] after)
+                throws InterruptedException {
             return preview == null
                     ? PropertyPreview.describe(PropertyDiff.between(key, ValueFormat.ofKey(key), before, after))
                     : preview.lines(prefix + key, before, after);
@@ -106,7 +115,10 @@ public final class DiffCommand extends ClientCommand {
 
     private static boolean isLocal(String place) {
         File file = new File(place);
-        return place.startsWith(".") || place.startsWith("/") || file.isAbsolute() || place.endsWith(ExportCommand.ZIP)
+        return place.startsWith(".")
+                || place.startsWith("/")
+                || file.isAbsolute()
+                || place.endsWith(ExportCommand.ZIP)
                 || (!place.contains("/") && ValueFormat.ofKey(place) != ValueFormat.ANY && file.isFile());
     }
 
@@ -120,7 +132,8 @@ public final class DiffCommand extends ClientCommand {
             return null;
         }
         String counterpart = isFile(now) ? old : now;
-        String key = isLocal(counterpart) ? "" : KeyName.parsePrefix(counterpart).key();
+        String key =
+                isLocal(counterpart) ? "" : KeyName.parsePrefix(counterpart).key();
         String name = key.substring(key.lastIndexOf('/') + 1);
         return name.isEmpty() ? new File(isFile(now) ? now : old).getName() : name;
     }
@@ -139,10 +152,13 @@ public final class DiffCommand extends ClientCommand {
             return new Side(files, "", null);
         }
         KeyName given = only == null ? ImportCommand.folder(place) : KeyName.parsePrefix(place);
-        KeyName folder = new KeyName(given.namespace(), given.key().substring(0, given.key().lastIndexOf('/') + 1));
+        KeyName folder = new KeyName(
+                given.namespace(), given.key().substring(0, given.key().lastIndexOf('/') + 1));
         String start = only == null ? "" : only;
         SortedMap<String, byte[]> values = new TreeMap<>();
-        RemoteValues.read(client, new KeyName(folder.namespace(), folder.key() + start), at).bytes().forEach((rest, value) -> values.put(start + rest, value));
+        RemoteValues.read(client, new KeyName(folder.namespace(), folder.key() + start), at)
+                .bytes()
+                .forEach((rest, value) -> values.put(start + rest, value));
         if (only != null && !values.containsKey(only)) {
             RemoteValues.requireReadable(client, folder, List.of(only));
         }

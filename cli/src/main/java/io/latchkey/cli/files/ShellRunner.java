@@ -31,12 +31,14 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
         Process process = shell.start();
         List<ProcessHandle> terminated = new CopyOnWriteArrayList<>();
         enforceTimeout(process, terminated);
-        return process.onExit().thenCompose(shellProcess -> killSurvivors(terminated).thenApply(done -> shellProcess.exitValue()));
+        return process.onExit()
+                .thenCompose(shellProcess -> killSurvivors(terminated).thenApply(done -> shellProcess.exitValue()));
     }
 
     /** A descendant that ignores the termination signal outlives its shell, and must not overlap the next command. */
     private static CompletableFuture<Boolean> killSurvivors(List<ProcessHandle> terminated) {
-        return CompletableFuture.allOf(terminated.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+        return CompletableFuture.allOf(
+                        terminated.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                 .thenApply(exited -> true)
                 .completeOnTimeout(false, KILL_GRACE.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((exited, failure) -> terminated.forEach(ProcessHandle::destroyForcibly));

@@ -51,26 +51,44 @@ class PropertyPreviewTest {
 
     /** Runs a command in which {@code @} stands for the temporary directory. */
     private CliRun run(String line) {
-        return server.run(Stream.of(line.split(" ", -1)).map(word -> word.replace("@", dir + "/")).toArray(String[]::new));
+        return server.run(Stream.of(line.split(" ", -1))
+                .map(word -> word.replace("@", dir + "/"))
+                .toArray(String[]::new));
     }
 
     @Test
     void every_dry_run_lists_properties_and_changes_nothing() throws Exception {
         file("config/" + KEY, MISTYPED);
         server.runOk("put", "staging/app.yaml", MISTYPED);
-        for (String command : List.of("put orders/app.yaml -f @config/orders/app.yaml", "put orders -f @config/orders/app.yaml --at 1h",
-                "put orders -f @config/orders/app.yaml --rollout", "rm orders/app.yaml", "rm orders -r", "apply -f @config",
-                "import orders @config/orders --on-conflict overwrite", "copy staging orders", "copy staging orders --draft",
-                "rollback orders/app.yaml", "rollback orders --release 2", "rollback orders --to-release 1")) {
+        for (String command : List.of(
+                "put orders/app.yaml -f @config/orders/app.yaml",
+                "put orders -f @config/orders/app.yaml --at 1h",
+                "put orders -f @config/orders/app.yaml --rollout",
+                "rm orders/app.yaml",
+                "rm orders -r",
+                "apply -f @config",
+                "import orders @config/orders --on-conflict overwrite",
+                "copy staging orders",
+                "copy staging orders --draft",
+                "rollback orders/app.yaml",
+                "rollback orders --release 2",
+                "rollback orders --to-release 1")) {
             CliRun preview = run(command + " --dry-run");
             assertThat(preview.exitCode()).as(command + ": " + preview.err()).isZero();
             assertThat(preview.out()).as(command).contains(REMOVAL).doesNotContain("hunter");
-            assertThat(run(command + " --dry-run -o json").out()).as(command).contains("\"pool.max\"").doesNotContain("hunter");
+            assertThat(run(command + " --dry-run -o json").out())
+                    .as(command)
+                    .contains("\"pool.max\"")
+                    .doesNotContain("hunter");
         }
         assertThat(run("rollout start orders/app.yaml {} --dry-run").err()).contains(REMOVAL);
-        assertThat(run("gray start orders/app.yaml {} --percent 5 --dry-run").err()).contains(REMOVAL);
+        assertThat(run("gray start orders/app.yaml {} --percent 5 --dry-run").err())
+                .contains(REMOVAL);
         assertThat(run("rm orders -r").out()).as("before the prompt").contains(REMOVAL);
         assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
+
+        server.runOk("drafts", "save", KEY, MISTYPED);
+        assertThat(server.runOk("drafts", "diff", "orders")).contains(REMOVAL);
 
         CliRun published = server.run("put", KEY, MISTYPED);
         assertThat(published.out()).isEqualTo(KEY + " version 3\n");
@@ -91,9 +109,14 @@ class PropertyPreviewTest {
         file("key", ADMIN_KEY);
         run("users add ann --role admin --password-file @password --admin-key-file @key");
         server.runOk("roles", "set", "job", "write orders/", "--user", "ann", "--password-file", dir + "/password");
-        file("token", run("tokens create job --role job --user ann --password-file @password").out());
+        file(
+                "token",
+                run("tokens create job --role job --user ann --password-file @password")
+                        .out());
 
-        assertThat(run("put orders/app.yaml {} --dry-run --token-file @token").out()).contains("requires read permission", "dry run").doesNotContain("pool");
+        assertThat(run("put orders/app.yaml {} --dry-run --token-file @token").out())
+                .contains("requires read permission", "dry run")
+                .doesNotContain("pool");
         assertThat(run("put orders/app.yaml {} --token-file @token").exitCode()).isZero();
     }
 
@@ -122,7 +145,9 @@ class PropertyPreviewTest {
         file("app.yaml", MISTYPED);
         file("same.yaml", LIVE);
         for (String old : List.of("orders", KEY, "@same.yaml")) {
-            assertThat(run("diff " + old + " @app.yaml").out()).contains(REMOVAL, "+pol:").doesNotContain(".old");
+            assertThat(run("diff " + old + " @app.yaml").out())
+                    .contains(REMOVAL, "+pol:")
+                    .doesNotContain(".old");
         }
         assertThat(run("diff @same.yaml " + KEY).exitCode()).isZero();
         assertFails(run("apply -f @app.yaml"), ExitCode.FAILED, "latchkey put NAMESPACE --file");

@@ -18,7 +18,9 @@ class ShellRunnerTest {
     void timeout_kills_a_child_that_ignores_the_signal(@TempDir Path dir) throws Exception {
         Path pid = dir.resolve("pid");
         new ShellRunner(Duration.ofSeconds(3), message -> {})
-                .start("(trap '' TERM; exec sleep 120) >/dev/null 2>&1 & echo $! >\"$PID\"; wait", Map.of("PID", pid.toString()))
+                .start(
+                        "(trap '' TERM; exec sleep 120) >/dev/null 2>&1 & echo $! >\"$PID\"; wait",
+                        Map.of("PID", pid.toString()))
                 .get(1, TimeUnit.MINUTES);
 
         ProcessHandle.of(Long.parseLong(Files.readString(pid).strip()))

@@ -95,8 +95,12 @@ class ConfigReaderTest extends AuthenticatedServerTestBase {
         String partial = createUserWithRules("comparer", "read compared/public/");
         String body = "{\"key\": \"hidden\", \"before\": \"a: 1\", \"after\": \"b: 1\"}";
 
-        assertThat(post("compared/property-changes", body, admin).body()).contains("\"removed\":1").doesNotContain("confidential");
-        assertThat(new JsonObject(post("compared/property-changes", body, partial).body())).isEmpty();
+        assertThat(post("compared/property-changes", body, admin).body())
+                .contains("\"removed\":1")
+                .doesNotContain("confidential");
+        assertThat(new JsonObject(
+                        post("compared/property-changes", body, partial).body()))
+                .isEmpty();
     }
 
     @Test

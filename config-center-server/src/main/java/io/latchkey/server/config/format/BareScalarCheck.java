@@ -13,7 +13,9 @@ public final class BareScalarCheck {
 
     /** Returns whether a value is a scalar instead of a document. An empty value is not. Expands no aliases. */
     public static boolean isScalar(ValueFormat format, byte[] value) {
-        String text = PropertyParser.supports(format) && !PropertyParser.isEncrypted(value) ? SyntaxValidator.text(value) : null;
+        String text = PropertyParser.supports(format) && !PropertyParser.isEncrypted(value)
+                ? SyntaxValidator.text(value)
+                : null;
         if (text == null || text.isBlank()) {
             return false;
         }
@@ -21,7 +23,8 @@ public final class BareScalarCheck {
             return switch (format) {
                 case YAML -> hasOnlyScalars(text);
                 case JSON -> "{[".indexOf(text.stripLeading().charAt(0)) < 0;
-                default -> PropertyParser.parse(format, value).stream().allMatch(document -> document.shape() == Shape.SCALAR);
+                default ->
+                    PropertyParser.parse(format, value).stream().allMatch(document -> document.shape() == Shape.SCALAR);
             };
         } catch (MalformedValueException | YamlEngineException e) {
             return false; // The syntax check reports this.
@@ -34,7 +37,8 @@ public final class BareScalarCheck {
             if (event instanceof CollectionStartEvent) {
                 return false;
             }
-            found |= event instanceof ScalarEvent scalar && !(scalar.isPlain() && scalar.getValue().isEmpty());
+            found |= event instanceof ScalarEvent scalar
+                    && !(scalar.isPlain() && scalar.getValue().isEmpty());
         }
         return found;
     }
@@ -44,9 +48,12 @@ public final class BareScalarCheck {
         if (live == null || !isScalar(format, value) || !hasProperties(format, live)) {
             return null;
         }
-        return SyntaxFault.at(1, 1, "a bare scalar must not replace a document that has properties"
-                + (format == ValueFormat.PROPERTIES ? "; write NAME=VALUE" : "")
-                + "; to publish a file, send its content (CLI: --file FILE)");
+        return SyntaxFault.at(
+                1,
+                1,
+                "a bare scalar must not replace a document that has properties"
+                        + (format == ValueFormat.PROPERTIES ? "; write NAME=VALUE" : "")
+                        + "; to publish a file, send its content (CLI: --file FILE)");
     }
 
     private static boolean hasProperties(ValueFormat format, byte[] live) {
@@ -55,7 +62,8 @@ public final class BareScalarCheck {
         }
         try {
             return PropertyParser.parse(format, live).stream()
-                    .anyMatch(document -> document.shape() != Shape.SCALAR && !document.properties().isEmpty());
+                    .anyMatch(document -> document.shape() != Shape.SCALAR
+                            && !document.properties().isEmpty());
         } catch (MalformedValueException e) {
             return SyntaxValidator.fault(format, live) == null; // Well-formed, but too large to list.
         }

@@ -40,7 +40,8 @@ final class PropertiesScanner {
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).substring(skipBlanks(lines.get(i), 0));
             if (entry.isEmpty() && (line.startsWith("#") || line.startsWith("!"))) {
-                divided = line.charAt(0) != commentPrefix && DIVIDER.matcher(lines.get(i)).matches();
+                divided = line.charAt(0) != commentPrefix
+                        && DIVIDER.matcher(lines.get(i)).matches();
                 commentPrefix = divided ? commentPrefix : line.charAt(0);
                 continue;
             }
@@ -61,7 +62,8 @@ final class PropertiesScanner {
     }
 
     private void endDocument() {
-        documents.add(new Document(properties.size() == 1 && !lastHadSeparator ? Shape.SCALAR : Shape.MAPPING, properties));
+        documents.add(
+                new Document(properties.size() == 1 && !lastHadSeparator ? Shape.SCALAR : Shape.MAPPING, properties));
         properties.clear();
     }
 

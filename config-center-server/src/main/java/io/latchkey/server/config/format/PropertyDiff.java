@@ -21,19 +21,28 @@ import org.jspecify.annotations.Nullable;
  * @param changes at most {@value #LISTED_MAX} of each kind, removals first
  * @param problem why the values cannot be compared, or null
  */
-public record PropertyDiff(int removed, int changed, int added, List<Change> changes, @Nullable String problem) {
+public record PropertyDiff(
+        int removed,
+        int changed,
+        int added,
+        List<Change> changes,
+        @Nullable String problem) {
     static final int LISTED_MAX = 100;
     private static final int TEXT_MAX = 200;
     private static final int CONTEXT = 40;
-    private static final Pattern ACTIVATION =
-            Pattern.compile("(?i)spring\\.(?:config\\.activate\\.(on[-_]?(?:profile|cloud[-_]?platform))|profiles)(?:\\[\\d+])?");
+    private static final Pattern ACTIVATION = Pattern.compile(
+            "(?i)spring\\.(?:config\\.activate\\.(on[-_]?(?:profile|cloud[-_]?platform))|profiles)(?:\\[\\d+])?");
 
     /**
      * @param condition when its document applies, such as {@code profile prod}; empty if it always does
      * @param before null if the property is added
      * @param after null if the property is removed
      */
-    public record Change(String name, String condition, @Nullable String before, @Nullable String after) {
+    public record Change(
+            String name,
+            String condition,
+            @Nullable String before,
+            @Nullable String after) {
         private Map<String, Object> toMap() {
             Map<String, Object> json = new TreeMap<>(Map.of("name", name, "condition", condition));
             if (before != null) {
@@ -58,7 +67,8 @@ public record PropertyDiff(int removed, int changed, int added, List<Change> cha
     }
 
     /** Compares two values, either of which may be absent. Returns null if the format has no properties. */
-    public static @Nullable PropertyDiff between(String key, ValueFormat format, byte @Nullable [] before, byte @Nullable [] after) {
+    public static @Nullable PropertyDiff between(
+            String key, ValueFormat format, byte @Nullable [] before, byte @Nullable [] after) {
         if (!PropertyParser.supports(format)) {
             return null;
         } else if (PropertyParser.isEncrypted(before) || PropertyParser.isEncrypted(after)) {
@@ -72,7 +82,8 @@ public record PropertyDiff(int removed, int changed, int added, List<Change> cha
             return compare(effective(format, before, mask), next, mask);
         } catch (MalformedValueException e) {
             // The parser's message may quote a secret.
-            return unknown("the " + side + " value is malformed or too large at line " + e.fault().line());
+            return unknown("the " + side + " value is malformed or too large at line "
+                    + e.fault().line());
         }
     }
 
@@ -81,7 +92,8 @@ public record PropertyDiff(int removed, int changed, int added, List<Change> cha
     }
 
     /** Omits a property that a later document overrides whenever its own document applies. */
-    private static Map<Slot, String> effective(ValueFormat format, byte @Nullable [] value, SecretMask mask) throws MalformedValueException {
+    private static Map<Slot, String> effective(ValueFormat format, byte @Nullable [] value, SecretMask mask)
+            throws MalformedValueException {
         List<Document> documents = value == null ? List.of() : PropertyParser.parse(format, value);
         Map<Slot, String> effective = new TreeMap<>();
         for (int i = documents.size() - 1; i >= 0; i--) {
@@ -111,11 +123,15 @@ public record PropertyDiff(int removed, int changed, int added, List<Change> cha
     }
 
     private static PropertyDiff compare(Map<Slot, String> before, Map<Slot, String> after, SecretMask mask) {
-        List<Slot> removed = before.keySet().stream().filter(slot -> !after.containsKey(slot)).toList();
+        List<Slot> removed = before.keySet().stream()
+                .filter(slot -> !after.containsKey(slot))
+                .toList();
         List<Slot> changed = before.keySet().stream()
                 .filter(slot -> after.containsKey(slot) && !Objects.equals(before.get(slot), after.get(slot)))
                 .toList();
-        List<Slot> added = after.keySet().stream().filter(slot -> !before.containsKey(slot)).toList();
+        List<Slot> added = after.keySet().stream()
+                .filter(slot -> !before.containsKey(slot))
+                .toList();
         List<Change> listed = Stream.of(removed, changed, added)
                 .flatMap(slots -> slots.stream().limit(LISTED_MAX))
                 .map(slot -> change(slot, before.get(slot), after.get(slot), mask))
@@ -137,7 +153,9 @@ public record PropertyDiff(int removed, int changed, int added, List<Change> cha
 
     private static String excerpt(String text, int from) {
         int to = Math.min(text.length(), from + TEXT_MAX);
-        return (from > 0 ? "..." : "") + text.substring(boundary(text, from), boundary(text, to)) + (to < text.length() ? "..." : "");
+        return (from > 0 ? "..." : "")
+                + text.substring(boundary(text, from), boundary(text, to))
+                + (to < text.length() ? "..." : "");
     }
 
     private static int boundary(String text, int index) {
@@ -147,7 +165,14 @@ public record PropertyDiff(int removed, int changed, int added, List<Change> cha
     /** Returns the JSON form that the HTTP API and the CLI share. */
     public Map<String, Object> toMap() {
         Map<String, Object> json = new TreeMap<>(Map.of(
-                "removed", removed, "changed", changed, "added", added, "changes", changes.stream().map(Change::toMap).toList()));
+                "removed",
+                removed,
+                "changed",
+                changed,
+                "added",
+                added,
+                "changes",
+                changes.stream().map(Change::toMap).toList()));
         if (problem != null) {
             json.put("problem", problem);
         }

@@ -15,22 +15,25 @@ import java.util.stream.Stream;
 final class SecretMask {
     private static final String MASK = "******";
 
-    private static final Pattern SECRET_WORDS = Pattern.compile("passw(?:or)?d|passphrase|secret|credential|密码|密钥|口令"
-            + "|(?:token|pwd|\\bpass|\\bauthorization)\\d*\\b"
-            + "|(?:api|access|private|signing|encrypt(?:ion)?|master|license|account|client|auth|app|ssh|tls|jwt|hmac|aes) ?keys?\\b");
+    private static final Pattern SECRET_WORDS = Pattern.compile(
+            "passw(?:or)?d|passphrase|secret|credential|密码|密钥|口令"
+                    + "|(?:token|pwd|\\bpass|\\bauthorization)\\d*\\b"
+                    + "|(?:api|access|private|signing|encrypt(?:ion)?|master|license|account|client|auth|app|ssh|tls|jwt|hmac|aes) ?keys?\\b");
     /** The last word of a setting that describes a secret, as in {@code auth.token.ttl}. */
     private static final Pattern ATTRIBUTE = Pattern.compile(" (?:ttl|timeout|expiry|expiration|expires?(?: in| after)?"
             + "|validity|lifetime|duration|interval|period|time|time to live|max age|skew"
             + "|ms|millis|seconds|minutes|hours|days|length|size|count|limit|attempts|retries|strength|iterations"
             + "|enabled|disabled|required|type|algorithm|encoder|(?:header|cookie|parameter) name|allow credentials)$");
 
-    private static final Pattern OAUTH_SETTING = Pattern.compile("\\b(?:token|authorization) (?:ur[il]|endpoint|issuer|audience)$");
+    private static final Pattern OAUTH_SETTING =
+            Pattern.compile("\\b(?:token|authorization) (?:ur[il]|endpoint|issuer|audience)$");
     private static final Pattern KEY_FILE = Pattern.compile("(?i)\\.(?:pem|key)$");
     private static final Pattern CAMEL_CASE = Pattern.compile("([a-z\\d])([A-Z])");
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\d]+");
 
     /** A name inside a value, such as a URL parameter or a line of an embedded document. */
-    private static final Pattern INNER_NAME = Pattern.compile("(?<![\\p{L}\\w.-])([\\p{L}\\w.-]++)[\"']?\\s*+[:=>\\uff1a]");
+    private static final Pattern INNER_NAME =
+            Pattern.compile("(?<![\\p{L}\\w.-])([\\p{L}\\w.-]++)[\"']?\\s*+[:=>\\uff1a]");
 
     private static final Pattern URL_PASSWORD = Pattern.compile("(://[^\\s:/@]{0,200}:)\\S{1,500}(?=@)");
     private static final Pattern SECRET_TAIL = Pattern.compile("(?s)(\\{cipher}|PRIVATE KEY-----).+");
@@ -49,8 +52,15 @@ final class SecretMask {
     }
 
     private static boolean isSecretName(String name) {
-        String words = " " + SEPARATORS.matcher(CAMEL_CASE.matcher(name).replaceAll("$1 $2").toLowerCase(Locale.ROOT)).replaceAll(" ");
-        return KEY_FILE.matcher(name).find() || (SECRET_WORDS.matcher(OAUTH_SETTING.matcher(words).replaceFirst("")).find() && !ATTRIBUTE.matcher(words).find());
+        String words = " "
+                + SEPARATORS
+                        .matcher(CAMEL_CASE.matcher(name).replaceAll("$1 $2").toLowerCase(Locale.ROOT))
+                        .replaceAll(" ");
+        return KEY_FILE.matcher(name).find()
+                || (SECRET_WORDS
+                                .matcher(OAUTH_SETTING.matcher(words).replaceFirst(""))
+                                .find()
+                        && !ATTRIBUTE.matcher(words).find());
     }
 
     /** Records the secrets of a document, including the value in a pair such as {@code {name: DB_PASSWORD, value: x}}. */
@@ -59,7 +69,8 @@ final class SecretMask {
             String parent = name.endsWith(VALUE) ? name.substring(0, name.length() - VALUE.length()) : null;
             if (isSecretName(name)
                     || (parent != null
-                            && Stream.of("name", "key").anyMatch(label -> isSecretName(properties.getOrDefault(parent + label, ""))))) {
+                            && Stream.of("name", "key")
+                                    .anyMatch(label -> isSecretName(properties.getOrDefault(parent + label, ""))))) {
                 secretNames.add(name);
                 secretValues.add(value);
             }
@@ -68,7 +79,9 @@ final class SecretMask {
 
     /** Returns the value of a scanned property for display. */
     String apply(String name, String value) {
-        if (secretKey || secretNames.contains(name) || (secretValues.contains(value) && !COMMON.matcher(value).matches())) {
+        if (secretKey
+                || secretNames.contains(name)
+                || (secretValues.contains(value) && !COMMON.matcher(value).matches())) {
             return value.isEmpty() ? "" : MASK;
         }
         return applyInside(value);
@@ -76,7 +89,9 @@ final class SecretMask {
 
     /** Masks the secrets within a text. A missing space after a colon can make one a part of a name. */
     static String applyInside(String value) {
-        String masked = SECRET_TAIL.matcher(URL_PASSWORD.matcher(value).replaceAll("$1" + MASK)).replaceFirst("$1" + MASK);
+        String masked = SECRET_TAIL
+                .matcher(URL_PASSWORD.matcher(value).replaceAll("$1" + MASK))
+                .replaceFirst("$1" + MASK);
         Matcher inner = INNER_NAME.matcher(masked);
         while (inner.find()) {
             if (isSecretName(inner.group(1))) {

@@ -59,7 +59,8 @@ public final class Yaml11AmbiguityCheck {
                     "'" + written + "' is one text, since no colon with a space divides it: write " + noKey.group(1)
                             + ": " + noKey.group(2).strip() + ", or put it into quotes");
         }
-        Object value = UNAMBIGUOUS.matcher(written).matches() ? null : Yaml11Schema.value(Yaml11Schema.tag(written), written);
+        Object value =
+                UNAMBIGUOUS.matcher(written).matches() ? null : Yaml11Schema.value(Yaml11Schema.tag(written), written);
         return value == null || value.toString().equals(written) ? null : difference(scalar, written, value);
     }
 

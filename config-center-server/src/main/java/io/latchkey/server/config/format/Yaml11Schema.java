@@ -61,11 +61,14 @@ public final class Yaml11Schema implements Schema {
             return null;
         } else if (tag.equals(Tag.BOOL)) {
             String word = text.toLowerCase(Locale.ROOT);
-            return BOOL.matcher(word).matches() ? (Object) Set.of("yes", "true", "on").contains(word) : text;
+            return BOOL.matcher(word).matches()
+                    ? (Object) Set.of("yes", "true", "on").contains(word)
+                    : text;
         } else if (tag.equals(Tag.INT) && tag(text).equals(Tag.INT)) {
             BigInteger number = whole(text.replace("_", ""));
             return number.bitLength() < Long.SIZE ? (Object) number.longValue() : number;
-        } else if (tag.equals(Tag.FLOAT) && (tag(text).equals(Tag.FLOAT) || tag(text + ".").equals(Tag.FLOAT))) {
+        } else if (tag.equals(Tag.FLOAT)
+                && (tag(text).equals(Tag.FLOAT) || tag(text + ".").equals(Tag.FLOAT))) {
             return fraction(text.replace("_", "").toLowerCase(Locale.ROOT));
         }
         return text;

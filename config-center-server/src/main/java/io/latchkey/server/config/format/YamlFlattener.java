@@ -53,7 +53,10 @@ final class YamlFlattener {
     }
 
     static Iterable<Event> events(String text) {
-        return new Parse(LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build()).parseString(text);
+        return new Parse(LoadSettings.builder()
+                        .setCodePointLimit(Integer.MAX_VALUE)
+                        .build())
+                .parseString(text);
     }
 
     static List<Document> parse(String text) throws MalformedValueException {
@@ -78,7 +81,9 @@ final class YamlFlattener {
             if (event instanceof CollectionEndEvent) {
                 open.pop();
             } else if (event instanceof AliasEvent alias) {
-                open.element().add(Objects.requireNonNull(anchors.get(alias.getAlias())).at(line));
+                open.element()
+                        .add(Objects.requireNonNull(anchors.get(alias.getAlias()))
+                                .at(line));
             } else if (event instanceof NodeEvent start) {
                 budget.charge(0, line);
                 Node node = new Node(start, new ArrayList<>(), line);

@@ -73,7 +73,9 @@ public final class ValueValidator {
                 changed.add(candidate);
                 bytes += candidate.value().length + 1;
                 // The check of a scalar parses the live value, which can be large.
-                slow = slow || bytes > SHORT_BYTES || (node != null && BareScalarCheck.isScalar(format, candidate.value()));
+                slow = slow
+                        || bytes > SHORT_BYTES
+                        || (node != null && BareScalarCheck.isScalar(format, candidate.value()));
             }
         }
         if (changed.isEmpty()) {

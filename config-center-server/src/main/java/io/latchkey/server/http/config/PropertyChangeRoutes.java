@@ -28,7 +28,11 @@ public record PropertyChangeRoutes(HttpLoopContext loop) {
     private static final String AFTER = "after";
 
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.of(POST, ConfigRoutes.NAMESPACE + "/property-changes", RequiredPermission.someKeys(), this::compare)
+        return List.of(Endpoint.of(
+                        POST,
+                        ConfigRoutes.NAMESPACE + "/property-changes",
+                        RequiredPermission.someKeys(),
+                        this::compare)
                 .withBody(RequestBodyType.VALUES));
     }
 
@@ -46,7 +50,10 @@ public record PropertyChangeRoutes(HttpLoopContext loop) {
                 ? FormatSettings.formatOf(tree, key)
                 : ValueFormat.ofKey(key.key());
         PropertyDiff changes = PropertyDiff.between(key.key(), format, value(body, BEFORE), value(body, AFTER));
-        return ApiResponse.ok(changes == null ? new JsonObject() : new JsonObject().put("properties", new JsonObject(changes.toMap())));
+        return ApiResponse.ok(
+                changes == null
+                        ? new JsonObject()
+                        : new JsonObject().put("properties", new JsonObject(changes.toMap())));
     }
 
     private static byte @Nullable [] value(JsonObject body, String field) {
@@ -55,7 +62,8 @@ public record PropertyChangeRoutes(HttpLoopContext loop) {
         }
         byte[] value = BodyFields.text(body, field, "").getBytes(StandardCharsets.UTF_8);
         if (value.length > ReleaseBody.VALUE_BYTES_MAX) {
-            throw ProblemException.tooLarge("\"" + field + "\" exceeds the limit of " + ReleaseBody.VALUE_BYTES_MAX + " bytes");
+            throw ProblemException.tooLarge(
+                    "\"" + field + "\" exceeds the limit of " + ReleaseBody.VALUE_BYTES_MAX + " bytes");
         }
         return value;
     }

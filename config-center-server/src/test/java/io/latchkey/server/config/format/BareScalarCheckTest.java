@@ -27,6 +27,7 @@ class BareScalarCheckTest {
             TEXT       | a: 1     | b                 | false
             """)
     void scalar_must_not_replace_properties(ValueFormat format, String live, String value, boolean rejected) {
-        assertThat(BareScalarCheck.fault(format, live.getBytes(UTF_8), value.getBytes(UTF_8)) != null).isEqualTo(rejected);
+        assertThat(BareScalarCheck.fault(format, live.getBytes(UTF_8), value.getBytes(UTF_8)) != null)
+                .isEqualTo(rejected);
     }
 }

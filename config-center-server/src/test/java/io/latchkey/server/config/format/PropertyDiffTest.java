@@ -13,27 +13,45 @@ class PropertyDiffTest {
     private static final String PROD = "spring.config.activate.on-profile: prod\n";
 
     private static PropertyDiff yaml(String before, String after) {
-        return Objects.requireNonNull(PropertyDiff.between("app.yaml", ValueFormat.YAML, before.getBytes(UTF_8), after.getBytes(UTF_8)));
+        return Objects.requireNonNull(
+                PropertyDiff.between("app.yaml", ValueFormat.YAML, before.getBytes(UTF_8), after.getBytes(UTF_8)));
     }
 
     @Test
     void wrong_indentation_removes_a_property() {
-        assertThat(yaml("pool:\n  min: 1\n  max: 30", "pool:\n  min: 2\nmax: 30").changes())
-                .containsExactly(new Change("pool.max", "", "30", null), new Change("pool.min", "", "1", "2"), new Change("max", "", null, "30"));
+        assertThat(yaml("pool:\n  min: 1\n  max: 30", "pool:\n  min: 2\nmax: 30")
+                        .changes())
+                .containsExactly(
+                        new Change("pool.max", "", "30", null),
+                        new Change("pool.min", "", "1", "2"),
+                        new Change("max", "", null, "30"));
         assertThat(yaml("a: {b: on}", "# Reformatted\r\na.b: 'true'").changes()).isEmpty();
     }
 
     @Test
     void documents_are_matched_by_condition_and_later_ones_take_precedence() {
         String before = "a: 1\n---\n" + PROD + "a: 2";
-        assertThat(yaml(before, "a: 0\n---\na: 1\n---\n" + PROD + "a: 3").changes()).containsExactly(new Change("a", "profile prod", "2", "3"));
-        assertThat(yaml(before, PROD + "a: 2\n---\na: 1").changes()).containsExactly(new Change("a", "profile prod", "2", null));
+        assertThat(yaml(before, "a: 0\n---\na: 1\n---\n" + PROD + "a: 3").changes())
+                .containsExactly(new Change("a", "profile prod", "2", "3"));
+        assertThat(yaml(before, PROD + "a: 2\n---\na: 1").changes())
+                .containsExactly(new Change("a", "profile prod", "2", null));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"db: {password: hunter2}", "apiKeys: [hunter2]", "x: &x hunter2\nsecret: *x", "env: [{value: hunter2, name: DB_PASSWORD}]",
-        "url: 'redis://ann:hunter2@db'", "url: 'jdbc:x?user=a&password=hunter2'", "x: '{cipher}hunter2'", "x: ${DB_PASSWORD:hunter2}",
-        "x: |\n  -----BEGIN PRIVATE KEY-----\n  hunter2", "db: {password:hunter2}", "password: *hunter2"})
+    @ValueSource(
+            strings = {
+                "db: {password: hunter2}",
+                "apiKeys: [hunter2]",
+                "x: &x hunter2\nsecret: *x",
+                "env: [{value: hunter2, name: DB_PASSWORD}]",
+                "url: 'redis://ann:hunter2@db'",
+                "url: 'jdbc:x?user=a&password=hunter2'",
+                "x: '{cipher}hunter2'",
+                "x: ${DB_PASSWORD:hunter2}",
+                "x: |\n  -----BEGIN PRIVATE KEY-----\n  hunter2",
+                "db: {password:hunter2}",
+                "password: *hunter2"
+            })
     void secrets_are_masked(String text) {
         assertThat(yaml("", text).toString()).doesNotContain("hunter2");
         assertThat(yaml(text, "").toString()).doesNotContain("hunter2");

@@ -27,13 +27,18 @@ class PropertyParserTest {
     }
 
     private static String randomText(Random random, int partsMax, String... parts) {
-        return random.ints(1 + random.nextInt(partsMax), 0, parts.length).mapToObj(i -> parts[i]).collect(Collectors.joining());
+        return random.ints(1 + random.nextInt(partsMax), 0, parts.length)
+                .mapToObj(i -> parts[i])
+                .collect(Collectors.joining());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
     void reports_names_values_and_lines(String end) throws Exception {
-        assertThat(parse(ValueFormat.YAML, "\uFEFFa: &a {x: on, y: '010'}\nb:\n  <<: *a\n  y: 010\n---\n---\n404:\n- ~\n- []".replace("\n", end)))
+        assertThat(parse(
+                        ValueFormat.YAML,
+                        "\uFEFFa: &a {x: on, y: '010'}\nb:\n  <<: *a\n  y: 010\n---\n---\n404:\n- ~\n- []"
+                                .replace("\n", end)))
                 .containsExactly("1:a.x=true 1:a.y=010 4:b.y=8 1:b.x=true", "8:[404][0]= 9:[404][1]=");
         assertThat(parse(ValueFormat.PROPERTIES, "\uFEFFa=1\\\n#---\n\na : 2\n#---\nh[]=x, y".replace("\n", end)))
                 .containsExactly("1:a=1#--- 4:a=2", "6:h[0]=x 6:h[1]=y");
@@ -47,9 +52,14 @@ class PropertyParserTest {
         Yaml reference = new Yaml();
         for (int i = 0; i < 5_000; i++) {
             String text = "a: " + randomText(random, 1, "", "", "-", "+")
-                    + randomText(random, 4, "0 1 7 9 _1 0_ . e e-3 :30 0x 0b 0o F on No yEs TRUE .inf .NaN ~ null".split(" ", -1));
+                    + randomText(
+                            random,
+                            4,
+                            "0 1 7 9 _1 0_ . e e-3 :30 0x 0b 0o F on No yEs TRUE .inf .NaN ~ null".split(" ", -1));
             Map<String, Object> expected = reference.load(text);
-            assertThat(parse(ValueFormat.YAML, text)).as(text).containsExactly("1:a=" + Objects.toString(expected.get("a"), ""));
+            assertThat(parse(ValueFormat.YAML, text))
+                    .as(text)
+                    .containsExactly("1:a=" + Objects.toString(expected.get("a"), ""));
         }
     }
 
@@ -57,10 +67,16 @@ class PropertyParserTest {
     void properties_are_read_as_by_the_jdk() throws Exception {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
-            String text = randomText(random, 14, "a", "t", "=", ":", " ", "\t", "\f", "\\", "\n", "\r\n", "#", "!", "\\u00e9") + "z";
+            String text =
+                    randomText(random, 14, "a", "t", "=", ":", " ", "\t", "\f", "\\", "\n", "\r\n", "#", "!", "\\u00e9")
+                            + "z";
             Properties expected = new Properties();
             expected.load(new StringReader(text));
-            assertThat(PropertyParser.parse(ValueFormat.PROPERTIES, text.getBytes(UTF_8)).get(0).values()).as(text).isEqualTo(expected);
+            assertThat(PropertyParser.parse(ValueFormat.PROPERTIES, text.getBytes(UTF_8))
+                            .get(0)
+                            .values())
+                    .as(text)
+                    .isEqualTo(expected);
         }
     }
 
