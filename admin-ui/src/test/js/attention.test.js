@@ -15,6 +15,8 @@ const IDLE = { rollouts: [], rejected: [], reviews: [] };
 const rejected = [{ namespace: 'shop', key: 'max', instances: 2 }];
 const crashes = [{ namespace: 'shop', release: 2, timeMs: 0, keys: ['max'], instances: 2 }];
 const grayReleases = [{ namespace: 'shop', number: 1, timeMs: 0, keys: ['max'] }];
+/** @param {Partial<Work['reviews'][number]>} fields */
+const review = fields => ({ reviews: [/** @type {Work['reviews'][number]} */ (fields)] });
 const down = [server({ state: 'down' })];
 
 /** @type {[name: string, status: Partial<Status>, work: Partial<Work>, header: string][]} */
@@ -23,6 +25,10 @@ const CASES = [
   ['a rejected value', {}, { rejected }, 'bad attention 1'],
   ['a crash, a rejected value and a warning', warned('clock'), { crashes, rejected }, 'bad attention 3'],
   ['a gray release', {}, { grayReleases }, 'ok serving'],
+  ['a review that waits for this user', {}, review({ actions: ['approve'] }), 'warn attention 1'],
+  ['a review that waits for others', {}, review({ schedule: 'not-scheduled', approvalsMissing: 1 }), 'ok serving'],
+  ['an approved but unscheduled request', {}, review({ schedule: 'not-scheduled' }), 'warn attention 1'],
+  ['a missed start time', {}, review({ schedule: 'missed', approvalsMissing: 1 }), 'warn attention 1'],
   ['a corrected rollback', warned('rollout'), {}, 'ok serving'],
   ['a deadlock', warned('deadlock'), {}, 'warn deadlocks 1'],
   ['a possible deadlock', warned('possible-deadlock'), {}, 'warn possibleDeadlocks 1'],

@@ -1,4 +1,5 @@
 import { html, useEffect, useRef } from '../../vendor/ui.js';
+import { KeyName } from './key-name.js';
 
 /**
  * Selects the field to focus: the first empty one, preferring the author and comment fields. If both are filled, the comment is selected
@@ -29,7 +30,7 @@ export function Dialog({ title, small, onClose, children }) {
     return () => { restoreFocus(before); };
   }, []);
   return html`<dialog ref=${dialog} class=${small ? 'small' : ''} aria-label=${title} onClose=${onClose}>
-    <h2>${title}</h2>
+    <h2><${KeyName} name=${title} /></h2>
     ${children}
   </dialog>`;
 }

@@ -72,7 +72,7 @@ function Line({ names, row, ways, chosen, open, onChoose, onOpen, onCopy }) {
   };
   return html`<tr>
       <td>${row.differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
-      <th scope="row"><a class="mono" href=${namespaceUrl(names[entries.findIndex(Boolean)], row.key)}><${KeyName} name=${row.key} /></a></th>
+      <th scope="row"><a href=${namespaceUrl(names[entries.findIndex(Boolean)], row.key)}><${KeyName} name=${row.key} /></a></th>
       <${ValueCells} row=${row} labels=${names} action=${copyButton} />
       <td class="row-actions">${row.differs && html`<button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button>`}</td></tr>
     ${open && html`<tr key="open"><td colspan=${names.length + 3}>${pairs.map(i => html`<${ValueDiff} key=${i} name=${row.key} before=${entries[i] ?? ABSENT} after=${entries[i + 1] ?? ABSENT} labels=${[names[i], names[i + 1]]} />`)}</td></tr>`}`;

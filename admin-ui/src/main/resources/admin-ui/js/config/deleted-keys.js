@@ -2,6 +2,7 @@
 import { html } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
+import { KeyName } from '../components/key-name.js';
 import { usePolled } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { escapeInvisible } from '../logic/invisible.js';
@@ -19,7 +20,7 @@ export function DeletedKeys({ ns, mayWrite }) {
   return html`<section class="panel scroll" id="deleted" tabindex="0" aria-label=${t('deleted.title')}>
     <table><thead><tr><th>${t('deleted.key')}</th><th>${t('deleted.when')}</th><th>${t('deleted.by')}</th><th>${t('deleted.why')}</th>
         <th><span class="unseen">${t('deleted.restore')}</span></th></tr></thead>
-      <tbody>${answer.keys.map(gone => html`<tr key=${gone.key}><td class="long" title=${escapeInvisible(gone.key)}><a href=${link('config', ns, gone.key)}>${escapeInvisible(gone.key)}</a></td>
+      <tbody>${answer.keys.map(gone => html`<tr key=${gone.key}><td class="long" title=${escapeInvisible(gone.key)}><a href=${link('config', ns, gone.key)}><${KeyName} name=${gone.key} /></a></td>
         <td><${Age} ms=${gone.timeMs} /></td><td>${gone.author}</td><td>${gone.comment}</td>
         <td class="row-actions">${mayWrite && html`<button type="button" class="plain" aria-label=${`${t('deleted.restore')} ${gone.key}`} onClick=${() => restore(gone)}>${t('deleted.restore')}</button>`}</td></tr>`)}</tbody></table>
   </section>`;

@@ -5,6 +5,7 @@ import { Age } from '../components/age.js';
 import { ConfirmDialog } from '../components/confirm-dialog.js';
 import { Dialog } from '../components/dialog.js';
 import { Icon } from '../components/icon.js';
+import { KeyName } from '../components/key-name.js';
 import { Skeleton } from '../components/skeleton.js';
 import { contentOf, ValueChange } from '../components/value.js';
 import { useSubmit } from '../hooks/requests.js';
@@ -25,7 +26,7 @@ const CHANGES_UNSCROLLED = 3;
 
 /** The changes of a gray release as `published → gray`, or the reverse for an abort. */
 export const ChangeList = ({ changes, reverse }) => (changes ? html`<ul class="changes" tabindex=${changes.length > CHANGES_UNSCROLLED ? 0 : undefined}>${changes.map(({ key, before, after }) => html`<li key=${key}>
-  <span class="mono">${escapeInvisible(key)}</span>: <${ValueChange} name=${key} before=${contentOf(reverse ? after : before)} after=${contentOf(reverse ? before : after)} /></li>`)}</ul>`
+  <span class="mono"><${KeyName} name=${key} /></span>: <${ValueChange} name=${key} before=${contentOf(reverse ? after : before)} after=${contentOf(reverse ? before : after)} /></li>`)}</ul>`
   : html`<${Skeleton} rows=${1} />`);
 
 function AbortDialog({ ns, release, onClose, onDone }) {

@@ -2,6 +2,7 @@
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from '../../vendor/ui.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
+import { KeyName } from '../components/key-name.js';
 import { lazy, NoPlaceholder } from '../components/lazy.js';
 import { Popup } from '../components/popup.js';
 import { Skeleton } from '../components/skeleton.js';
@@ -16,7 +17,6 @@ import { audienceOf, choiceOf, isBlank, NOTHING_CHOSEN } from '../logic/audience
 import { lineEnd } from '../logic/content.js';
 import { ABSENT, draftOf, isEdited, isText, withContent } from '../logic/draft.js';
 import { formatOf, schemaOf } from '../logic/formats.js';
-import { escapeInvisible } from '../logic/invisible.js';
 import { stepOf } from '../logic/plan.js';
 import { formOf } from '../logic/rollout.js';
 import { link, route, setQuery, toast, unsavedWork } from '../state.js';
@@ -87,7 +87,7 @@ function TypeAhead({ name, typed }) {
 }
 
 const Breadcrumb = ({ ns, name }) => html`<div class="where"><${NamespaceLink} ns=${ns} /><span aria-hidden="true">/</span>
-  <h1 class="mono">${escapeInvisible(name)}</h1></div>`;
+  <h1 class="mono"><${KeyName} name=${name} /></h1></div>`;
 
 /** @param {{ns: string, name: string, names: string[]|null, nsState: import('./namespaces.js').NamespaceState}} props */
 export function KeyView({ ns, name, names, nsState }) {

@@ -2,6 +2,7 @@
 import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
+import { KeyName } from '../components/key-name.js';
 import { Skeleton } from '../components/skeleton.js';
 import { ValueDiff } from '../components/value-diff.js';
 import { usePolled } from '../hooks/requests.js';
@@ -81,7 +82,7 @@ function Line({ ns, row, change, chosen, open, onChoose, onOpen }) {
   const { differs, entries } = row;
   return html`<tr>
       <td>${differs && onChoose && html`<input type="checkbox" aria-label=${row.key} checked=${chosen} onChange=${onChoose} />`}</td>
-      <th scope="row"><a class="mono" href=${link('config', ns, row.key)}>${escapeInvisible(row.key)}</a></th>
+      <th scope="row"><a href=${link('config', ns, row.key)}><${KeyName} name=${row.key} /></a></th>
       <${ValueCells} row=${row} labels=${[t('past.then'), t('past.now')]} />
       <${Since} ns=${ns} row=${row} change=${differs && change} />
       <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(open)} aria-label=${`${t('releases.see')} ${row.key}`} onClick=${onOpen}>${t('releases.see')}</button></td></tr>

@@ -68,7 +68,7 @@ function Keys({ ns, keys, total, release }) {
   const [element, changes] = useLoadWhenVisible(release && total <= KEYS_SHOWN ? () => cachedChanges({ ...release, namespace: ns }) : null);
   return html`<div ref=${element}>${keys.slice(0, KEYS_SHOWN).map(key => {
     const change = changes?.find(one => one.key === key);
-    return html`<div><a class="mono" href=${link('config', ns, key)}><${KeyName} name=${key} /></a> ${change && html`<${ShortChange} name=${key} before=${change.before} after=${change.after} />`}</div>`;
+    return html`<div><a href=${link('config', ns, key)}><${KeyName} name=${key} /></a> ${change && html`<${ShortChange} name=${key} before=${change.before} after=${change.after} />`}</div>`;
   })}${total > KEYS_SHOWN && html`<span class="quiet">+${formatNumber(total - KEYS_SHOWN)}</span>`}</div>`;
 }
 

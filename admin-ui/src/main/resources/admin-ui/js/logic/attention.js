@@ -27,8 +27,9 @@ const itemOf = (tone, subject) => ({ tone, ...subject });
 /** @param {Item} item */
 export const needsAttention = item => item.tone !== 'plain';
 
-/** @param {Work['reviews'][number]} review */
-const isWaitingForUser = review => review.actions?.includes('approve');
+/** An approved request with a start time does nothing until a user schedules it. @param {Work['reviews'][number]} review */
+const isWaitingForUser = ({ actions, schedule, approvalsMissing }) =>
+  actions?.includes('approve') || schedule === 'missed' || (schedule === 'not-scheduled' && !approvalsMissing);
 
 /** @param {Schema<'Rollout'>} rollout */
 const startOf = rollout => (isScheduled(rollout) && rollout.at ? Date.parse(rollout.at) : 0);
