@@ -54,7 +54,8 @@ const result = r => (r.detail ? `${r.result}: ${r.detail}` : r.result);
 
 const OUTCOMES = ['done', 'refused'];
 
-const valueOf = (field, value) => (field && ['none', 'true'].includes(value) ? t(`detail.${value}`) : field.endsWith('Ms') ? formatDateTime(Number(value)) : value);
+/** A value includes any following text that is not a known field. */
+const valueOf = (field, value) => (field && ['none', 'true'].includes(value) ? t(`detail.${value}`) : field.endsWith('Ms') ? value.replace(/^\d{1,15}\b/, ms => formatDateTime(Number(ms))) : value);
 
 const changed = detail => parseAuditDetail(detail)
   .map(({ field, values }) => [field && t(`detail.${field}`), values.map(value => valueOf(field, value)).join(' → ')].filter(Boolean).join(' ')).join(', ');
