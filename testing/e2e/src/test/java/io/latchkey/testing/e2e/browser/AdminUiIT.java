@@ -330,10 +330,8 @@ class AdminUiIT extends BrowserTestBase {
         browser.see("#health", "Disk nearly full");
         browser.write("mine");
         publish("");
-        browser.see("dialog .banner.bad", "is read-only: the disk is nearly full");
+        browser.see("#latest", "after → mine"); // the other voters have space
         browser.screenshot("disk-full");
-        browser.press(Keys.ESCAPE);
-        browser.click("#revert");
         cluster.restart(follower);
         browser.see("#health", "Healthy");
         assertThat(browser.consoleErrors()).allMatch(error -> error.contains("net::ERR_") || error.contains("503"));
