@@ -238,7 +238,11 @@ public final class ImportCommand extends ApiCommand {
     private ImportBatch splitFile() throws InterruptedException {
         if (namespace == null || from == null) {
             throw usageError("missing arguments; use 'latchkey import NAMESPACE FILE --split'");
-        } else if (all || origin != SourceFormat.auto || !prefix.isEmpty() || !environment.isEmpty() || released != null) {
+        } else if (all
+                || origin != SourceFormat.auto
+                || !prefix.isEmpty()
+                || !environment.isEmpty()
+                || released != null) {
             throw usageError("--split cannot be combined with --all, --from, --prefix, --env or --released");
         }
         return split.read(client(), folder(namespace), from, options.check(), this::printNote);
