@@ -215,8 +215,11 @@ final class RolloutObserver {
         if (!rollout.isScheduled()) {
             return;
         }
+        boolean deletesOnlyAbsentKeys = rollout.plan().steps().isEmpty()
+                && rollout.change().values().entrySet().stream()
+                        .allMatch(change -> change.getValue() == null && namespace.value(change.getKey()) == null);
         Invariant.STAGED.check(
-                rollout.change().origin().waived() || before.policy().accepts(rollout.plan()),
+                rollout.change().origin().waived() || deletesOnlyAbsentKeys || before.policy().accepts(rollout.plan()),
                 () -> what + ", although the namespace now rejects its plan");
         namespace.rollouts.forEach((each, other) -> Invariant.ORDERED.check(
                 !stillScheduled.contains(each)
