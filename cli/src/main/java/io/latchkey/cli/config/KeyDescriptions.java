@@ -82,7 +82,12 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
                     change.put("ifDescription", expected.getOrDefault(key, ""));
                 }
             }
-            client.sendJson("POST", path(), body);
+            try {
+                client.sendJson("POST", path(), body);
+            } catch (CliException e) {
+                // A missing key has the same status.
+                throw String.valueOf(e.getMessage()).startsWith("unknown API path") ? new CliException(UNSUPPORTED) : e;
+            }
         }
     }
 

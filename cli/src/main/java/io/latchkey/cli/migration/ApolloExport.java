@@ -4,6 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.Json;
+import io.latchkey.server.config.format.MalformedValueException;
+import io.latchkey.server.config.format.Property;
+import io.latchkey.server.config.format.PropertyParser;
+import io.latchkey.server.config.format.ValueFormat;
+import io.latchkey.server.config.split.Comments;
+import io.latchkey.server.config.split.FileFormat;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.io.StringReader;
@@ -117,14 +123,16 @@ public final class ApolloExport {
             return new ApolloItems(text.isEmpty() ? Map.of() : Map.of(ApolloItems.CONTENT, text), Map.of());
         }
         Properties read = new Properties();
+        List<Property> lines = new ArrayList<>();
         try {
             read.load(new StringReader(text));
-        } catch (IOException | IllegalArgumentException e) {
+            PropertyParser.parse(ValueFormat.PROPERTIES, content).forEach(part -> lines.addAll(part.properties()));
+        } catch (IOException | IllegalArgumentException | MalformedValueException e) {
             throw unreadable(path, String.valueOf(e.getMessage()));
         }
         Map<String, String> properties = new TreeMap<>();
         read.stringPropertyNames().forEach(key -> properties.put(key, read.getProperty(key, "")));
-        return new ApolloItems(properties, Map.of());
+        return new ApolloItems(properties, Comments.read(FileFormat.PROPERTIES, text, lines));
     }
 
     private static CliException unreadable(String path, String reason) {

@@ -3,9 +3,16 @@ package io.latchkey.cli.migration;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.Json;
+import io.latchkey.server.config.description.DescriptionText;
+import io.latchkey.server.config.format.Property;
+import io.latchkey.server.config.split.Comments;
+import io.latchkey.server.config.split.FileFormat;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,18 +64,24 @@ public record ApolloItems(Map<String, String> values, Map<String, String> commen
         return hasKeys && isOfApollo;
     }
 
-    /** Items without a key are comments and blank lines. */
+    /** Items without a key are comments and blank lines, which describe the next item unless it has a comment. */
     private static ApolloItems items(JsonNode list) {
-        Map<String, String> comments = new LinkedHashMap<>();
-        Map<String, String> items = new LinkedHashMap<>();
+        Map<String, String> values = new LinkedHashMap<>();
+        Map<String, String> comments = new TreeMap<>();
+        List<Property> properties = new ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (JsonNode item : list) {
             String key = item.path("key").asText("");
+            String comment = DescriptionText.oneLine(item.path("comment").asText(""));
+            lines.add((key.isEmpty() ? comment : "") + "\n");
             if (!key.isEmpty()) {
-                items.put(key, item.path("value").asText(""));
-                comments.put(key, item.path("comment").asText(""));
+                values.put(key, item.path("value").asText(""));
+                comments.put(key, comment);
+                properties.add(new Property(key, "", "", lines.size()));
             }
         }
-        comments.values().removeIf(String::isBlank);
-        return new ApolloItems(items, comments);
+        comments.values().removeIf(String::isEmpty);
+        Comments.read(FileFormat.PROPERTIES, String.join("", lines), properties).forEach(comments::putIfAbsent);
+        return new ApolloItems(values, comments);
     }
 }

@@ -161,4 +161,16 @@ class DescriptionsTest {
 
         assertThat(descriptions("nacos")).isEqualTo(Map.of("old/a", "订单", "old/PAY/a", "2024"));
     }
+
+    @Test
+    void apollo_comment_lines_describe_the_next_item_unless_they_are_disabled_items() throws Exception {
+        server.runOk("import", "lines", file("lines/application.properties", """
+                [{"key": "", "comment": "# Pool size"}, {"key": "max", "value": "1"},
+                 {"key": "", "comment": "# db.password=old"}, {"key": "url", "value": "1"}]
+                """));
+        String text = file("text/application.properties", "# Pool size\r\nmax=1\r\n# db.password=old\r\nurl=1");
+        server.runOk("import", "text", text, "--from", "apollo");
+
+        assertThat(descriptions("lines")).isEqualTo(Map.of("max", "Pool size")).isEqualTo(descriptions("text"));
+    }
 }

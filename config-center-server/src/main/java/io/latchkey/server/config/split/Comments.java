@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the comment directly above each property. Descriptions are never masked, so a commented-out property or a line
  * of a multi-line value must not become one.
  */
-final class Comments {
+public final class Comments {
     private static final Pattern COMMENT = Pattern.compile("(?s)\\s*+[#!]++(.*)");
     /** A capitalized word before a colon, as in "Default: 30", is prose. */
     private static final Pattern DISABLED =
@@ -32,7 +32,7 @@ final class Comments {
     }
 
     /** Returns the comments by property name, each joined into one line. */
-    static Map<String, String> read(FileFormat format, String text, List<Property> properties) {
+    public static Map<String, String> read(FileFormat format, String text, List<Property> properties) {
         Comments file = new Comments(format, text);
         Map<String, String> comments = new HashMap<>();
         Property previous = new Property("", "", "", 0);
