@@ -243,7 +243,9 @@ class GoldenRecordsTest {
     /** Replaces times, zxids and random values. */
     private static String mask(String line) {
         return line.replaceAll("^(/latchkey/access/(binding-|tokens/|webhook-state/|audit/))[^ /]+", "$1X")
-                .replaceAll("\"(password|hash|secret|id|url|entry|session|says|client|request)\":\"[^\"]+\"", "\"$1\":\"X\"")
+                .replaceAll(
+                        "\"(password|hash|secret|id|url|entry|session|says|client|request)\":\"[^\"]+\"",
+                        "\"$1\":\"X\"")
                 .replaceAll("(\"detail\":\"0 )[^\"]+", "$1X")
                 .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:]+Z", "TIME")
                 .replaceAll("\\d{10,}", "N");

@@ -41,7 +41,8 @@ public final class DescribeCommand extends KeyCommand {
         if (text != null) {
             String line = text.strip();
             descriptions.write(Map.of(name.key(), line), null);
-            return new CommandResult(json(name, line), name + ": description " + (line.isEmpty() ? "removed" : "stored"));
+            return new CommandResult(
+                    json(name, line), name + ": description " + (line.isEmpty() ? "removed" : "stored"));
         }
         String current = descriptions.get(name.key());
         if (current.isEmpty()) {
@@ -51,6 +52,9 @@ public final class DescribeCommand extends KeyCommand {
     }
 
     private static JsonNode json(KeyName name, String description) {
-        return ApiClient.object().put("namespace", name.namespace()).put("key", name.key()).put("description", description);
+        return ApiClient.object()
+                .put("namespace", name.namespace())
+                .put("key", name.key())
+                .put("description", description);
     }
 }

@@ -19,7 +19,8 @@ import java.util.function.Consumer;
  *
  * @param overwrite whether to replace the descriptions that keys already have
  */
-public record DescriptionImport(ApiClient client, boolean overwrite, boolean dryRun, PrintWriter out, Consumer<String> notes) {
+public record DescriptionImport(
+        ApiClient client, boolean overwrite, boolean dryRun, PrintWriter out, Consumer<String> notes) {
     /** @param source the texts by key, without the prefix of {@code to} */
     public void store(KeyName to, Map<String, String> source) throws InterruptedException {
         Map<String, String> texts = valid(to, source);
@@ -29,8 +30,9 @@ public record DescriptionImport(ApiClient client, boolean overwrite, boolean dry
         try {
             storeDifferences(to, texts);
         } catch (CliException e) {
-            String message = to + ": the values " + (dryRun ? "would be" : "are") + " stored, but not all descriptions: "
-                    + e.getMessage() + ". Then run the command again to add them";
+            String message =
+                    to + ": the values " + (dryRun ? "would be" : "are") + " stored, but not all descriptions: "
+                            + e.getMessage() + ". Then run the command again to add them";
             if (e.isTemporary()) {
                 throw new CliException(e.exitCode(), message);
             }
@@ -74,7 +76,8 @@ public record DescriptionImport(ApiClient client, boolean overwrite, boolean dry
         }
         Map<String, String> changed = new TreeMap<>(texts);
         current.forEach(changed::remove);
-        List<String> conflicts = changed.keySet().stream().filter(current::containsKey).toList();
+        List<String> conflicts =
+                changed.keySet().stream().filter(current::containsKey).toList();
         if (!overwrite && !conflicts.isEmpty()) {
             conflicts.forEach(changed::remove);
             notes.accept(to + ": " + count(conflicts.size()) + " not imported, because the keys already have others: "

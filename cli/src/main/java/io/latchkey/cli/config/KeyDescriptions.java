@@ -41,7 +41,9 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
             for (JsonNode one : page.path("descriptions")) {
                 String key = one.path("key").asText();
                 if (key.startsWith(prefix.key())) {
-                    byKey.put(key.substring(prefix.key().length()), one.path("description").asText());
+                    byKey.put(
+                            key.substring(prefix.key().length()),
+                            one.path("description").asText());
                 }
             }
             after = page.path("next").asText("");
@@ -77,7 +79,8 @@ public record KeyDescriptions(ApiClient client, KeyName prefix) {
             ObjectNode body = ApiClient.object();
             ArrayNode changes = body.putArray("changes");
             for (String key : keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS))) {
-                ObjectNode change = changes.addObject().put("key", prefix.key() + key).put("description", texts.get(key));
+                ObjectNode change =
+                        changes.addObject().put("key", prefix.key() + key).put("description", texts.get(key));
                 if (expected != null) {
                     change.put("ifDescription", expected.getOrDefault(key, ""));
                 }

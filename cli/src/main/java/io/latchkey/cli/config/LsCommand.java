@@ -70,7 +70,9 @@ public final class LsCommand extends KeyCommand {
         }
         String description = found.valueStream().anyMatch(key -> key.has("description")) ? ", DESCRIPTION" : "";
         Table table = Table.of(
-                        deleted ? "KEY, DELETED=timeMs, AUTHOR, COMMENT, ROLLBACK TO" : "KEY, VERSION, CHANGED=timeMs" + description)
+                        deleted
+                                ? "KEY, DELETED=timeMs, AUTHOR, COMMENT, ROLLBACK TO"
+                                : "KEY, VERSION, CHANGED=timeMs" + description)
                 .with("KEY", key -> folder + key.path("key").asText());
         if (deleted) {
             table.with(

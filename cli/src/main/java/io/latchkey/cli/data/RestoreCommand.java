@@ -209,7 +209,10 @@ public final class RestoreCommand extends PrintingCommand {
             }
             DescriptionStore described = new DescriptionStore(config.tree(), wanted.namespace());
             new DescriptionImport(client, true, run.dryRun(), out, output)
-                    .store(wanted, then.keySet().stream().collect(Collectors.toMap(key -> key, key -> described.get(wanted.key() + key))));
+                    .store(
+                            wanted,
+                            then.keySet().stream()
+                                    .collect(Collectors.toMap(key -> key, key -> described.get(wanted.key() + key))));
             long others = folder && !prune
                     ? live.byKey().keySet().stream()
                             .filter(key -> !then.containsKey(key))
@@ -234,7 +237,8 @@ public final class RestoreCommand extends PrintingCommand {
          * Reads the backup's keys, without the folder prefix. Ephemeral keys are omitted, because their sessions have
          * ended.
          */
-        private static SortedMap<String, byte[]> read(BackupSource backup, ConfigTree config, KeyName wanted, boolean folder) {
+        private static SortedMap<String, byte[]> read(
+                BackupSource backup, ConfigTree config, KeyName wanted, boolean folder) {
             ZNode namespace = config.namespaceNode(wanted.namespace());
             if (namespace == null) {
                 throw missing(backup + " has no namespace '" + wanted.namespace() + "'", config.namespaces());

@@ -42,7 +42,8 @@ public record ApolloNamespace(
     }
 
     ApolloNamespace with(Map<String, String> others) {
-        return new ApolloNamespace(application, environment, cluster, name, owner, new ApolloItems(others, items.comments()));
+        return new ApolloNamespace(
+                application, environment, cluster, name, owner, new ApolloItems(others, items.comments()));
     }
 
     boolean isInDefaultCluster() {
@@ -69,7 +70,8 @@ public record ApolloNamespace(
                 document.put(name, text.getBytes(StandardCharsets.UTF_8));
             }
             String comment = items.comments().get(ApolloItems.CONTENT);
-            return new ImportBatch(to, document, document.size(), List.of(), Map.of()).withDescriptions(text == null || comment == null ? Map.of() : Map.of(name, comment));
+            return new ImportBatch(to, document, document.size(), List.of(), Map.of())
+                    .withDescriptions(text == null || comment == null ? Map.of() : Map.of(name, comment));
         }
         ItemKeys keys = ItemKeys.of(items.values());
         List<String> remarks = new ArrayList<>();

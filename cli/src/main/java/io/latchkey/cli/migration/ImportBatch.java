@@ -18,7 +18,12 @@ import java.util.TreeMap;
  * @param descriptions the text that explains each of {@code values}, in any length and with any line breaks
  */
 public record ImportBatch(
-        KeyName to, SortedMap<String, byte[]> values, int items, List<String> remarks, Map<String, String> formats, Map<String, String> descriptions) {
+        KeyName to,
+        SortedMap<String, byte[]> values,
+        int items,
+        List<String> remarks,
+        Map<String, String> formats,
+        Map<String, String> descriptions) {
     public ImportBatch {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
         remarks = List.copyOf(remarks);
@@ -27,7 +32,11 @@ public record ImportBatch(
     }
 
     public ImportBatch(
-            KeyName to, SortedMap<String, byte[]> values, int items, List<String> remarks, Map<String, String> formats) {
+            KeyName to,
+            SortedMap<String, byte[]> values,
+            int items,
+            List<String> remarks,
+            Map<String, String> formats) {
         this(to, values, items, remarks, formats, Map.of());
     }
 

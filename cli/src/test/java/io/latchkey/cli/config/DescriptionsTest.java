@@ -116,7 +116,8 @@ class DescriptionsTest {
                         "application.properties", "routes[/api]: gateway",
                         "long", "😀".repeat(1_021) + "..."));
 
-        assertThat(server.runOk("import", "apollo", export, "--on-conflict", "overwrite")).contains("1 description stored");
+        assertThat(server.runOk("import", "apollo", export, "--on-conflict", "overwrite"))
+                .contains("1 description stored");
         assertThat(descriptions("apollo")).containsEntry("own", "theirs");
     }
 
@@ -135,9 +136,12 @@ class DescriptionsTest {
     void rejected_descriptions_are_reported_and_added_by_a_second_import() throws Exception {
         server.runOk("put", "full/a", "1");
         server.runOk("namespace", "full", "--bytes", "500");
-        String export = file("full/application.properties", "[{\"key\": \"a\", \"value\": \"1\", \"comment\": \"" + "x".repeat(1_000) + "\"}]");
+        String export = file(
+                "full/application.properties",
+                "[{\"key\": \"a\", \"value\": \"1\", \"comment\": \"" + "x".repeat(1_000) + "\"}]");
 
-        assertThat(server.run("import", "full", export).err()).contains("WARNING", "not all descriptions", "memory limit");
+        assertThat(server.run("import", "full", export).err())
+                .contains("WARNING", "not all descriptions", "memory limit");
 
         server.runOk("namespace", "full", "--bytes", "5000");
         server.runOk("import", "full", export);

@@ -254,10 +254,13 @@ class NacosApolloExportTest {
             ApolloReleases releases = new ApolloReleases(
                     URI.create("http://127.0.0.1:" + apollo.getAddress().getPort() + "/"));
             Map<String, String> edited = Map.of("host", "edited", "user", "u", "new", "1");
-            ApolloNamespace own = new ApolloNamespace("bill", "PRO", "default", "mysql", "shop", new ApolloItems(edited, Map.of()));
-            assertThat(releases.released(own, warnings::add).items().values()).isEqualTo(Map.of("host", "own", "user", "u"));
+            ApolloNamespace own =
+                    new ApolloNamespace("bill", "PRO", "default", "mysql", "shop", new ApolloItems(edited, Map.of()));
+            assertThat(releases.released(own, warnings::add).items().values())
+                    .isEqualTo(Map.of("host", "own", "user", "u"));
             assertThat(warnings).singleElement().asString().contains("2 unreleased edits");
-            ApolloNamespace never = new ApolloNamespace("bill", "PRO", "default", "new", "", new ApolloItems(Map.of("a", "1"), Map.of()));
+            ApolloNamespace never = new ApolloNamespace(
+                    "bill", "PRO", "default", "new", "", new ApolloItems(Map.of("a", "1"), Map.of()));
             assertThat(releases.released(never, warnings::add).items().values()).isEmpty();
 
             URI service = URI.create("http://127.0.0.1:" + apollo.getAddress().getPort());

@@ -52,7 +52,8 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
     private static final int NAMED_MAX = 5;
 
     private static final Pattern OF_CONFIGURATION = Pattern.compile(
-            "(?:approval |decline |settings |(?:gray release|rollout|review request) \\S+ of )?config:(.*)", Pattern.DOTALL);
+            "(?:approval |decline |settings |(?:gray release|rollout|review request) \\S+ of )?config:(.*)",
+            Pattern.DOTALL);
 
     /**
      * Builds the fields of a record.

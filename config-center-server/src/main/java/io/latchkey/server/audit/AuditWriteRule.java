@@ -81,14 +81,14 @@ public final class AuditWriteRule implements WriteRule {
                 RequestAttribution.of(context.caller()),
                 ReleaseRule.releases(stores, before, after, changes, context));
         ReviewAudit reviews = new ReviewAudit(before, tree, context.caller());
- actions.forEach((place, action) -> {
- if (place.path().startsWith(DRAFTS)) {
- reviews.add(place.path(), action);
- } else {
- records.add(place, action);
- }
- });
- reviews.records().forEach(records::put);
+        actions.forEach((place, action) -> {
+            if (place.path().startsWith(DRAFTS)) {
+                reviews.add(place.path(), action);
+            } else {
+                records.add(place, action);
+            }
+        });
+        reviews.records().forEach(records::put);
         List<JsonObject> all = records.all();
         return all.isEmpty() ? List.of() : new AuditAppender(tree, newest, limits).with(all);
     }
@@ -150,9 +150,11 @@ public final class AuditWriteRule implements WriteRule {
         } else if (path.startsWith(FORCED_RELEASES)) {
             return "lock";
         } else if (path.startsWith(DRAFTS)) {
-return "review request";
+            return "review request";
         } else if (path.startsWith(DESCRIPTIONS)) {
-            return path.indexOf('/', DESCRIPTIONS.length()) < 0 ? null : Resource.path(path).toString();
+            return path.indexOf('/', DESCRIPTIONS.length()) < 0
+                    ? null
+                    : Resource.path(path).toString();
         } else if (path.startsWith(GRAY)) {
             String[] parts = path.substring(GRAY.length()).split("/", -1);
             return parts.length == 2 ? "gray release " + parts[1] + " of config:" + parts[0] : null;

@@ -113,6 +113,9 @@ public final class RolloutRecords implements PendingStore {
 
     @Override
     public Stream<String> pendingKeys(DataTree tree, String namespace) {
-        return new RolloutStore(tree, namespace).all().stream().filter(rollout -> rollout.state().isActive() || rollout.isRetryable()).flatMap(rollout -> rollout.spec().keyNames().stream());
+        return new RolloutStore(tree, namespace)
+                .all().stream()
+                        .filter(rollout -> rollout.state().isActive() || rollout.isRetryable())
+                        .flatMap(rollout -> rollout.spec().keyNames().stream());
     }
 }

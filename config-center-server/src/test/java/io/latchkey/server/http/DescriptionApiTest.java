@@ -28,7 +28,9 @@ class DescriptionApiTest extends RolloutApiTestBase {
     }
 
     private List<String> described(String namespace) {
-        return objects(read(namespace + "/descriptions"), "descriptions").stream().map(one -> one.getString("key")).toList();
+        return objects(read(namespace + "/descriptions"), "descriptions").stream()
+                .map(one -> one.getString("key"))
+                .toList();
     }
 
     private void delete(String path) {
@@ -48,7 +50,8 @@ class DescriptionApiTest extends RolloutApiTestBase {
 
         ok(describe("quiet", "max", " Upper bound "));
 
-        assertThat(objects(read("quiet/keys"), "keys").get(0).getString("description")).isEqualTo("Upper bound");
+        assertThat(objects(read("quiet/keys"), "keys").get(0).getString("description"))
+                .isEqualTo("Upper bound");
         for (String root : List.of("/config", "/latchkey/history", "/latchkey/releases")) {
             assertThat(server.tree().node(root + "/quiet")).isSameAs(before.node(root + "/quiet"));
         }
@@ -69,20 +72,30 @@ class DescriptionApiTest extends RolloutApiTestBase {
             assertThat(get(path, user).body()).contains("visible text").doesNotContain("hidden", "db/url");
         }
         assertThat(get(API + "orders/descriptions?key=db/url", user).body()).doesNotContain("hidden");
-        assertThat(get("/api/v1/tree?path=" + folder + "/db:url", user).statusCode()).isEqualTo(403);
-        assertThat(put("/api/v1/tree?path=" + folder + "/raw", new JsonObject(), admin).statusCode()).isBetween(400, 409);
-        assertThat(describeAs(user, "orders", body("'key': 'pool.max', 'description': ''")).statusCode()).isEqualTo(403);
-        assertThat(describeAs(user, "orders", body("'key': 'db/url', 'description': 'x', 'ifDescription': 'guess'")).statusCode()).isEqualTo(403);
+        assertThat(get("/api/v1/tree?path=" + folder + "/db:url", user).statusCode())
+                .isEqualTo(403);
+        assertThat(put("/api/v1/tree?path=" + folder + "/raw", new JsonObject(), admin)
+                        .statusCode())
+                .isBetween(400, 409);
+        assertThat(describeAs(user, "orders", body("'key': 'pool.max', 'description': ''"))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(describeAs(user, "orders", body("'key': 'db/url', 'description': 'x', 'ifDescription': 'guess'"))
+                        .statusCode())
+                .isEqualTo(403);
         ok(describeAs(user, "orders", body("'key': 'db/url', 'description': 'x'")));
 
         ok(put("/api/v1/access/roles/anonymous", body("'rules': []"), admin));
-        String token = ok(post("/api/v1/access/tokens", body("'name': 'narrow', 'roles': ['of-narrow']"), admin)).getString("token");
+        String token = ok(post("/api/v1/access/tokens", body("'name': 'narrow', 'roles': ['of-narrow']"), admin))
+                .getString("token");
         ZooKeeper client = new ZooKeeper("127.0.0.1:" + server.clientPort(), 30_000, event -> {});
         try {
             client.addAuthInfo("latchkey", HttpTestClient.bytes(token));
             assertThat(client.getChildren(folder, false)).containsExactly("pool.max");
-            assertThatThrownBy(() -> client.getData(folder + "/db:url", false, null)).isInstanceOf(NoAuthException.class);
-            assertThatThrownBy(() -> client.setData(folder + "/db:url", new byte[1], -1)).isInstanceOf(NoAuthException.class);
+            assertThatThrownBy(() -> client.getData(folder + "/db:url", false, null))
+                    .isInstanceOf(NoAuthException.class);
+            assertThatThrownBy(() -> client.setData(folder + "/db:url", new byte[1], -1))
+                    .isInstanceOf(NoAuthException.class);
             assertThatThrownBy(() -> client.delete(folder + "/db:url", -1)).isInstanceOf(NoAuthException.class);
         } finally {
             client.close();
@@ -98,7 +111,8 @@ class DescriptionApiTest extends RolloutApiTestBase {
 
         ok(describe("private", "max", "second"));
 
-        assertThat(Objects.requireNonNull(server.tree().node("/latchkey/descriptions/private/max")).acl())
+        assertThat(Objects.requireNonNull(server.tree().node("/latchkey/descriptions/private/max"))
+                        .acl())
                 .containsExactly(new Acl(Acl.READ, owner));
     }
 
@@ -146,7 +160,9 @@ class DescriptionApiTest extends RolloutApiTestBase {
         assertThat(describe("strict", "a", "two\nlines").statusCode()).isEqualTo(400);
         assertThat(describeAs(admin, "strict", body("'key': 'a'")).statusCode()).isEqualTo(400);
         assertThat(describeAs(admin, "strict", valid, valid).statusCode()).isEqualTo(400);
-        assertThat(describeAs(admin, "strict", valid, body("'key': 'b', 'description': 'text'")).statusCode()).isEqualTo(404);
+        assertThat(describeAs(admin, "strict", valid, body("'key': 'b', 'description': 'text'"))
+                        .statusCode())
+                .isEqualTo(404);
         assertThat(described("strict")).containsExactly(longKey);
     }
 

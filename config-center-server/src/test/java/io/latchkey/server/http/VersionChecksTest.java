@@ -223,7 +223,10 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
         add("POST", NS + "/descriptions", "ifDescription", () -> {
             JsonObject change = JsonObject.of("key", raced("described"), "description", "first", "ifDescription", "");
             done(HttpMethod.POST, API + "descriptions", of("changes", JsonArray.of(change)));
-            return send(HttpMethod.POST, API + "descriptions", of("changes", JsonArray.of(change.put("description", "second"))));
+            return send(
+                    HttpMethod.POST,
+                    API + "descriptions",
+                    of("changes", JsonArray.of(change.put("description", "second"))));
         });
         add("POST", NS + "/claims", "verify", () -> {
             int claim = done(HttpMethod.POST, API + "claims", of("keys", JsonArray.of(raced("claimed"))))

@@ -28,7 +28,10 @@ public record DescriptionPurge(String namespace, PendingStores stores) implement
                 .filter(key -> !new ConfigTree(tree).has(new ConfigKey(namespace, key)))
                 .toList();
         Set<String> pending = unpublished.isEmpty() ? Set.of() : stores.pendingKeys(tree, namespace);
-        return unpublished.stream().filter(key -> !pending.contains(key)).map(store::path).toList();
+        return unpublished.stream()
+                .filter(key -> !pending.contains(key))
+                .map(store::path)
+                .toList();
     }
 
     @Override
@@ -46,7 +49,8 @@ public record DescriptionPurge(String namespace, PendingStores stores) implement
         List<Request> requests = new ArrayList<>();
         int chars = 0;
         for (String path : paths(config.tree())) {
-            requests.add(new Request.Delete(path, Objects.requireNonNull(config.tree().node(path)).version()));
+            requests.add(new Request.Delete(
+                    path, Objects.requireNonNull(config.tree().node(path)).version()));
             chars += path.length();
             if (chars >= BATCH_PATH_CHARS) {
                 break;

@@ -96,6 +96,8 @@ public record DescriptionWrite(String namespace, List<Edit> edits, PendingStores
             return List.of(delete);
         }
         // A multi cannot change an ACL.
-        return node.acl().equals(readers) ? List.of(new Request.SetData(path, data, node.version())) : List.of(delete, create);
+        return node.acl().equals(readers)
+                ? List.of(new Request.SetData(path, data, node.version()))
+                : List.of(delete, create);
     }
 }

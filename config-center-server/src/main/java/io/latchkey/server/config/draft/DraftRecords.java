@@ -29,10 +29,11 @@ public final class DraftRecords implements PendingStore {
         if (draft == null) {
             return null;
         }
-        boolean continued = was != null && now != null
- && (was.id() == now.id() || DraftStore.recordsDiscard(before, after, DraftStore.path(draft.key())));
- Step step = now == null ? Step.ENDED : continued ? Step.CONTINUED : Step.CREATED;
-return new PendingChange(
+        boolean continued = was != null
+                && now != null
+                && (was.id() == now.id() || DraftStore.recordsDiscard(before, after, DraftStore.path(draft.key())));
+        Step step = now == null ? Step.ENDED : continued ? Step.CONTINUED : Step.CREATED;
+        return new PendingChange(
                 PendingChange.Kind.DRAFT,
                 step,
                 namespace,
@@ -40,7 +41,8 @@ return new PendingChange(
                 continued ? List.of() : List.of(draft.key().key()),
                 Collections.singletonMap(draft.key().key(), draft.value()),
                 Provenance.of(new Note(draft.author(), draft.comment()), RequestAttribution.SERVER)
-                        .with(Approval.of(draft.authors().map(Draft.Author::person), draft.review().approvers().stream(), false)),
+                        .with(Approval.of(
+                                draft.authors().map(Draft.Author::person), draft.review().approvers().stream(), false)),
                 "",
                 false);
     }
@@ -52,6 +54,7 @@ return new PendingChange(
 
     @Override
     public Stream<String> pendingKeys(DataTree tree, String namespace) {
-        return new DraftStore(tree, namespace).all().stream().map(draft -> draft.key().key());
+        return new DraftStore(tree, namespace)
+                .all().stream().map(draft -> draft.key().key());
     }
 }

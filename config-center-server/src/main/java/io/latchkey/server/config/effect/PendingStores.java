@@ -82,7 +82,9 @@ public final class PendingStores {
 
     /** See {@link PendingStore#pendingKeys}. */
     public Set<String> pendingKeys(DataTree tree, String namespace) {
-        return stores.stream().flatMap(store -> store.pendingKeys(tree, namespace)).collect(Collectors.toSet());
+        return stores.stream()
+                .flatMap(store -> store.pendingKeys(tree, namespace))
+                .collect(Collectors.toSet());
     }
 
     Set<String> exposedKeys(DataTree tree, String namespace) {

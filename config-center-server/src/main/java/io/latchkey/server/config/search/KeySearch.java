@@ -34,8 +34,8 @@ public final class KeySearch {
 
     /** Returns null unless the key matches all terms. */
     public @Nullable Match match(ConfigKeyEntry entry, String description) {
-        String notified = (entry.key().namespace() + "/" + entry.key().key() + "\n"
-                        + description + "\n" + entry.newest().comment())
+        String notified = (entry.key().namespace() + "/" + entry.key().key() + "\n" + description + "\n"
+                        + entry.newest().comment())
                 .toLowerCase(Locale.ROOT);
         String joined = stripSeparators(notified);
         String value = Objects.requireNonNullElse(SyntaxValidator.utf8(entry.value()), "");

@@ -114,7 +114,8 @@ public record MemoryRoutes(HttpLoopContext loop) {
 
     /** Everything that a deleted namespace has left behind counts as deleted, if the cluster can purge it. */
     private NamespaceMemory memory(DataTree tree, String namespace, boolean purgesNamespaces) {
-        NamespaceMemory memory = NamespaceMemory.of(tree, namespace, loop.dependencies().pending());
+        NamespaceMemory memory =
+                NamespaceMemory.of(tree, namespace, loop.dependencies().pending());
         long remains = purgesNamespaces
                 ? new NamespacePurge(namespace, loop.dependencies().pending()).bytes(tree)
                 : 0;

@@ -273,7 +273,10 @@ public record ConfigRoutes(HttpLoopContext loop) {
     }
 
     private static JsonObject summary(ConfigTree config, ConfigKey key) {
-        JsonObject json = new JsonObject().put("key", key.key()).put("version", config.version(key)).mergeIn(DescriptionRoutes.field(config.tree(), key));
+        JsonObject json = new JsonObject()
+                .put("key", key.key())
+                .put("version", config.version(key))
+                .mergeIn(DescriptionRoutes.field(config.tree(), key));
         Revision newest = config.newest(key);
         if (newest != null) {
             json.put("author", newest.author()).put("comment", newest.comment());

@@ -72,7 +72,8 @@ public record DescriptionRoutes(HttpLoopContext loop) {
                     .toList();
             JsonObject page = JsonObject.of(
                     "descriptions",
-                    ApiJson.array(keys.stream().limit(limit), key -> JsonObject.of(KEY, key, DESCRIPTION, store.get(key))));
+                    ApiJson.array(
+                            keys.stream().limit(limit), key -> JsonObject.of(KEY, key, DESCRIPTION, store.get(key))));
             return ApiResponse.ok(keys.size() > limit ? page.put("next", keys.get(limit - 1)) : page);
         });
     }
@@ -92,7 +93,8 @@ public record DescriptionRoutes(HttpLoopContext loop) {
                 request.require(Action.READ, Resource.key(request.namespace(), edit.key()));
             }
         }
-        ConfigWrite write = new DescriptionWrite(request.namespace(), edits, loop.dependencies().pending());
+        ConfigWrite write = new DescriptionWrite(
+                request.namespace(), edits, loop.dependencies().pending());
         return new ConfigWriteService(loop)
                 .perform(request, ConfigWriteService.provenance(request, request.note(0)), write)
                 .map(done -> ApiResponse.noContent());

@@ -85,7 +85,8 @@ public final class SearchRoutes {
                 page.found(),
                 match -> ApiJson.change(match.entry().key(), match.entry().newest())
                         .put("line", match.line())
-                        .put("text", reader.excerpt(match)).mergeIn(DescriptionRoutes.field(tree, match.entry().key())));
+                        .put("text", reader.excerpt(match))
+                        .mergeIn(DescriptionRoutes.field(tree, match.entry().key())));
         JsonObject response = new JsonObject().put("found", found);
         return page.next() == null ? response : response.put("next", page.next());
     }

@@ -29,7 +29,8 @@ final class DescriptionOperations {
         }
         JsonArray changes = new JsonArray();
         texts.forEach((key, text) -> changes.add(change(attempt, random, key, text)));
-        if (attempt.writes(texts.keySet()).send("POST", namespace.path() + "/descriptions", JsonObject.of("changes", changes))) {
+        if (attempt.writes(texts.keySet())
+                .send("POST", namespace.path() + "/descriptions", JsonObject.of("changes", changes))) {
             namespace.descriptions.putAll(texts);
             namespace.descriptions.values().removeIf(String::isEmpty);
         }
@@ -53,15 +54,20 @@ final class DescriptionOperations {
         return namespace.value(key) != null
                 || namespace.drafts.containsKey(key)
                 || namespace.isInGrayRelease(key)
-                || Stream.concat(namespace.rollouts.values().stream(), namespace.retryable().stream().map(namespace.failed::get))
+                || Stream.concat(
+                                namespace.rollouts.values().stream(),
+                                namespace.retryable().stream().map(namespace.failed::get))
                         .anyMatch(rollout -> rollout.changesAny(Set.of(key)));
     }
 
     private static void list(Run run, Random random) {
         Attempt attempt = run.attempt(random).readsOnly();
         Namespace namespace = attempt.namespace;
-        List<String> readable = namespace.keys.stream().filter(key -> attempt.account.canRead(namespace, key)).toList();
-        if (attempt.mayRejectIf(readable.isEmpty(), Rejection.FORBIDDEN).send("GET", namespace.path() + "/descriptions")) {
+        List<String> readable = namespace.keys.stream()
+                .filter(key -> attempt.account.canRead(namespace, key))
+                .toList();
+        if (attempt.mayRejectIf(readable.isEmpty(), Rejection.FORBIDDEN)
+                .send("GET", namespace.path() + "/descriptions")) {
             Map<String, String> expected = new TreeMap<>(namespace.descriptions);
             expected.keySet().retainAll(readable);
             Invariant.OUTCOMES.checkEquals(expected, texts(attempt.response()), "the readable descriptions");
@@ -70,7 +76,9 @@ final class DescriptionOperations {
 
     static void verify(Run run, Namespace namespace) {
         Invariant.OUTCOMES.checkEquals(
-                namespace.descriptions, texts(run.inspect(namespace.path() + "/descriptions")), "the descriptions of " + namespace.name);
+                namespace.descriptions,
+                texts(run.inspect(namespace.path() + "/descriptions")),
+                "the descriptions of " + namespace.name);
     }
 
     private static Map<String, String> texts(Response response) {

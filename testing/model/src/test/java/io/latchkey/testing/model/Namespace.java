@@ -127,17 +127,31 @@ final class Namespace {
             Actor author,
             List<Actor> approvers,
             Audience audience,
-            Plan plan, String request, Set<Actor> partial, Set<Actor> editors) {
- Draft withApprovers(List<Actor> all) {
- return withReview(all, Set.of());
- }
+            Plan plan,
+            String request,
+            Set<Actor> partial,
+            Set<Actor> editors) {
+        Draft withApprovers(List<Actor> all) {
+            return withReview(all, Set.of());
+        }
 
- Draft withReview(List<Actor> all, Set<Actor> unfinished) {
- return new Draft(id, version, value, base, author, List.copyOf(all), audience, plan, request, Set.copyOf(unfinished), editors);
- }
- }
+        Draft withReview(List<Actor> all, Set<Actor> unfinished) {
+            return new Draft(
+                    id,
+                    version,
+                    value,
+                    base,
+                    author,
+                    List.copyOf(all),
+                    audience,
+                    plan,
+                    request,
+                    Set.copyOf(unfinished),
+                    editors);
+        }
+    }
 
-/**
+    /**
      * Values that are not published yet.
      *
      * @param bases the live versions that they replace

@@ -45,9 +45,16 @@ class PlantedMistakesTest {
                         "table(tree).getInteger(bucket(key), 0)",
                         "0"),
                 mistake(
-                        "part of a review request is published", "config/draft/DraftWrite", "!omitted.isEmpty()", "false"),
- mistake("approving one draft approves its request", "config/draft/ReviewWrite", "boolean whole =", "boolean whole = true ||"),
-mistake(
+                        "part of a review request is published",
+                        "config/draft/DraftWrite",
+                        "!omitted.isEmpty()",
+                        "false"),
+                mistake(
+                        "approving one draft approves its request",
+                        "config/draft/ReviewWrite",
+                        "boolean whole =",
+                        "boolean whole = true ||"),
+                mistake(
                         "an override needs no permission",
                         "change/CheckedPlan",
                         "change.authority().require(Action.ADMINISTER,",
@@ -113,7 +120,11 @@ mistake(
                         "rollout/RolloutWrite",
                         "!new KeySchedules(store, before).mayStart()",
                         "false"),
-                mistake("a purge leaves the releases", "config/history/NamespacePurge", "node != null &&", "node != null && !root.equals(ReservedPath.RELEASES) &&"),
+                mistake(
+                        "a purge leaves the releases",
+                        "config/history/NamespacePurge",
+                        "node != null &&",
+                        "node != null && !root.equals(ReservedPath.RELEASES) &&"),
                 new Mistake(
                         "a Nacos write is attributed to the server",
                         new SourceEdit(

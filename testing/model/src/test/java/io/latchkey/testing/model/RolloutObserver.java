@@ -219,7 +219,9 @@ final class RolloutObserver {
                 && rollout.change().values().entrySet().stream()
                         .allMatch(change -> change.getValue() == null && namespace.value(change.getKey()) == null);
         Invariant.STAGED.check(
-                rollout.change().origin().waived() || deletesOnlyAbsentKeys || before.policy().accepts(rollout.plan()),
+                rollout.change().origin().waived()
+                        || deletesOnlyAbsentKeys
+                        || before.policy().accepts(rollout.plan()),
                 () -> what + ", although the namespace now rejects its plan");
         namespace.rollouts.forEach((each, other) -> Invariant.ORDERED.check(
                 !stillScheduled.contains(each)

@@ -30,10 +30,14 @@ final class Verifier {
             if (hasChanged(tree, "/config/" + namespace.name, List.of(namespace.exists, values))) {
                 verifyValues(namespace, values);
             }
-            if (hasChanged(tree, ReservedPath.DRAFTS + "/" + namespace.name, List.of(new TreeMap<>(namespace.drafts), Map.copyOf(run.accounts)))) {
+            if (hasChanged(
+                    tree,
+                    ReservedPath.DRAFTS + "/" + namespace.name,
+                    List.of(new TreeMap<>(namespace.drafts), Map.copyOf(run.accounts)))) {
                 verifyDrafts(namespace);
             }
-            if (hasChanged(tree, ReservedPath.DESCRIPTIONS + "/" + namespace.name, Map.copyOf(namespace.descriptions))) {
+            if (hasChanged(
+                    tree, ReservedPath.DESCRIPTIONS + "/" + namespace.name, Map.copyOf(namespace.descriptions))) {
                 DescriptionOperations.verify(run, namespace);
             }
             if (namespace.exists
@@ -76,11 +80,15 @@ final class Verifier {
             response.list("drafts")
                     .forEach(draft -> actual.put(
                             draft.getString("key"),
-                            List.of(draft.getInteger("version"), draft.getString("request"), draft.getValue("approvedBy") != null)));
+                            List.of(
+                                    draft.getInteger("version"),
+                                    draft.getString("request"),
+                                    draft.getValue("approvedBy") != null)));
         }
-        namespace.drafts.forEach((key, draft) ->
-                expected.put(key, List.of(draft.version(), draft.request(), new ReviewRequests(run, namespace).isApproved(key))));
-        Invariant.REVIEWED.checkEquals(expected, actual, "the version, request and approval of each draft in " + namespace.name);
+        namespace.drafts.forEach((key, draft) -> expected.put(
+                key, List.of(draft.version(), draft.request(), new ReviewRequests(run, namespace).isApproved(key))));
+        Invariant.REVIEWED.checkEquals(
+                expected, actual, "the version, request and approval of each draft in " + namespace.name);
     }
 
     private void verifyGrayReleases(Namespace namespace) {

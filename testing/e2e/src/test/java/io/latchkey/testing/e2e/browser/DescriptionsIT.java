@@ -24,7 +24,8 @@ class DescriptionsIT extends BrowserTestBase {
         browser.see("dialog .banner.bad", "theirs");
         browser.click("dialog button[type=submit]:enabled");
         browser.see("#description", "<b>per</b>");
-        assertThat(others.send("GET", "namespaces/shop/releases", "").getJsonArray("releases")).hasSize(1);
+        assertThat(others.send("GET", "namespaces/shop/releases", "").getJsonArray("releases"))
+                .hasSize(1);
         browser.screenshot("description-key");
 
         browser.click("#key-menu");
