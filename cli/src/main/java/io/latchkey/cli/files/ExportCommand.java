@@ -113,7 +113,7 @@ public final class ExportCommand extends ClientCommand {
         } else if (reader != null) {
             return writeFor(reader, from);
         }
-        FileFormat single = format == null ? impliedFormat() : format;
+        FileFormat single = format == null ? impliedFormat(from) : format;
         if (single != null) {
             Path file = to == null ? Path.of(from.namespace() + "." + single.externalName()) : to;
             int count = new SingleFileExport(api.client(), ImportCommand.folder(namespace), this::printNote)
@@ -142,8 +142,9 @@ public final class ExportCommand extends ClientCommand {
     }
 
     /** Returns null if the destination is an archive or a directory, whose name may also have an extension. */
-    private @Nullable FileFormat impliedFormat() {
-        return to == null || prune || to.toString().endsWith(ZIP) || Files.isDirectory(to)
+    private @Nullable FileFormat impliedFormat(KeyName from) {
+        boolean namedAfterNamespace = to != null && to.endsWith(from.namespace());
+        return to == null || prune || namedAfterNamespace || to.toString().endsWith(ZIP) || Files.isDirectory(to)
                 ? null
                 : FileFormat.ofFile(String.valueOf(to.getFileName()));
     }

@@ -65,5 +65,9 @@ class SplitImportTest {
         Path directory = Files.createDirectory(dir.resolve("prod.env"));
         server.runOk("export", "old", directory.toString());
         assertThat(directory.resolve("a")).hasContent("1");
+
+        server.runOk("put", "test.env/a", "2");
+        server.runOk("export", "test.env", dir.resolve("test.env").toString());
+        assertThat(dir.resolve("test.env/a")).hasContent("2");
     }
 }
