@@ -1,4 +1,4 @@
-import{html as s}from"../vendor/ui.js";import{R as $,av as b,t,aw as c,aP as r,cu as p,cv as v,cw as k,Q as g}from"./app.js";function y({ns:f,name:l,draft:o,theirs:n,onDecided:a,onClose:i}){const u=()=>{const m={theirs:c(n),mine:t("conflict.mine")},e=k(o,n,m);e.conflicts&&g(t("conflict.marked",{n:e.conflicts}),"bad"),a(e.draft,e.conflicts===0)};return s`<${$} title=${t("publish.title",{name:`${f}/${l}`})} onClose=${i}><div class="conflict">
+import{html as s}from"../vendor/ui.js";import{X as $,ay as b,t,az as c,aT as r,cB as p,cC as k,cD as v,W as y}from"./app.js";function g({ns:f,name:l,draft:o,theirs:n,onDecided:a,onClose:i}){const u=()=>{const m={theirs:c(n),mine:t("conflict.mine")},e=v(o,n,m);e.conflicts&&y(t("conflict.marked",{n:e.conflicts}),"bad"),a(e.draft,e.conflicts===0)};return s`<${$} title=${t("publish.title",{name:`${f}/${l}`})} onClose=${i}><div class="conflict">
     <div class="banner warn" role="alert">${n.version?t("conflict.text",{n:n.version,author:n.author||"–"}):t("conflict.deleted")}</div>
     <h3>${t("conflict.they")}</h3>
     <${b} name=${l} before=${o.base} after=${n} labels=${[c(o.base),c(n)]} />
@@ -8,7 +8,7 @@ import{html as s}from"../vendor/ui.js";import{R as $,av as b,t,aw as c,aP as r,c
       <button type="button" onClick=${i}>${t("cancel")}</button>
       <button type="button" id="take-theirs" onClick=${()=>a(r(n),!1)}>${t("conflict.take")}</button>
       <button type="button" id="keep-mine" onClick=${()=>a(p(o,n),!0)}>${t("conflict.keep")}</button>
-      ${v(o,n)&&s`
+      ${k(o,n)&&s`
         <button type="button" id="merge" class="primary" onClick=${u}>${t("conflict.merge")}</button>`}
     </div>
-  </div></${$}>`}export{y as ConflictDialog};
+  </div></${$}>`}export{g as ConflictDialog};

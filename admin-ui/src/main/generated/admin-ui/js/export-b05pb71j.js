@@ -1,1 +1,0 @@
-import{cI as o,a5 as m,bQ as p}from"./app.js";import"../vendor/ui.js";async function c(i){const[s,{zipSync:t}]=await Promise.all([o(i),import("../vendor/zip.js")]),a=Object.fromEntries(s.map(e=>[e.key,[m(e),{mtime:e.timeMs}]]));p(`${i}.zip`,new Blob([t(a)]))}export{c as exportNamespace};

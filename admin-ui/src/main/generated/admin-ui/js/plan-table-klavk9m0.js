@@ -1,0 +1,20 @@
+import{html as r,useState as h,useRef as E,useEffect as g}from"../vendor/ui.js";import{a5 as v,u as P,t as l,df as A,a as p,e as k,K as M,d8 as N,b3 as S,ay as T,al as w,az as V,a_ as q}from"./app.js";import{x as B}from"./config-f6fh4pue.js";const D=400,C=/\.(?:ya?ml|properties|json)$/i;function I({ns:i,name:a,before:n,after:t},c){const[o,u]=h(null),s=E(0);return g(()=>{if(!c)return;const $=new AbortController,d=setTimeout(async()=>{const y=await A(i,{key:a,before:n,after:t},$.signal).catch(b=>({failure:b.message}));$.signal.aborted||u(y)},s.current);return s.current=D,()=>{clearTimeout(d),$.abort()}},[i,a,n,t,c]),o}function R({change:{name:i,condition:a,before:n,after:t}}){const[c,o]=t===void 0?["bad",l("properties.removed")]:n===void 0?["ok",l("properties.added")]:["",l("import.changed")],u=[n,t].filter(s=>s!==void 0).map(s=>k(s&&s===s.trim()?s:`"${s}"`));return r`<li><span class="badge flat ${c}">${o}</span>
+    <span class="mono"><${M} name=${i} /> = ${u.join(" → ")}
+      ${a&&r`<span class="quiet"> (${k(a)})</span>`}</span></li>`}function _({diff:{removed:i,changed:a,added:n,changes:t,problem:c}}){const o=i+a+n;if(!o)return r`<p class="quiet">${c?l("properties.incomparable"):l("properties.none")}</p>`;const u={removed:p(i),changed:p(a),added:p(n)},s=o>t.length&&l("delivery.cut",{shown:p(t.length),total:p(o)});return r`<p class="quiet">${l("properties.counts",u)} ${s}</p>
+    <ul tabindex="0">${t.map($=>r`<${R} change=${$} />`)}</ul>`}function j(i){const[a,n]=P(()=>Promise.resolve(!0)),t=I(i,!!n),c=t?.failure?l("properties.failed",{reason:t.failure}):!t&&l("properties.comparing"),o=t?.properties?r`<${_} diff=${t.properties} />`:c&&C.test(i.name)&&r`<p class="quiet">${c}</p>`;return(o||!t)&&r`<tr class="property-changes" ref=${a}><td colspan="5">${o}</td></tr>`}function K({ns:i,name:a,before:n,after:t}){const c=[n,t].flatMap(u=>u??[]);return c.every(v)&&(C.test(a)||c.some(({value:u})=>/[:=]/.test(u)))&&r`<${j} key=${a} ns=${i} name=${a} before=${n?.value} after=${t?.value} />`}const x=500;function L({step:i,expanded:a,onEdit:n}){const{key:t,before:c,after:o}=i,{values:u,masked:s}=S(t,[c,o]),[$,d]=h(s),y=b=>n([B(i,{value:b.target.value.replaceAll(`
+`,q(o.value)),encoding:"utf-8"})]);return r`<div class="change">${!a&&r`${u[0]} → ${$&&u[1]} `}${$?r`<button type="button" class="plain reveal" aria-label=${`${l("change.reveal")} ${t}`} onClick=${()=>d(!1)}>${l("change.reveal")}</button>`:r`<textarea class="mono" rows=${Math.min(8,o.value.split(`
+`).length)} spellcheck=${!1} aria-label=${l("key.editor",{name:t})}
+        value=${o.value.replaceAll(`\r
+`,`
+`)} onInput=${y}></textarea>`}</div>`}function O({ns:i,steps:a,open:n="",left:t=[],onLeft:c,onEdit:o,linkOf:u}){const[s,$]=h(n);g(()=>{n&&$(n)},[n]);const[d,y]=h(x),b=({key:e,before:f,after:m})=>r`<tr key="seen"><td colspan="5"><${T} name=${e} before=${f??w} after=${m??w}
+    labels=${[f&&!f.version?l("history.now"):V(f),l(m?"publish.after":"publish.deleted")]} /></td></tr>`;return r`<table class="plan stacked"><tbody>${a.slice(0,d).map(e=>r`<tr key=${e.key}>
+      ${c&&a.length>1&&r`<td><input type="checkbox" aria-label=${e.key} checked=${!t.includes(e.key)}
+        onChange=${f=>c(f.target.checked?t.filter(m=>m!==e.key):[...t,e.key])} /></td>`}
+      <th scope="row" class="mono long">${u?.(e.key)??k(e.key)}</th><td><span class="badge flat ${e.after?"":"bad"}">${l(`import.${e.kind}`)}</span></td>
+      <td class="plan-change">${o&&e.after&&v(e.after)?r`<${L} step=${e} expanded=${s===e.key} onEdit=${o} />`:s!==e.key&&r`<${N} name=${e.key} before=${e.before} after=${e.after} />`}</td>
+      <td class="row-actions"><button type="button" class="plain" aria-expanded=${String(s===e.key)} aria-label=${`${l("releases.see")} ${e.key}`}
+        onClick=${()=>$(s===e.key?"":e.key)}>${l("releases.see")}</button></td></tr>
+    <${K} ns=${i} name=${e.key} before=${e.before} after=${e.after} />
+    ${s===e.key&&b(e)}`)}</tbody></table>
+  ${a.length>d&&r`<p class="row"><span class="quiet">${l("delivery.cut",{shown:p(d),total:p(a.length)})}</span>
+    <button type="button" onClick=${()=>y(d+x)}>${l("timeline.more")}</button></p>`}`}export{O as P};
