@@ -43,23 +43,24 @@ import picocli.CommandLine.Parameters;
             "  latchkey drafts publish orders -m 'Black Friday'"
         })
 public final class DraftsCommand extends CommandGroup {
- /** Returns a draft, after checking that the server can act on its review request as a whole. */
- private static JsonNode storedRequest(ApiClient client, KeyName key) throws InterruptedException {
- JsonNode draft = client.get(key.apiPath("drafts") + "?consistency=linearizable");
- if (!draft.has("requestRevision")) {
- throw new CliException("the server does not store review requests; upgrade it, or omit the option");
- }
- return draft;
- }
+    /** Returns a draft, after checking that the server can act on its review request as a whole. */
+    private static JsonNode storedRequest(ApiClient client, KeyName key) throws InterruptedException {
+        JsonNode draft = client.get(key.apiPath("drafts") + "?consistency=linearizable");
+        if (!draft.has("requestRevision")) {
+            throw new CliException("the server does not store review requests; upgrade it, or omit the option");
+        }
+        return draft;
+    }
 
     @Command(
             name = "save",
-            description = "Save a draft value or a draft deletion.%nReplacing or adding a draft clears the approvals of its review request.",
+            description =
+                    "Save a draft value or a draft deletion.%nReplacing or adding a draft clears the approvals of its review request.",
             footer = {
                 "  latchkey drafts save orders/pool.max 40 -m 'larger pool'",
                 "  latchkey drafts save orders/app.yaml -f app.yaml",
                 "  latchkey drafts save orders/old --delete",
-"  latchkey drafts save orders/new 40 --with old           review both drafts as one request",
+                "  latchkey drafts save orders/new 40 --with old           review both drafts as one request",
                 "  latchkey drafts save orders/pool.max 50 --if-version 1  only if the draft is at version 1",
                 "  latchkey drafts save orders/pool.max 50 --percent 10    publish it as a gray release",
                 "  latchkey drafts save orders/pool.max 50 --steps 1,all   publish it as a rollout",
@@ -81,8 +82,11 @@ public final class DraftsCommand extends CommandGroup {
         @Mixin
         private final RolloutPlanOptions plan = new RolloutPlanOptions();
 
- @Option(names = "--with", paramLabel = "KEY", description = "Add the draft to the review request of this key's draft in the same namespace.")
- private @Nullable String companion;
+        @Option(
+                names = "--with",
+                paramLabel = "KEY",
+                description = "Add the draft to the review request of this key's draft in the same namespace.")
+        private @Nullable String companion;
 
         @Override
         protected CommandResult execute() throws InterruptedException {
@@ -94,11 +98,15 @@ public final class DraftsCommand extends CommandGroup {
             JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
             ForceOption.printWarnings(answer, this::printNote);
             String needs = ListDrafts.requiredApprovals(answer);
-int others = answer.path("requestDrafts").asInt(1) - 1;
+            int others = answer.path("requestDrafts").asInt(1) - 1;
             return new CommandResult(
                     answer,
                     name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
-                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key() + (others > 0 ? ", listing all " + (others + 1) + " keys of review request " + answer.path("request").asText() : ""));
+                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key()
+                            + (others > 0
+                                    ? ", listing all " + (others + 1) + " keys of review request "
+                                            + answer.path("request").asText()
+                                    : ""));
         }
 
         private String query(KeyName name, boolean deletion) throws InterruptedException {
@@ -112,9 +120,12 @@ int others = answer.path("requestDrafts").asInt(1) - 1;
                         + KeyName.encode(plan.applyTo(RolloutPlan.EMPTY).json().toString());
             }
             if (companion != null) {
- query += "&request=" + KeyName.encode(storedRequest(client(), new KeyName(name.namespace(), companion)).path("request").asText());
- }
- return query.replaceFirst("&", "?");
+                query += "&request="
+                        + KeyName.encode(storedRequest(client(), new KeyName(name.namespace(), companion))
+                                .path("request")
+                                .asText());
+            }
+            return query.replaceFirst("&", "?");
         }
     }
 
@@ -139,14 +150,15 @@ int others = answer.path("requestDrafts").asInt(1) - 1;
             if (draft.path("outdated").asBoolean()) {
                 return "outdated";
             } else if (draft.path("schedule").asText().equals("missed")) {
- return "start time missed";
- } else if (draft.has("declined")) {
+                return "start time missed";
+            } else if (draft.has("declined")) {
                 return "declined by " + draft.at("/declined/by").asText() + ": "
                         + draft.at("/declined/comment").asText();
             }
             return draft.path("approvedBy").isNull()
                     ? requiredApprovals(draft)
-                    : "approved by " + draft.path("approvedBy").asText() + (draft.has("schedule") ? ", not scheduled yet" : "");
+                    : "approved by " + draft.path("approvedBy").asText()
+                            + (draft.has("schedule") ? ", not scheduled yet" : "");
         }
 
         /** Describes the approvals that a draft needs because a program wrote it. Empty for other drafts. */
@@ -182,19 +194,20 @@ int others = answer.path("requestDrafts").asInt(1) - 1;
                 }
             }
             PropertyPreview properties = new PropertyPreview(client(), name);
- List<String> lines = new ArrayList<>();
- for (JsonNode draft : drafts) {
- lines.addAll(difference(draft));
- lines.addAll(properties.lines(draft.path("key").asText(), bytes(draft.path("before")), bytes(draft.path("after"))));
- }
- return new CommandResult(all, lines);
- }
+            List<String> lines = new ArrayList<>();
+            for (JsonNode draft : drafts) {
+                lines.addAll(difference(draft));
+                lines.addAll(properties.lines(
+                        draft.path("key").asText(), bytes(draft.path("before")), bytes(draft.path("after"))));
+            }
+            return new CommandResult(all, lines);
+        }
 
- private static byte @Nullable [] bytes(JsonNode side) {
- return side.hasNonNull("value") ? ValueFormatter.bytes(side) : null;
- }
+        private static byte @Nullable [] bytes(JsonNode side) {
+            return side.hasNonNull("value") ? ValueFormatter.bytes(side) : null;
+        }
 
-private static List<String> difference(JsonNode draft) {
+        private static List<String> difference(JsonNode draft) {
             String key = draft.path("key").asText();
             String label = key + " draft " + draft.path("version").asText();
             List<String> lines = new ArrayList<>(ValueFormatter.diff(
@@ -213,15 +226,17 @@ private static List<String> difference(JsonNode draft) {
                 lines.add("plan: " + RolloutPlan.of(draft.path("plan")).describe());
             }
             if (draft.path("requestDrafts").asInt() > 1) {
- lines.add("one of " + draft.path("requestDrafts").asInt() + " drafts in review request " + draft.path("request").asText());
- }
- return lines;
+                lines.add("one of " + draft.path("requestDrafts").asInt() + " drafts in review request "
+                        + draft.path("request").asText());
+            }
+            return lines;
         }
     }
 
     @Command(
             name = "approve",
-            description = "Approve specific versions of other users' drafts.%nThe approval counts once you have approved every draft of a review request.",
+            description =
+                    "Approve specific versions of other users' drafts.%nThe approval counts once you have approved every draft of a review request.",
             footer = {"  latchkey drafts diff orders", "  latchkey drafts approve orders pool.max=1 app.yaml=3"})
     static final class ApproveDrafts extends ApiCommand {
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
@@ -248,8 +263,11 @@ private static List<String> difference(JsonNode draft) {
             }
             String path = KeyName.parsePrefix(namespace).namespaceApiPath() + "/approvals";
             JsonNode answer = client().sendJson("POST", path, Map.of("drafts", drafts));
-            String publish = answer.has("publishBefore") ? "not scheduled yet; schedule before " + answer.path("publishBefore").asText() : "publish";
- String next = answer.path("missing").asText(publish + " with: latchkey drafts publish " + namespace);
+            String publish = answer.has("publishBefore")
+                    ? "not scheduled yet; schedule before "
+                            + answer.path("publishBefore").asText()
+                    : "publish";
+            String next = answer.path("missing").asText(publish + " with: latchkey drafts publish " + namespace);
             return new CommandResult(answer, "approved " + String.join(", ", seen) + "; " + next);
         }
     }
@@ -280,7 +298,11 @@ private static List<String> difference(JsonNode draft) {
                 description = "Publish drafts without a plan at once, although the namespace has a plan.")
         private boolean direct;
 
-        @Parameters(index = "1..*", paramLabel = "KEY", description = "Keys to publish. If review is required, list all keys of a request. Default: all drafts.")
+        @Parameters(
+                index = "1..*",
+                paramLabel = "KEY",
+                description =
+                        "Keys to publish. If review is required, list all keys of a request. Default: all drafts.")
         private List<String> keys = List.of();
 
         @Override
@@ -307,20 +329,26 @@ private static List<String> difference(JsonNode draft) {
 
     @Command(
             name = "discard",
-            description = "Discard a draft. The published value is not affected.%nThe rest of its review request must be approved again.",
+            description =
+                    "Discard a draft. The published value is not affected.%nThe rest of its review request must be approved again.",
             footer = "  latchkey drafts discard orders/pool.max")
     static final class DiscardDrafts extends ApiCommand {
         @Parameters(paramLabel = "KEY", description = "NAMESPACE/KEY")
         private String key = "";
 
- @Option(names = "--whole-request", description = "Discard all drafts of the key's review request.")
- private boolean whole;
+        @Option(names = "--whole-request", description = "Discard all drafts of the key's review request.")
+        private boolean whole;
 
         @Override
         protected CommandResult execute() throws InterruptedException {
             KeyName name = KeyName.parse(key);
-            String query = whole ? "?requestRevision=" + storedRequest(client(), name).path("requestRevision").asText() : "";
- client().send("DELETE", name.apiPath("drafts") + query, Map.of(), null);
+            String query = whole
+                    ? "?requestRevision="
+                            + storedRequest(client(), name)
+                                    .path("requestRevision")
+                                    .asText()
+                    : "";
+            client().send("DELETE", name.apiPath("drafts") + query, Map.of(), null);
             return new CommandResult(null, name + " draft discarded" + (whole ? " with its review request" : ""));
         }
     }

@@ -28,9 +28,9 @@ import java.util.Set;
 /** Saves a change plan as drafts that are reviewed together. Existing drafts are never replaced. */
 final class DraftBatch {
     /** A review request is published as one release, whose author and comment are not known yet. */
- private static final int RELEASE_NOTE_BYTES = 200;
+    private static final int RELEASE_NOTE_BYTES = 200;
 
-private DraftBatch() {}
+    private DraftBatch() {}
 
     /**
      * Returns the steps that have no identical draft yet, so that rerunning an interrupted command resumes it.
@@ -82,7 +82,8 @@ private DraftBatch() {}
     static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
             throws InterruptedException {
         ArrayNode saved = Json.array();
-        for (List<ChangePlan.Step> part : split(namespace, steps, by.body().toString().length())) {
+        for (List<ChangePlan.Step> part :
+                split(namespace, steps, by.body().toString().length())) {
             ObjectNode body = by.withOverride(false).body();
             ArrayNode changes = body.putArray("changes");
             for (ChangePlan.Step step : part) {
@@ -110,9 +111,11 @@ private DraftBatch() {}
         long bytes = 0;
         for (ChangePlan.Step step : steps) {
             byte[] value = step.value();
-            long size = ReleaseWrite.bytes(new KeyWrite(new ConfigKey(namespace, step.key()), value, WriteCondition.NONE), noteLength + RELEASE_NOTE_BYTES);
- if (parts.isEmpty() || bytes + size > ReleaseWrite.BYTES_MAX) {
-parts.add(new ArrayList<>());
+            long size = ReleaseWrite.bytes(
+                    new KeyWrite(new ConfigKey(namespace, step.key()), value, WriteCondition.NONE),
+                    noteLength + RELEASE_NOTE_BYTES);
+            if (parts.isEmpty() || bytes + size > ReleaseWrite.BYTES_MAX) {
+                parts.add(new ArrayList<>());
                 bytes = 0;
             }
             bytes += size;

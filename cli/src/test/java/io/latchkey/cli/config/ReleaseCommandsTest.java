@@ -110,19 +110,19 @@ class ReleaseCommandsTest {
 
     @Test
     void drafts_are_added_to_a_review_request_and_discarded_with_it() {
- runOk("put", "renamed/old", "1");
- runOk("drafts", "save", "renamed/other", "1");
- runOk("drafts", "save", "renamed/old", "--delete");
+        runOk("put", "renamed/old", "1");
+        runOk("drafts", "save", "renamed/other", "1");
+        runOk("drafts", "save", "renamed/old", "--delete");
 
- assertThat(runOk("drafts", "save", "renamed/new", "1", "--with", "old")).contains("all 2 keys");
- assertThat(runOk("drafts", "diff", "renamed", "old")).contains("one of 2 drafts");
+        assertThat(runOk("drafts", "save", "renamed/new", "1", "--with", "old")).contains("all 2 keys");
+        assertThat(runOk("drafts", "diff", "renamed", "old")).contains("one of 2 drafts");
 
- runOk("drafts", "discard", "renamed/new", "--whole-request");
- assertThat(runOk("drafts", "publish", "renamed")).contains("1 key changed");
- }
+        runOk("drafts", "discard", "renamed/new", "--whole-request");
+        assertThat(runOk("drafts", "publish", "renamed")).contains("1 key changed");
+    }
 
- @Test
- void drafts_are_compared_and_published() throws Exception {
+    @Test
+    void drafts_are_compared_and_published() throws Exception {
         runOk("put", "shop/rate", "1");
         assertThat(runOk("drafts", "save", "shop/rate", "2", "-m", "more")).startsWith("shop/rate draft 1");
         runOk("drafts", "save", "shop/new.txt", "-f", file("new.txt", "hello\n"));

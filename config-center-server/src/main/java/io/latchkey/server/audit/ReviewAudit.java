@@ -50,11 +50,13 @@ final class ReviewAudit {
         Draft draft = DraftStore.at(tree, path);
         Draft reviewed = DraftStore.at(tree, ZPath.parent(path));
         if (draft != null && !DraftStore.recordsDiscard(before, after, path)) {
-            edits.computeIfAbsent(new Edit(draft.key().namespace(), draft.request(), action), edit -> new ArrayList<>()).add(draft.key().key());
+            edits.computeIfAbsent(new Edit(draft.key().namespace(), draft.request(), action), edit -> new ArrayList<>())
+                    .add(draft.key().key());
         } else if (reviewed != null && action.equals("delete")) {
             // After a merge, the draft is in another request.
             Draft current = Objects.requireNonNullElse(DraftStore.at(after, ZPath.parent(path)), reviewed);
-            cleared.computeIfAbsent(current.request(), request -> new TreeSet<>()).addAll(reviewed.review().approvers());
+            cleared.computeIfAbsent(current.request(), request -> new TreeSet<>())
+                    .addAll(reviewed.review().approvers());
         } else if (reviewed != null) {
             addReview(reviewed, action, Resource.path(path));
         }
@@ -64,9 +66,16 @@ final class ReviewAudit {
         DraftReview.Declined declined = draft.review().declined();
         boolean partial = draft.review().partial().contains(by.principal());
         String request = "review request " + draft.request();
-        reviews.add(declined == null || partial
-                ? AuditRecord.buildFields(by, action, "approval " + key, "done", (partial ? "part of " : "") + request)
-                : AuditRecord.buildFields(by, "make", "decline " + key, "done", request + (reviews.size() < REASONS_MAX ? ": " + declined.reason() : "")));
+        reviews.add(
+                declined == null || partial
+                        ? AuditRecord.buildFields(
+                                by, action, "approval " + key, "done", (partial ? "part of " : "") + request)
+                        : AuditRecord.buildFields(
+                                by,
+                                "make",
+                                "decline " + key,
+                                "done",
+                                request + (reviews.size() < REASONS_MAX ? ": " + declined.reason() : "")));
     }
 
     List<JsonObject> records() {
@@ -75,7 +84,8 @@ final class ReviewAudit {
             if (new DraftStore(before, edit.namespace()).requiresReview()) {
                 String target = "review request " + edit.request() + " of config:" + edit.namespace();
                 for (List<String> part : AuditRecord.partitionKeys(keys)) {
-                    records.add(AuditRecord.withKeys(AuditRecord.buildFields(by, edit.action(), target, "done", detail(edit, part)), part));
+                    records.add(AuditRecord.withKeys(
+                            AuditRecord.buildFields(by, edit.action(), target, "done", detail(edit, part)), part));
                 }
             }
         });
@@ -89,7 +99,9 @@ final class ReviewAudit {
             default -> "edited ";
         };
         Set<String> approvers = cleared.getOrDefault(edit.request(), Set.of());
-        return verb + keys.get(0) + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "")
+        return verb
+                + keys.get(0)
+                + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "")
                 + (approvers.isEmpty() ? "" : "; cleared the approval of " + String.join(" and ", approvers));
     }
 }

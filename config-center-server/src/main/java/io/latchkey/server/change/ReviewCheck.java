@@ -42,11 +42,11 @@ final class ReviewCheck {
             }
         }
         if (drafts.isEmpty()) {
- return null;
- }
- DraftStore store = new DraftStore(change.before(), drafts.get(0).key().namespace());
- KeyedMessage missing = new DraftApprovals(change.before()).describeMissing(store.requestsOf(drafts));
-return missing.isEmpty() ? null : missing;
+            return null;
+        }
+        DraftStore store = new DraftStore(change.before(), drafts.get(0).key().namespace());
+        KeyedMessage missing = new DraftApprovals(change.before()).describeMissing(store.requestsOf(drafts));
+        return missing.isEmpty() ? null : missing;
     }
 
     /** Explains how to get a change of this kind approved. */

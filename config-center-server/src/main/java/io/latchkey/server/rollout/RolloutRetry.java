@@ -74,8 +74,8 @@ public record RolloutRetry(
                 .toList();
         Note note = new Note(
                 by.author(), by.comment().isBlank() ? failed.spec().provenance().comment() : by.comment());
-        Provenance retry =
-                new Provenance(note, by.actor(), inheritedApproval(store, failed, by).and(by.approval()), by.check());
+        Provenance retry = new Provenance(
+                note, by.actor(), inheritedApproval(store, failed, by).and(by.approval()), by.check());
         return new WritePlan(List.of(new RetainedValues(store).discard(failed)))
                 .withRequests(new RolloutWrite.Create(namespace, edits, planOf(failed), nowMs, schedulesUnsupported)
                         .plan(config, retry)
@@ -85,15 +85,22 @@ public record RolloutRetry(
     /** A retry publishes the values again, so their approvers must still count. */
     private Approval inheritedApproval(RolloutStore store, Rollout failed, Provenance by) {
         Approval given = RetainedValues.approval(failed);
-        long createdZxid = Objects.requireNonNull(store.tree().node(store.path(number))).czxid();
+        long createdZxid =
+                Objects.requireNonNull(store.tree().node(store.path(number))).czxid();
         DraftApprovals approvals = new DraftApprovals(store.tree());
         // The record does not say which keys each approver reviewed, if it combines several requests.
-        boolean valid = given.approvedBy().stream().allMatch(approver -> failed.spec().keyNames().stream()
-                .anyMatch(key -> approvals.counts(approver, new ConfigKey(namespace, key), createdZxid)));
-        if (!valid && !by.approval().isOverridden() && NamespaceSettings.reviewingNamespace(store.tree(), namespace) != null) {
- throw new ConfigWriteException(ConfigFailureReason.REVIEW_NEEDED, "cannot retry " + failed + ": an approver has been removed or has lost permission; save the values as drafts for another review");
- }
- return valid ? given : Approval.NONE;
+        boolean valid = given.approvedBy().stream()
+                .allMatch(approver -> failed.spec().keyNames().stream()
+                        .anyMatch(key -> approvals.counts(approver, new ConfigKey(namespace, key), createdZxid)));
+        if (!valid
+                && !by.approval().isOverridden()
+                && NamespaceSettings.reviewingNamespace(store.tree(), namespace) != null) {
+            throw new ConfigWriteException(
+                    ConfigFailureReason.REVIEW_NEEDED,
+                    "cannot retry " + failed
+                            + ": an approver has been removed or has lost permission; save the values as drafts for another review");
+        }
+        return valid ? given : Approval.NONE;
     }
 
     /** A cancelled change is never published before its time. A release has no steps to start, so it is due now. */

@@ -86,8 +86,9 @@ record EventExtractor(
             case PROMOTED -> EventType.GRAY_PROMOTED;
             case ABORTED -> EventType.GRAY_ABORTED;
         };
- PendingChange record = stores.compare(before, after, ReservedPath.GRAY_RELEASES + "/" + namespace + "/" + gray.number());
- Approval approval = record == null ? Approval.NONE : record.provenance().approval();
+        PendingChange record =
+                stores.compare(before, after, ReservedPath.GRAY_RELEASES + "/" + namespace + "/" + gray.number());
+        Approval approval = record == null ? Approval.NONE : record.provenance().approval();
         return new WebhookEvent(
                 type,
                 namespace,
@@ -129,24 +130,32 @@ record EventExtractor(
     }
 
     /** An approval of only some drafts of a request is not an event. */
- private boolean isApprovedByCaller(Draft draft) {
- return draft.review().approvers().contains(caller());
- }
+    private boolean isApprovedByCaller(Draft draft) {
+        return draft.review().approvers().contains(caller());
+    }
 
- private String caller() {
- return RequestAttribution.of(context.caller()).principal();
- }
+    private String caller() {
+        return RequestAttribution.of(context.caller()).principal();
+    }
 
-private WebhookEvent review(ReviewAction action, List<Draft> drafts) {
+    private WebhookEvent review(ReviewAction action, List<Draft> drafts) {
         Draft first = drafts.get(0);
-List<Draft.Author> editors = first.membership().editors();
+        List<Draft.Author> editors = first.membership().editors();
         boolean approval = action.type() == EventType.REVIEW_APPROVED;
         return new WebhookEvent(
                 action.type(),
                 action.namespace(),
-                !approval ? "review requested" : drafts.stream().allMatch(draft -> draft.startTime() == null) ? "drafts approved" : "drafts approved, not scheduled yet",
- approval ? caller() : editors.isEmpty() ? first.author() : editors.get(editors.size() - 1).name(),
-first.comment(),
+                !approval
+                        ? "review requested"
+                        : drafts.stream().allMatch(draft -> draft.startTime() == null)
+                                ? "drafts approved"
+                                : "drafts approved, not scheduled yet",
+                approval
+                        ? caller()
+                        : editors.isEmpty()
+                                ? first.author()
+                                : editors.get(editors.size() - 1).name(),
+                first.comment(),
                 drafts.stream().map(draft -> draft.key().key()).toList(),
                 drafts.size(),
                 new JsonObject());

@@ -76,11 +76,14 @@ public record WebhookEvent(
     }
 
     private String bypass() {
- Approval approval = Approval.decode(details, "");
- return !approval.isOverridden() ? "" : "; " + (details.getBoolean("reviewBypassed", true) ? "review" : "rollout") + " bypassed by " + approval.overriddenBy();
- }
+        Approval approval = Approval.decode(details, "");
+        return !approval.isOverridden()
+                ? ""
+                : "; " + (details.getBoolean("reviewBypassed", true) ? "review" : "rollout") + " bypassed by "
+                        + approval.overriddenBy();
+    }
 
- private static String truncate(String text, int max) {
+    private static String truncate(String text, int max) {
         return text.codePointCount(0, text.length()) <= max
                 ? text
                 : text.substring(0, text.offsetByCodePoints(0, max)) + "...";

@@ -62,19 +62,24 @@ class WritePrioritiesTest {
 
     @Test
     void discarding_part_of_a_review_request_may_use_the_reserve() {
- String head = "{\"v\":1,\"key\":\"kept\",";
- String path = "/latchkey/drafts/app/kept";
- max = Long.MAX_VALUE;
- submit(create("/latchkey/drafts/app", CreateMode.PERSISTENT, 0));
- submit(new Request.Create(path, (head + "\"version\":1}").getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT));
- max = tree.memoryBytes();
+        String head = "{\"v\":1,\"key\":\"kept\",";
+        String path = "/latchkey/drafts/app/kept";
+        max = Long.MAX_VALUE;
+        submit(create("/latchkey/drafts/app", CreateMode.PERSISTENT, 0));
+        submit(new Request.Create(
+                path, (head + "\"version\":1}").getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT));
+        max = tree.memoryBytes();
 
- assertThat(submit(new Request.SetData(path, (head + "\"version\":2}\na much longer value").getBytes(StandardCharsets.UTF_8), -1))).isFalse();
- assertThat(submit(new Request.SetData(path, (head + "\"version\":2,\"savedVersion\":1}").getBytes(StandardCharsets.UTF_8), -1))).isTrue();
- }
+        assertThat(submit(new Request.SetData(
+                        path, (head + "\"version\":2}\na much longer value").getBytes(StandardCharsets.UTF_8), -1)))
+                .isFalse();
+        assertThat(submit(new Request.SetData(
+                        path, (head + "\"version\":2,\"savedVersion\":1}").getBytes(StandardCharsets.UTF_8), -1)))
+                .isTrue();
+    }
 
- @Test
- void only_listed_requests_may_use_the_reserve() {
+    @Test
+    void only_listed_requests_may_use_the_reserve() {
         for (String path : List.of("drafts/app", "gray/app", "namespaces/app/formats", "unknown/feature")) {
             assertThat(submit(create("/latchkey/" + path, CreateMode.PERSISTENT, 1)))
                     .as(path)

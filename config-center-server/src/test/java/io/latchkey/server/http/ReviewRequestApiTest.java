@@ -23,7 +23,9 @@ class ReviewRequestApiTest extends RolloutApiTestBase {
     }
 
     private String seen(String namespace) {
-        return "'drafts': [{'key': 'max', 'version': " + draft(namespace, admin).getInteger("version") + "}, {'key': 'min', 'version': " + read(namespace + "/drafts/min").getInteger("version") + "}]";
+        return "'drafts': [{'key': 'max', 'version': " + draft(namespace, admin).getInteger("version")
+                + "}, {'key': 'min', 'version': "
+                + read(namespace + "/drafts/min").getInteger("version") + "}]";
     }
 
     @Test

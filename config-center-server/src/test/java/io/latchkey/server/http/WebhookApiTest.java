@@ -159,20 +159,25 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
 
     @Test
     void text_reports_a_bypassed_review() throws Exception {
- publish("bypassed", "first");
- done(HttpMethod.PUT, NAMESPACES + "bypassed/settings", JsonObject.of("review", true), admin);
- add(definition("chat"));
- JsonObject override = JsonObject.of("override", true, "comment", "outage");
+        publish("bypassed", "first");
+        done(HttpMethod.PUT, NAMESPACES + "bypassed/settings", JsonObject.of("review", true), admin);
+        add(definition("chat"));
+        JsonObject override = JsonObject.of("override", true, "comment", "outage");
 
- done(HttpMethod.POST, NAMESPACES + "bypassed/releases", changes("a").mergeIn(override), admin);
- done(HttpMethod.POST, NAMESPACES + "bypassed/gray", changes("b").put("percent", 5).mergeIn(override), admin);
+        done(HttpMethod.POST, NAMESPACES + "bypassed/releases", changes("a").mergeIn(override), admin);
+        done(
+                HttpMethod.POST,
+                NAMESPACES + "bypassed/gray",
+                changes("b").put("percent", 5).mergeIn(override),
+                admin);
 
- assertThat(List.of(expect("chat", "release.published", "a"), expect("chat", "gray.started", "b")))
-   .allSatisfy(event -> assertThat(new JsonObject(event.body()).getString("text")).endsWith("; review bypassed by ann"));
- }
+        assertThat(List.of(expect("chat", "release.published", "a"), expect("chat", "gray.started", "b")))
+                .allSatisfy(event -> assertThat(new JsonObject(event.body()).getString("text"))
+                        .endsWith("; review bypassed by ann"));
+    }
 
- @Test
- void rollback_event_lists_the_rejecting_instance_without_its_reason() throws Exception {
+    @Test
+    void rollback_event_lists_the_rejecting_instance_without_its_reason() throws Exception {
         try (HttpTestServer open = new HttpTestServer();
                 ConfigClient client = ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + open.clientPort())
                         .connectTimeout(Waiting.BOUND)

@@ -47,7 +47,14 @@ class WholeRequestApiTest extends RolloutApiTestBase {
     }
 
     private HttpResponse<String> discard(String user, String keyAndQuery, String version) {
-        return call(HttpMethod.DELETE, API + namespace + "/drafts/" + keyAndQuery, "", "Authorization", user, "If-Match", version);
+        return call(
+                HttpMethod.DELETE,
+                API + namespace + "/drafts/" + keyAndQuery,
+                "",
+                "Authorization",
+                user,
+                "If-Match",
+                version);
     }
 
     private JsonObject draft(String key) {
@@ -55,7 +62,8 @@ class WholeRequestApiTest extends RolloutApiTestBase {
     }
 
     private String seen(String... keys) {
-        return Stream.of(keys).map(key -> "{'key': '" + key + "', 'version': " + draft(key).getInteger("version") + "}")
+        return Stream.of(keys)
+                .map(key -> "{'key': '" + key + "', 'version': " + draft(key).getInteger("version") + "}")
                 .collect(Collectors.joining(", ", "'drafts': [", "]"));
     }
 
@@ -65,25 +73,37 @@ class WholeRequestApiTest extends RolloutApiTestBase {
     }
 
     private void assertNotApproved() {
-        assertThat(objects(read(namespace + "/drafts"), "drafts")).allMatch(draft -> draft.getValue("approvedBy") == null);
+        assertThat(objects(read(namespace + "/drafts"), "drafts"))
+                .allMatch(draft -> draft.getValue("approvedBy") == null);
         assertProblem(as(author, "/releases", "'drafts': true"), 409, "review-needed", "not approved");
     }
 
     private String lastAuditDetail() {
-        return objects(ok(get("/api/v1/access/audit?limit=1", admin)), "records").get(0).getString("detail");
+        return objects(ok(get("/api/v1/access/audit?limit=1", admin)), "records")
+                .get(0)
+                .getString("detail");
     }
 
     private static String inDays(int days) {
-        return Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS).toString();
+        return Instant.now()
+                .plus(Duration.ofDays(days))
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", ", 'first': {'percent': 5}", ", 'plan': {'steps': ['1', 'all']}", ", 'plan': {'at': 'TIME'}"})
+    @ValueSource(
+            strings = {"", ", 'first': {'percent': 5}", ", 'plan': {'steps': ['1', 'all']}", ", 'plan': {'at': 'TIME'}"
+            })
     void part_of_a_request_cannot_be_published_even_with_an_override(String plan) {
         approvedRename(plan.replace("TIME", inDays(1)));
 
         assertProblem(as(author, "/releases", "'drafts': ['old']"), 409, "review-needed", "as a whole", "'new'");
-        assertProblem(as(admin, "/releases", "'drafts': ['old'], 'override': true, 'comment': 'x'"), 409, "review-needed", "as a whole");
+        assertProblem(
+                as(admin, "/releases", "'drafts': ['old'], 'override': true, 'comment': 'x'"),
+                409,
+                "review-needed",
+                "as a whole");
         ok(as(author, "/releases", "'drafts': ['old', 'new']"));
     }
 
@@ -98,10 +118,12 @@ class WholeRequestApiTest extends RolloutApiTestBase {
         assertThat(ok(save(author, "new")).getString("request")).isEqualTo(request);
 
         assertThat(draft("old").containsKey("declined")).isFalse();
-        assertThat(ok(as(reviewer, "/approvals", seen("new"))).getString("missing")).contains("'old'");
+        assertThat(ok(as(reviewer, "/approvals", seen("new"))).getString("missing"))
+                .contains("'old'");
         assertNotApproved();
         ok(as(reviewer, "/approvals", seen("old")));
-        assertThat(ok(as(author, "/releases", "'drafts': true")).getInteger("changed")).isEqualTo(2);
+        assertThat(ok(as(author, "/releases", "'drafts': true")).getInteger("changed"))
+                .isEqualTo(2);
     }
 
     @ParameterizedTest
@@ -142,7 +164,8 @@ class WholeRequestApiTest extends RolloutApiTestBase {
         String current = ok(save(reviewer, "new")).getString("requestRevision");
 
         assertProblem(discard(author, "old?requestRevision=" + stale, "*"), 409, "changed-since");
-        assertThat(discard(author, "old?requestRevision=" + current, "*").statusCode()).isEqualTo(204);
+        assertThat(discard(author, "old?requestRevision=" + current, "*").statusCode())
+                .isEqualTo(204);
         assertThat(objects(read(namespace + "/drafts"), "drafts")).isEmpty();
     }
 
@@ -154,8 +177,10 @@ class WholeRequestApiTest extends RolloutApiTestBase {
         String later = inDays(2);
         ok(save(author, "new?plan=%7B%22at%22:%22" + later + "%22%7D"));
 
-        assertThat(ok(as(reviewer, "/approvals", seen("new", "old"))).getString("publishBefore")).isEqualTo(later);
-        assertThat(ok(as(author, "/releases", "'drafts': true")).getInteger("rollout")).isEqualTo(1);
+        assertThat(ok(as(reviewer, "/approvals", seen("new", "old"))).getString("publishBefore"))
+                .isEqualTo(later);
+        assertThat(ok(as(author, "/releases", "'drafts': true")).getInteger("rollout"))
+                .isEqualTo(1);
     }
 
     @Test
@@ -168,7 +193,9 @@ class WholeRequestApiTest extends RolloutApiTestBase {
     }
 
     private void removeReviewer() {
-        assertThat(call(HttpMethod.DELETE, USERS + "rita" + count, "", "Authorization", admin).statusCode()).isBetween(200, 204);
+        assertThat(call(HttpMethod.DELETE, USERS + "rita" + count, "", "Authorization", admin)
+                        .statusCode())
+                .isBetween(200, 204);
     }
 
     @Test
@@ -181,7 +208,8 @@ class WholeRequestApiTest extends RolloutApiTestBase {
         assertNotApproved();
 
         ok(as(admin, "/approvals", seen("new", "old")));
-        assertThat(ok(as(author, "/releases", "'drafts': true")).getJsonArray("approvedBy")).containsExactly("ann");
+        assertThat(ok(as(author, "/releases", "'drafts': true")).getJsonArray("approvedBy"))
+                .containsExactly("ann");
     }
 
     @Test
@@ -198,6 +226,10 @@ class WholeRequestApiTest extends RolloutApiTestBase {
     @Test
     void a_request_that_does_not_fit_in_one_release_is_rejected_when_it_is_saved() {
         String value = "'value': '" + "x".repeat(900_000) + "'";
-        assertProblem(as(author, "/drafts", "'changes': [{'key': 'a', " + value + "}, {'key': 'b', " + value + "}]"), 413, "too-large", "one release");
+        assertProblem(
+                as(author, "/drafts", "'changes': [{'key': 'a', " + value + "}, {'key': 'b', " + value + "}]"),
+                413,
+                "too-large",
+                "one release");
     }
 }

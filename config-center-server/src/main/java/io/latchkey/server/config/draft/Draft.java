@@ -33,7 +33,7 @@ public record Draft(
         int version,
         long id,
         Membership membership,
- DraftReview review) {
+        DraftReview review) {
     /** An identity that has changed a request, and the person who is accountable for it. */
     public record Author(String name, String person) {
         /** Returns whether anyone with access to a token or key could be behind it. Only people are recorded by name alone. */
@@ -57,7 +57,7 @@ public record Draft(
         }
     }
 
-/** Returns the initial audience of a draft with a plan. A server that ignores the plan selects no instance. */
+    /** Returns the initial audience of a draft with a plan. A server that ignores the plan selects no instance. */
     public static String storedPlan(JsonObject plan) {
         return new JsonObject().put("percent", 0).put("plan", plan).encode();
     }
@@ -89,7 +89,8 @@ public record Draft(
 
     /** Returns the next version to store, which has no time, ID or review yet. */
     Draft revised(int newBase, String audience, int newVersion, Membership place) {
-        return new Draft(key, value, newBase, author, person, comment, audience, 0, newVersion, 0, place, DraftReview.NONE);
+        return new Draft(
+                key, value, newBase, author, person, comment, audience, 0, newVersion, 0, place, DraftReview.NONE);
     }
 
     /** Returns the start time of the plan, or null if there is none. */
@@ -99,7 +100,7 @@ public record Draft(
         return at == null ? null : Instant.parse(at);
     }
 
-public boolean isDeletion() {
+    public boolean isDeletion() {
         return value == null;
     }
 }

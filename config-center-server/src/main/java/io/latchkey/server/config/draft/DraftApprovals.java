@@ -45,7 +45,8 @@ public final class DraftApprovals {
     /** Returns the review of drafts that are published together. Part of a request is never approved. */
     public static Approval of(DataTree tree, List<Draft> drafts) {
         List<ReviewRequest> requests = new DraftStore(tree, drafts.get(0).key().namespace()).requestsOf(drafts);
-        boolean whole = requests.stream().mapToInt(request -> request.drafts().size()).sum() == drafts.size();
+        boolean whole =
+                requests.stream().mapToInt(request -> request.drafts().size()).sum() == drafts.size();
         return Approval.of(
                 drafts.stream().flatMap(Draft::authors).map(Draft.Author::person),
                 drafts.stream().flatMap(draft -> draft.review().approvers().stream()),
@@ -69,7 +70,8 @@ public final class DraftApprovals {
 
     private boolean mayReview(String user, ConfigKey key) {
         return Stream.of(Action.READ, Action.WRITE)
-                .allMatch(action -> policy.decide(Identity.user(user), action, Resource.key(key.namespace(), key.key())).allowed());
+                .allMatch(action -> policy.decide(Identity.user(user), action, Resource.key(key.namespace(), key.key()))
+                        .allowed());
     }
 
     public boolean areSame(String one, String other) {
@@ -112,7 +114,8 @@ public final class DraftApprovals {
             Status status = status(request);
             String need = !status.byProgram()
                     ? " are not approved; a user other than their authors must approve all drafts of their review request"
-                    : " were written by a service account and require " + (status.missing() > 1 ? "two approvals" : "one more approval");
+                    : " were written by a service account and require "
+                            + (status.missing() > 1 ? "two approvals" : "one more approval");
             if (status.missing() > 0) {
                 waiting.computeIfAbsent(need, any -> new ArrayList<>()).addAll(request.drafts());
             }

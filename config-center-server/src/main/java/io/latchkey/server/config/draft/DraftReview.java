@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param revision the {@link ReviewRequest#revision} that was reviewed; empty if an earlier release stored the review
  * @param zxid the transaction that stored the review, or 0
  */
-public record DraftReview(List<String> approvers, List<String> partial, @Nullable Declined declined, String revision, long zxid) {
+public record DraftReview(
+        List<String> approvers,
+        List<String> partial,
+        @Nullable Declined declined,
+        String revision,
+        long zxid) {
     public static final DraftReview NONE = new DraftReview(List.of(), List.of(), null, "", 0);
 
     /** A reviewer's rejection of a request. */

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param request the ID of a request to add the drafts to, or null
  * @param uniqueVersion whether every server reads the stored version, so that it may differ from the znode's
  */
-public record DraftSave(String namespace, List<Item> items, @Nullable String request, boolean uniqueVersion) implements DraftWrite {
+public record DraftSave(
+        String namespace, List<Item> items, @Nullable String request, boolean uniqueVersion) implements DraftWrite {
     /**
      * @param draft its version, ID, time, membership and review are ignored; a base of -1 means the key's current version
      * @param expected the expected draft version, 0 if there must be none, or -1 for any
@@ -51,19 +52,25 @@ public record DraftSave(String namespace, List<Item> items, @Nullable String req
         List<ReviewRequest> changed = changedRequests(store);
         List<ReviewRequest> joined = joinedRequests(store, changed, first);
         Set<ConfigKey> keys = ReviewRequest.keys(proposed);
-        List<Draft> others = joined.stream().flatMap(each -> each.except(keys).stream()).toList();
-        String id = joined.isEmpty() ? newId(config, first.key()) : joined.get(0).id();
+        List<Draft> others =
+                joined.stream().flatMap(each -> each.except(keys).stream()).toList();
+        String id =
+                joined.isEmpty() ? newId(config, first.key()) : joined.get(0).id();
         String audience = first.initialAudience().isEmpty() ? sharedAudience(others) : first.initialAudience();
 
         List<Draft> written = new ArrayList<>();
         for (Draft draft : proposed) {
             int base = draft.base() < 0 ? config.liveVersion(draft.key()) : draft.base();
-            written.add(draft.revised(base, audience, nextVersion(store, draft), new Draft.Membership(id, List.of(), 0)));
+            written.add(
+                    draft.revised(base, audience, nextVersion(store, draft), new Draft.Membership(id, List.of(), 0)));
         }
         for (Draft draft : others) {
             if (!draft.request().equals(id) || !draft.initialAudience().equals(audience)) {
-                List<Draft.Author> editors = Stream.concat(draft.membership().editors().stream(), first.authors()).distinct().toList();
-                written.add(draft.revised(draft.base(), audience, nextVersion(store, draft), new Draft.Membership(id, editors, 0)));
+                List<Draft.Author> editors = Stream.concat(draft.membership().editors().stream(), first.authors())
+                        .distinct()
+                        .toList();
+                written.add(draft.revised(
+                        draft.base(), audience, nextVersion(store, draft), new Draft.Membership(id, editors, 0)));
             }
         }
 
@@ -88,8 +95,10 @@ public record DraftSave(String namespace, List<Item> items, @Nullable String req
         if (request != null) {
             ReviewRequest specified = store.requests().get(request);
             if (specified == null) {
-                throw new ConfigWriteException(ConfigFailureReason.NO_KEY,
-                        "review request '" + request + "' not found in namespace '" + namespace + "'; it may have been published or discarded");
+                throw new ConfigWriteException(
+                        ConfigFailureReason.NO_KEY,
+                        "review request '" + request + "' not found in namespace '" + namespace
+                                + "'; it may have been published or discarded");
             }
             members.addAll(specified.drafts());
         }
@@ -125,7 +134,8 @@ public record DraftSave(String namespace, List<Item> items, @Nullable String req
 
     private static String sharedAudience(List<Draft> drafts) {
         if (drafts.stream().map(Draft::initialAudience).distinct().count() > 1) {
-            throw new ConfigWriteException(ConfigFailureReason.NOT_ACCEPTED,
+            throw new ConfigWriteException(
+                    ConfigFailureReason.NOT_ACCEPTED,
                     "this would merge review requests with different plans or gray release rules; specify the plan or rules for all of them, or save the keys of each request separately");
         }
         return drafts.isEmpty() ? "" : drafts.get(0).initialAudience();
@@ -133,13 +143,17 @@ public record DraftSave(String namespace, List<Item> items, @Nullable String req
 
     private static void requireCapacity(DraftStore store, List<Draft> written, long bytes) {
         List<ConfigKey> keys = written.stream().map(Draft::key).toList();
-        long added = keys.stream().filter(key -> store.tree().node(DraftStore.path(key)) == null).count();
+        long added = keys.stream()
+                .filter(key -> store.tree().node(DraftStore.path(key)) == null)
+                .count();
         if (store.count() + added > DRAFTS_MAX || store.bytesExcluding(keys) + bytes > BYTES_MAX) {
-            throw new ConfigWriteException(ConfigFailureReason.TOO_LARGE,
+            throw new ConfigWriteException(
+                    ConfigFailureReason.TOO_LARGE,
                     "a namespace must not have more than " + DRAFTS_MAX + " drafts or " + BYTES_MAX
                             + " bytes of drafts; publish or discard some first");
         } else if (bytes > ReleaseWrite.BYTES_MAX) {
-            throw new ConfigWriteException(ConfigFailureReason.TOO_LARGE,
+            throw new ConfigWriteException(
+                    ConfigFailureReason.TOO_LARGE,
                     "these drafts require " + bytes + " bytes, which exceeds the limit of " + ReleaseWrite.BYTES_MAX
                             + " bytes for one request; save fewer at a time");
         }
@@ -148,11 +162,15 @@ public record DraftSave(String namespace, List<Item> items, @Nullable String req
     /** A larger request could be approved, but never published. */
     private static void requireOneRelease(Stream<Draft> drafts) {
         long bytes = drafts.mapToLong(draft -> ReleaseWrite.bytes(
-                new KeyWrite(draft.key(), draft.value(), WriteCondition.NONE), draft.author().length())).sum();
+                        new KeyWrite(draft.key(), draft.value(), WriteCondition.NONE),
+                        draft.author().length()))
+                .sum();
         if (bytes > ReleaseWrite.BYTES_MAX) {
-            throw new ConfigWriteException(ConfigFailureReason.TOO_LARGE,
-                    "a review request must fit in one release of " + ReleaseWrite.BYTES_MAX + " bytes including history, but requires "
-                    + bytes + " bytes; save fewer drafts at a time");
+            throw new ConfigWriteException(
+                    ConfigFailureReason.TOO_LARGE,
+                    "a review request must fit in one release of " + ReleaseWrite.BYTES_MAX
+                            + " bytes including history, but requires " + bytes
+                            + " bytes; save fewer drafts at a time");
         }
     }
 }

@@ -42,11 +42,11 @@ public record DraftStore(DataTree tree, String namespace) {
     private static final String REASON = "reason";
 
     private static final String PARTIAL = "partial";
-private static final String REVISION = "revision";
-private static final String REQUEST = "request";
-private static final String EDITORS = "editors";
-private static final String SAVED_VERSION = "savedVersion";
-private static final int FORMAT = 1;
+    private static final String REVISION = "revision";
+    private static final String REQUEST = "request";
+    private static final String EDITORS = "editors";
+    private static final String SAVED_VERSION = "savedVersion";
+    private static final int FORMAT = 1;
 
     String path() {
         return ROOT + "/" + namespace;
@@ -83,13 +83,21 @@ private static final int FORMAT = 1;
 
     /** Returns all requests by ID. It reads all drafts, so it must not run on an event loop. */
     public Map<String, ReviewRequest> requests() {
-        return all().stream().collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.collectingAndThen(Collectors.toList(), ReviewRequest::of)));
+        return all().stream()
+                .collect(Collectors.groupingBy(
+                        Draft::request,
+                        LinkedHashMap::new,
+                        Collectors.collectingAndThen(Collectors.toList(), ReviewRequest::of)));
     }
 
     /** Returns the requests that these stored drafts belong to. Like {@link #requests}, it reads all drafts. */
     public List<ReviewRequest> requestsOf(List<Draft> drafts) {
         Map<String, ReviewRequest> all = drafts.isEmpty() ? Map.of() : requests();
-        return drafts.stream().map(Draft::request).distinct().map(id -> Objects.requireNonNull(all.get(id))).toList();
+        return drafts.stream()
+                .map(Draft::request)
+                .distinct()
+                .map(id -> Objects.requireNonNull(all.get(id)))
+                .toList();
     }
 
     public boolean requiresReview() {
@@ -107,7 +115,10 @@ private static final int FORMAT = 1;
     public static boolean recordsDiscard(DataTree before, DataTree after, String path) {
         Draft was = at(before, path);
         Draft now = was == null ? null : at(after, path);
-        return was != null && now != null && was.id() != now.id() && was.savedVersion() == now.membership().savedVersion();
+        return was != null
+                && now != null
+                && was.id() != now.id()
+                && was.savedVersion() == now.membership().savedVersion();
     }
 
     private Stream<ZNode> nodes() {
@@ -158,13 +169,17 @@ private static final int FORMAT = 1;
                 .map(JsonObject.class::cast)
                 .map(editor -> new Draft.Author(editor.getString("author"), editor.getString("person")))
                 .toList();
-        return new Draft.Membership(head.getString(REQUEST, derivedRequest(head, node)), editors, head.getInteger(SAVED_VERSION, 0));
+        return new Draft.Membership(
+                head.getString(REQUEST, derivedRequest(head, node)), editors, head.getInteger(SAVED_VERSION, 0));
     }
 
     /** Earlier releases store no ID. Drafts that were saved together share a transaction, but so do all drafts of a restored namespace. */
     private static String derivedRequest(JsonObject head, ZNode node) {
-        return node.mzxid() + "-" + Integer.toHexString(Objects.hash(
-                Identity.canonicalId(head.getString("author", "")), head.getString("comment", ""), head.getString("first", "")));
+        return node.mzxid() + "-"
+                + Integer.toHexString(Objects.hash(
+                        Identity.canonicalId(head.getString("author", "")),
+                        head.getString("comment", ""),
+                        head.getString("first", "")));
     }
 
     private static DraftReview review(ZNode draft) {
@@ -177,13 +192,18 @@ private static final int FORMAT = 1;
         return new DraftReview(
                 names(json.getJsonArray(ALL, new JsonArray().add(json.getString(LAST, "")))),
                 names(json.getJsonArray(PARTIAL, new JsonArray())),
-                json.containsKey(DECLINED_BY) ? new DraftReview.Declined(json.getString(DECLINED_BY), json.getString(REASON, "")) : null,
+                json.containsKey(DECLINED_BY)
+                        ? new DraftReview.Declined(json.getString(DECLINED_BY), json.getString(REASON, ""))
+                        : null,
                 json.getString(REVISION, ""),
                 approval.mzxid());
     }
 
     private static List<String> names(JsonArray stored) {
-        return stored.stream().map(String::valueOf).filter(name -> !name.isEmpty()).toList();
+        return stored.stream()
+                .map(String::valueOf)
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** @param draft its version is 0 if it is to be derived from the znode */
@@ -206,7 +226,13 @@ private static final int FORMAT = 1;
         Draft.Membership membership = draft.membership();
         head.put(REQUEST, membership.request());
         if (!membership.editors().isEmpty()) {
-            head.put(EDITORS, new JsonArray(membership.editors().stream().map(editor -> new JsonObject().put("author", editor.name()).put("person", editor.person())).toList()));
+            head.put(
+                    EDITORS,
+                    new JsonArray(membership.editors().stream()
+                            .map(editor -> new JsonObject()
+                                    .put("author", editor.name())
+                                    .put("person", editor.person()))
+                            .toList()));
         }
         if (membership.savedVersion() != 0) {
             head.put(SAVED_VERSION, membership.savedVersion());

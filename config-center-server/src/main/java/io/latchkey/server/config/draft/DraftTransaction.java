@@ -45,7 +45,8 @@ final class DraftTransaction {
 
     static ConfigWriteException modified(ConfigKey key, int version) {
         return ConfigWriteException.changedSince(
-                List.of(new KeyConflict(key.key(), version)), "The draft or its review request was modified; review it again");
+                List.of(new KeyConflict(key.key(), version)),
+                "The draft or its review request was modified; review it again");
     }
 
     /** A draft that ends and is created again has the same znode version, so a transaction that removes none needs this check. */
@@ -85,9 +86,10 @@ final class DraftTransaction {
     }
 
     private void write(String path, ConfigKey key, byte[] data) {
-        ops.add(config.tree().node(path) == null
-                ? new Request.Create(path, data, config.readers(key), CreateMode.PERSISTENT)
-                : new Request.SetData(path, data, version(path)));
+        ops.add(
+                config.tree().node(path) == null
+                        ? new Request.Create(path, data, config.readers(key), CreateMode.PERSISTENT)
+                        : new Request.SetData(path, data, version(path)));
     }
 
     void remove(List<Draft> drafts) {

@@ -36,7 +36,9 @@ public interface DraftWrite extends ConfigWrite {
     /** Returns requests that delete the drafts and the reviews of their requests, and fail if any has changed since this tree. */
     static List<Request> removal(ConfigTree config, List<Draft> drafts) {
         DraftTransaction transaction = new DraftTransaction(config);
-        new DraftStore(config.tree(), drafts.get(0).key().namespace()).requestsOf(drafts).forEach(transaction::clearReviews);
+        new DraftStore(config.tree(), drafts.get(0).key().namespace())
+                .requestsOf(drafts)
+                .forEach(transaction::clearReviews);
         transaction.remove(drafts);
         return transaction.requests();
     }
@@ -48,7 +50,8 @@ public interface DraftWrite extends ConfigWrite {
      * @param revision the expected revision of the request to discard, or null to discard only the draft
      * @param uniqueVersion see {@link DraftSave}
      */
-    record Discard(ConfigKey key, int expected, @Nullable String revision, Draft.Author editor, boolean uniqueVersion) implements DraftWrite {
+    record Discard(ConfigKey key, int expected, @Nullable String revision, Draft.Author editor, boolean uniqueVersion)
+            implements DraftWrite {
         @Override
         public String namespace() {
             return key.namespace();
@@ -86,8 +89,10 @@ public interface DraftWrite extends ConfigWrite {
             Set<Draft.Author> editors = new LinkedHashSet<>(kept.membership().editors());
             editors.addAll(discarded.membership().editors());
             editors.remove(editor); // The latest editor is listed last.
-editors.add(editor);
-            return kept.revised(kept.base(), kept.initialAudience(),
+            editors.add(editor);
+            return kept.revised(
+                    kept.base(),
+                    kept.initialAudience(),
                     uniqueVersion ? DraftVersions.next(config.tree(), kept.key(), kept) : 0,
                     new Draft.Membership(kept.request(), List.copyOf(editors), kept.savedVersion()));
         }
@@ -107,8 +112,6 @@ editors.add(editor);
                     : seen.stream().map(one -> one.key().key()).toList();
         }
 
-        
-
         @Override
         public WritePlan plan(ConfigTree config, Provenance by) {
             List<Draft> drafts = publishableDrafts(config);
@@ -125,21 +128,24 @@ editors.add(editor);
 
         /**
          * Returns the drafts after checking that they are the expected ones, are based on the live values and, under
- * review, are whole requests.
+         * review, are whole requests.
          *
          * @throws ConfigWriteException if any of them is not
          */
         public List<Draft> publishableDrafts(ConfigTree config) {
             List<Draft> drafts = seen.isEmpty()
                     ? new DraftStore(config.tree(), namespace).all()
-                    : seen.stream().map(one -> DraftTransaction.required(config, one.key())).toList();
+                    : seen.stream()
+                            .map(one -> DraftTransaction.required(config, one.key()))
+                            .toList();
             if (drafts.isEmpty()) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.NO_KEY, "namespace '" + namespace + "' has no drafts");
             }
 
             for (int i = 0; i < seen.size(); i++) {
-                DraftTransaction.requireVersion(seen.get(i).key(), drafts.get(i), seen.get(i).version());
+                DraftTransaction.requireVersion(
+                        seen.get(i).key(), drafts.get(i), seen.get(i).version());
             }
 
             List<KeyConflict> conflicts = new ArrayList<>(0);
@@ -164,8 +170,10 @@ editors.add(editor);
         private static void requireWhole(ReviewRequest request, Set<ConfigKey> published) {
             List<Draft> omitted = request.except(published);
             if (!omitted.isEmpty()) {
-                throw new ConfigWriteException(ConfigFailureReason.REVIEW_NEEDED,
-                        KeyedMessage.of("review request " + request.id() + " must be published as a whole, but also contains ")
+                throw new ConfigWriteException(
+                        ConfigFailureReason.REVIEW_NEEDED,
+                        KeyedMessage.of("review request " + request.id()
+                                        + " must be published as a whole, but also contains ")
                                 .keys(ReviewRequest.mentions(omitted), ReviewRequest.KEYS_IN_MESSAGE_MAX)
                                 .text("; publish all of its drafts, or discard some and have the rest approved again"));
             }

@@ -35,7 +35,11 @@ public record ReviewRequest(String id, List<Draft> drafts, String revision) {
 
     /** Returns null unless the latest review declined the current revision. */
     public DraftReview.@Nullable Declined declined() {
-        return drafts.stream().map(draft -> review(draft).declined()).filter(Objects::nonNull).findFirst().orElse(null);
+        return drafts.stream()
+                .map(draft -> review(draft).declined())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the drafts of all other keys. */
@@ -48,6 +52,9 @@ public record ReviewRequest(String id, List<Draft> drafts, String revision) {
     }
 
     static List<KeyedMessage.Mention> mentions(List<Draft> drafts) {
-        return drafts.stream().map(draft -> draft.key().key()).map(key -> new KeyedMessage.Mention(key, "'" + key + "'")).toList();
+        return drafts.stream()
+                .map(draft -> draft.key().key())
+                .map(key -> new KeyedMessage.Mention(key, "'" + key + "'"))
+                .toList();
     }
 }

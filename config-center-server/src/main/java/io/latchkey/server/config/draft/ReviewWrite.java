@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param person the authenticated reviewer
  * @param objection the reason for declining, or null to approve
  */
-public record ReviewWrite(String namespace, List<DraftVersion> seen, String person, @Nullable String objection) implements DraftWrite {
+public record ReviewWrite(
+        String namespace,
+        List<DraftVersion> seen,
+        String person,
+        @Nullable String objection) implements DraftWrite {
     /** The number of unfinished approvals that a draft retains. */
     private static final int PARTIAL_MAX = 10;
 
@@ -47,17 +51,21 @@ public record ReviewWrite(String namespace, List<DraftVersion> seen, String pers
                 approve(request, listed, approvals, transaction);
             } else {
                 requireOtherPerson(request, approvals, "decline");
-                DraftReview declined = new DraftReview(List.of(), List.of(), new DraftReview.Declined(person, objection), request.revision(), 0);
+                DraftReview declined = new DraftReview(
+                        List.of(), List.of(), new DraftReview.Declined(person, objection), request.revision(), 0);
                 request.drafts().forEach(draft -> transaction.putReview(draft, declined, false));
             }
         }
         return new WritePlan(transaction.requests());
     }
 
-    private void approve(ReviewRequest request, Set<ConfigKey> listed, DraftApprovals approvals, DraftTransaction transaction) {
+    private void approve(
+            ReviewRequest request, Set<ConfigKey> listed, DraftApprovals approvals, DraftTransaction transaction) {
         if (!approvals.mayReview(person, request)) {
-            throw new ConfigWriteException(ConfigFailureReason.NOT_ALLOWED,
-                    "permission denied: approving review request " + request.id() + " requires read and write permission on all of its keys");
+            throw new ConfigWriteException(
+                    ConfigFailureReason.NOT_ALLOWED,
+                    "permission denied: approving review request " + request.id()
+                            + " requires read and write permission on all of its keys");
         }
         requireOtherPerson(request, approvals, "approve");
         List<Draft.Author> authors = request.authors();
@@ -73,8 +81,18 @@ public record ReviewWrite(String namespace, List<DraftVersion> seen, String pers
                 List<String> approvers = approvals.counted(was.approvers(), draft, authors);
                 List<String> partial = approvals.counted(was.partial(), draft, authors);
                 DraftReview now = whole
-                        ? new DraftReview(withReviewer(approvers, required, approvals), withoutReviewer(partial, approvals), null, request.revision(), 0)
-                        : new DraftReview(approvers, withReviewer(partial, PARTIAL_MAX, approvals), was.declined(), request.revision(), 0);
+                        ? new DraftReview(
+                                withReviewer(approvers, required, approvals),
+                                withoutReviewer(partial, approvals),
+                                null,
+                                request.revision(),
+                                0)
+                        : new DraftReview(
+                                approvers,
+                                withReviewer(partial, PARTIAL_MAX, approvals),
+                                was.declined(),
+                                request.revision(),
+                                0);
                 transaction.putReview(draft, now, now.approvers().size() >= required);
             }
         }
@@ -97,9 +115,11 @@ public record ReviewWrite(String namespace, List<DraftVersion> seen, String pers
                 String other = !author.name().equals(author.person())
                         ? " (" + author.person() + " created the token that wrote it)"
                         : author.person().equals(person) ? "" : " (" + author.person() + " is the same person as you)";
-                throw new ConfigWriteException(ConfigFailureReason.REVIEW_NEEDED,
-                        "you cannot " + verb + " your own draft" + other + ", or a review request that you have changed; another user must "
-                        + verb + " request " + request.id());
+                throw new ConfigWriteException(
+                        ConfigFailureReason.REVIEW_NEEDED,
+                        "you cannot " + verb + " your own draft" + other
+                                + ", or a review request that you have changed; another user must " + verb + " request "
+                                + request.id());
             }
         }
     }

@@ -71,7 +71,7 @@ final class DraftJson {
         if (draft.startTime() != null) {
             json.put("schedule", isMissed(draft) ? "missed" : "not-scheduled");
         }
-JsonObject plan = draft.plan();
+        JsonObject plan = draft.plan();
         if (plan != null) {
             return json.put("plan", plan);
         }
@@ -84,7 +84,7 @@ JsonObject plan = draft.plan();
         return receipt(draft).put("actions", shared == null ? writerActions(List.of(draft), false) : shared);
     }
 
-/** Includes the proposed and the published value. */
+    /** Includes the proposed and the published value. */
     JsonObject detail(Draft draft, ConfigReader reader) {
         return summary(draft)
                 .put("before", ApiJson.value(reader.published(draft.key())))
@@ -110,7 +110,8 @@ JsonObject plan = draft.plan();
     private RequestState state(Draft draft) {
         String namespace = draft.key().namespace();
         ReviewRequest request = Objects.requireNonNull(requests(namespace).get(draft.request()));
-        return states.computeIfAbsent(request.id(), id -> describe(request, new DraftStore(config.tree(), namespace).requiresReview()));
+        return states.computeIfAbsent(
+                request.id(), id -> describe(request, new DraftStore(config.tree(), namespace).requiresReview()));
     }
 
     private RequestState describe(ReviewRequest request, boolean reviewed) {
@@ -118,7 +119,12 @@ JsonObject plan = draft.plan();
         JsonObject fields = new JsonObject()
                 .put("requestDrafts", request.drafts().size())
                 .put("requestRevision", request.revision())
-                .put("requestAuthors", new JsonArray(request.authors().stream().map(Draft.Author::name).distinct().toList()))
+                .put(
+                        "requestAuthors",
+                        new JsonArray(request.authors().stream()
+                                .map(Draft.Author::name)
+                                .distinct()
+                                .toList()))
                 .put("byProgram", status.byProgram())
                 .put("approvalsMissing", reviewed ? status.missing() : 0)
                 .put("approvedBy", status.missing() == 0 ? String.join(", ", status.approvers()) : null);
@@ -126,7 +132,11 @@ JsonObject plan = draft.plan();
         if (declined != null) {
             fields.put("declined", new JsonObject().put("by", declined.person()).put("comment", declined.reason()));
         }
-        return new RequestState(fields, reviewed ? reviewerActions(request, status).addAll(writerActions(request.drafts(), status.missing() > 0)) : null);
+        return new RequestState(
+                fields,
+                reviewed
+                        ? reviewerActions(request, status).addAll(writerActions(request.drafts(), status.missing() > 0))
+                        : null);
     }
 
     private JsonArray reviewerActions(ReviewRequest request, DraftApprovals.Status status) {
@@ -137,7 +147,9 @@ JsonObject plan = draft.plan();
                 || request.authors().stream().map(Draft.Author::person).anyMatch(this::isCaller)) {
             return actions;
         }
-        if (status.missing() > 0 && areCurrent(request.drafts()) && status.approvers().stream().noneMatch(this::isCaller)) {
+        if (status.missing() > 0
+                && areCurrent(request.drafts())
+                && status.approvers().stream().noneMatch(this::isCaller)) {
             actions.add("approve");
         }
         return actions.add("decline");
@@ -147,7 +159,9 @@ JsonObject plan = draft.plan();
     private JsonArray writerActions(List<Draft> unit, boolean waiting) {
         JsonArray actions = new JsonArray();
         String namespace = unit.get(0).key().namespace();
-        if (!unit.stream().allMatch(draft -> caller.isAllowed(Action.WRITE, Resource.key(namespace, draft.key().key())))) {
+        if (!unit.stream()
+                .allMatch(draft -> caller.isAllowed(
+                        Action.WRITE, Resource.key(namespace, draft.key().key())))) {
             return actions;
         }
         boolean current = areCurrent(unit);
@@ -164,10 +178,10 @@ JsonObject plan = draft.plan();
     }
 
     boolean isOutdated(Draft draft) {
- return config.liveVersion(draft.key()) != draft.base();
- }
+        return config.liveVersion(draft.key()) != draft.base();
+    }
 
- private boolean isMissed(Draft draft) {
+    private boolean isMissed(Draft draft) {
         Instant start = draft.startTime();
         return start != null && start.toEpochMilli() <= nowMs;
     }

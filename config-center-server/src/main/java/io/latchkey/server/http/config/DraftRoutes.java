@@ -59,7 +59,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     private static final String FIRST = "first";
     private static final String PLAN = "plan";
     private static final String REQUEST = "request";
-private static final String REQUEST_REVISION = "requestRevision";
+    private static final String REQUEST_REVISION = "requestRevision";
     private static final Set<String> OF_SAVE =
             Set.of("changes", ReleaseBody.VERSIONS, FIRST, PLAN, ReleaseBody.AUTHOR, ReleaseBody.COMMENT);
     private static final int ANY = -1;
@@ -72,7 +72,16 @@ private static final String REQUEST_REVISION = "requestRevision";
                 Endpoint.of(POST, DRAFTS, RequiredPermission.someKeys(Action.WRITE), this::saveAll)
                         .withBody(RequestBodyType.VALUES),
                 Endpoint.read(DRAFT, RequiredPermission.key(Action.READ), this::get),
-                Endpoint.of(PUT, DRAFT, RequiredPermission.key(Action.WRITE), this::save, DELETION, BASE, FIRST, PLAN, REQUEST)
+                Endpoint.of(
+                                PUT,
+                                DRAFT,
+                                RequiredPermission.key(Action.WRITE),
+                                this::save,
+                                DELETION,
+                                BASE,
+                                FIRST,
+                                PLAN,
+                                REQUEST)
                         .withBody(RequestBodyType.VALUE),
                 Endpoint.of(DELETE, DRAFT, RequiredPermission.key(Action.WRITE), this::discard, REQUEST_REVISION),
                 Endpoint.of(
@@ -118,8 +127,7 @@ private static final String REQUEST_REVISION = "requestRevision";
             if (draft == null) {
                 throw ProblemException.notFound("no draft found for key '" + key.key() + "'");
             }
-            JsonObject json =
-                    json(config, request).detail(draft, loop.reader(tree, request.caller()));
+            JsonObject json = json(config, request).detail(draft, loop.reader(tree, request.caller()));
             return new ApiResponse(200, Map.of("ETag", EntityTag.of(draft.version())), json);
         });
     }
@@ -135,7 +143,8 @@ private static final String REQUEST_REVISION = "requestRevision";
                 initialAudience(request),
                 expectedVersion(request));
         DraftWrite write = new DraftSave(key.namespace(), List.of(item), request.query(REQUEST), hasUniqueVersions());
- applyAndRespond(request, write, done -> { Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
+        applyAndRespond(request, write, done -> {
+            Draft saved = new DraftStore(done.after().tree(), key.namespace()).get(key);
             if (saved == null) {
                 throw new IllegalStateException("the draft for " + key + " was not saved");
             }
@@ -150,14 +159,23 @@ private static final String REQUEST_REVISION = "requestRevision";
         return new DraftJson(config, request.caller(), loop.wallClockMs());
     }
 
-    private void applyAndRespond(ApiRequest request, DraftWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> response) {
+    private void applyAndRespond(
+            ApiRequest request, DraftWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> response) {
         request.respond(apply(request, ConfigWriteService.provenance(request, new JsonObject()), write, response));
     }
 
     /** Builds the response off the event loop, because the state of a request depends on all drafts and users. */
-    private Future<ApiResponse> apply(ApiRequest request, Provenance by, DraftWrite write, Function<ConfigWriter.AppliedChange, ApiResponse> response) {
-        return new ConfigWriteService(loop).perform(request, by, write)
-                .compose(done -> request.context().vertx().executeBlocking(() -> ConfigWriteService.withWarnings(response.apply(done), done.warnings()), false));
+    private Future<ApiResponse> apply(
+            ApiRequest request,
+            Provenance by,
+            DraftWrite write,
+            Function<ConfigWriter.AppliedChange, ApiResponse> response) {
+        return new ConfigWriteService(loop)
+                .perform(request, by, write)
+                .compose(done -> request.context()
+                        .vertx()
+                        .executeBlocking(
+                                () -> ConfigWriteService.withWarnings(response.apply(done), done.warnings()), false));
     }
 
     private boolean hasUniqueVersions() {
@@ -171,10 +189,24 @@ private static final String REQUEST_REVISION = "requestRevision";
     private static DraftSave.Item item(
             ApiRequest request, KeyWrite edit, int base, Note note, String audience, int expected) {
         Draft.Author author = author(request, note);
- return new DraftSave.Item(new Draft(edit.key(), edit.value(), base, author.name(), author.person(), note.comment(), audience, 0, 0, 0, Draft.Membership.NONE, DraftReview.NONE), expected);
- }
+        return new DraftSave.Item(
+                new Draft(
+                        edit.key(),
+                        edit.value(),
+                        base,
+                        author.name(),
+                        author.person(),
+                        note.comment(),
+                        audience,
+                        0,
+                        0,
+                        0,
+                        Draft.Membership.NONE,
+                        DraftReview.NONE),
+                expected);
+    }
 
-/** Parses the body off the event loop, because it may be large. */
+    /** Parses the body off the event loop, because it may be large. */
     private void saveAll(ApiRequest request) {
         String namespace = request.namespace();
         loop.requireServing();
@@ -196,7 +228,8 @@ private static final String REQUEST_REVISION = "requestRevision";
         Provenance by = ConfigWriteService.provenance(request, body);
         String audience = initialAudience(namespace, object(body, FIRST), object(body, PLAN));
         Map<String, Integer> replaced = ReleaseBody.expectedVersions(body);
-        List<DraftSave.Item> items = edits.stream().map(edit -> item(
+        List<DraftSave.Item> items = edits.stream()
+                .map(edit -> item(
                         request,
                         edit,
                         version(edit.condition()),
@@ -294,7 +327,12 @@ private static final String REQUEST_REVISION = "requestRevision";
     }
 
     private void discard(ApiRequest request) {
-        DraftWrite write = new DraftWrite.Discard(request.key(), expectedVersion(request), request.query(REQUEST_REVISION), author(request, request.note(0)), hasUniqueVersions());
+        DraftWrite write = new DraftWrite.Discard(
+                request.key(),
+                expectedVersion(request),
+                request.query(REQUEST_REVISION),
+                author(request, request.note(0)),
+                hasUniqueVersions());
         new ConfigWriteService(loop).applyAndRespond(request, write, done -> ApiResponse.noContent());
     }
 
@@ -335,17 +373,27 @@ private static final String REQUEST_REVISION = "requestRevision";
             seen.add(new DraftVersion(key, version));
         }
         DraftWrite write = new ReviewWrite(namespace, seen, person(caller), objection);
-        applyAndRespond(request, write, done -> { if (declines) {
+        applyAndRespond(request, write, done -> {
+            if (declines) {
                 return ApiResponse.ok(new JsonObject().put("declined", seen.size()));
             }
             DraftStore drafts = new DraftStore(done.after().tree(), namespace);
-            List<ReviewRequest> requests = drafts.requestsOf(seen.stream().map(one -> drafts.get(one.key())).filter(Objects::nonNull).toList());
- KeyedMessage missing = new DraftApprovals(drafts.tree(), caller.policy()).describeMissing(requests);
- JsonObject response = new JsonObject().put("approved", seen.size());
- requests.stream().map(each -> each.drafts().get(0).startTime()).filter(Objects::nonNull).min(Comparator.naturalOrder())
-     .ifPresent(start -> response.put("publishBefore", start.toString()));
- return ApiResponse.ok(missing.isEmpty() ? response : response.put("missing", missing.render(key -> caller.canReadKey(namespace, key))));
-});
+            List<ReviewRequest> requests = drafts.requestsOf(seen.stream()
+                    .map(one -> drafts.get(one.key()))
+                    .filter(Objects::nonNull)
+                    .toList());
+            KeyedMessage missing = new DraftApprovals(drafts.tree(), caller.policy()).describeMissing(requests);
+            JsonObject response = new JsonObject().put("approved", seen.size());
+            requests.stream()
+                    .map(each -> each.drafts().get(0).startTime())
+                    .filter(Objects::nonNull)
+                    .min(Comparator.naturalOrder())
+                    .ifPresent(start -> response.put("publishBefore", start.toString()));
+            return ApiResponse.ok(
+                    missing.isEmpty()
+                            ? response
+                            : response.put("missing", missing.render(key -> caller.canReadKey(namespace, key))));
+        });
     }
 
     /** Registers the caller as editing a key and returns the other editors. Nothing is persisted. */

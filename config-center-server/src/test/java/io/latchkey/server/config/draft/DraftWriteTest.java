@@ -25,8 +25,19 @@ class DraftWriteTest {
     private final Leader leader = new Leader();
 
     private void save(String key, int bytes) {
-        Draft draft =
-                new Draft(new ConfigKey("app", key), new byte[bytes], 0, "ann", "ann", "", "", 0, 0, 0, Draft.Membership.NONE, DraftReview.NONE);
+        Draft draft = new Draft(
+                new ConfigKey("app", key),
+                new byte[bytes],
+                0,
+                "ann",
+                "ann",
+                "",
+                "",
+                0,
+                0,
+                0,
+                Draft.Membership.NONE,
+                DraftReview.NONE);
         List<Request> ops = new DraftSave("app", List.of(new DraftSave.Item(draft, -1)), null, true)
                 .plan(new ConfigTree(leader.tree()), Provenance.SERVER)
                 .requests();
@@ -41,7 +52,11 @@ class DraftWriteTest {
         save("first", 1);
         List<Request> most = new ArrayList<>();
         for (int i = 1; i < DraftWrite.DRAFTS_MAX; i++) {
-            most.add(new Request.Create("/latchkey/drafts/app/" + i, "{}".getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT));
+            most.add(new Request.Create(
+                    "/latchkey/drafts/app/" + i,
+                    "{}".getBytes(StandardCharsets.UTF_8),
+                    Acl.OPEN,
+                    CreateMode.PERSISTENT));
         }
         leader.submit(Submission.ofServer(new Request.Multi(most)));
         assertThatThrownBy(() -> save("one more", 1))
@@ -67,56 +82,63 @@ class DraftWriteTest {
     }
 
     @Test
- void drafts_saved_together_by_an_earlier_release_remain_one_request_after_an_edit() {
-   saveAsEarlierRelease("url", "password");
-   String request = draft("url").request();
-   storeApproval("password", "");
-   assertThat(approvers("password")).containsExactly("ben");
+    void drafts_saved_together_by_an_earlier_release_remain_one_request_after_an_edit() {
+        saveAsEarlierRelease("url", "password");
+        String request = draft("url").request();
+        storeApproval("password", "");
+        assertThat(approvers("password")).containsExactly("ben");
 
-   save("url", 2);
+        save("url", 2);
 
-   assertThat(List.of(draft("url").request(), draft("password").request())).containsOnly(request);
-   assertThat(approvers("password")).isEmpty();
- }
+        assertThat(List.of(draft("url").request(), draft("password").request())).containsOnly(request);
+        assertThat(approvers("password")).isEmpty();
+    }
 
- @Test
- void approval_lapses_when_a_server_of_an_earlier_release_discards_another_draft() {
-   saveAsEarlierRelease("url", "password");
-   storeApproval("password", ",\"revision\":\"" + request("url").revision() + "\"");
-   assertThat(approvers("password")).containsExactly("ben");
+    @Test
+    void approval_lapses_when_a_server_of_an_earlier_release_discards_another_draft() {
+        saveAsEarlierRelease("url", "password");
+        storeApproval("password", ",\"revision\":\"" + request("url").revision() + "\"");
+        assertThat(approvers("password")).containsExactly("ben");
 
-   leader.submit(Submission.ofServer(new Request.Delete("/latchkey/drafts/app/url", Request.ANY_VERSION)));
+        leader.submit(Submission.ofServer(new Request.Delete("/latchkey/drafts/app/url", Request.ANY_VERSION)));
 
-   assertThat(approvers("password")).isEmpty();
- }
+        assertThat(approvers("password")).isEmpty();
+    }
 
- private void saveAsEarlierRelease(String... keys) {
-   leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
-   save("unrelated", 1);
-   List<Request> ops = new ArrayList<>();
-   for (String key : keys) {
-     ops.add(create(key, "{\"v\":1,\"key\":\"" + key + "\",\"author\":\"ann\",\"person\":\"ann\",\"version\":1}\nvalue"));
-   }
-   leader.submit(Submission.ofServer(new Request.Multi(ops)));
- }
+    private void saveAsEarlierRelease(String... keys) {
+        leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
+        save("unrelated", 1);
+        List<Request> ops = new ArrayList<>();
+        for (String key : keys) {
+            ops.add(create(
+                    key,
+                    "{\"v\":1,\"key\":\"" + key + "\",\"author\":\"ann\",\"person\":\"ann\",\"version\":1}\nvalue"));
+        }
+        leader.submit(Submission.ofServer(new Request.Multi(ops)));
+    }
 
- private void storeApproval(String key, String moreFields) {
-   leader.submit(Submission.ofServer(create(key + "/approval", "{\"v\":1,\"all\":[\"ben\"],\"draft\":\"" + draft(key).id() + "\"" + moreFields + "}")));
- }
+    private void storeApproval(String key, String moreFields) {
+        leader.submit(Submission.ofServer(create(
+                key + "/approval",
+                "{\"v\":1,\"all\":[\"ben\"],\"draft\":\"" + draft(key).id() + "\"" + moreFields + "}")));
+    }
 
- private static Request create(String name, String data) {
-   return new Request.Create("/latchkey/drafts/app/" + name, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT);
- }
+    private static Request create(String name, String data) {
+        return new Request.Create(
+                "/latchkey/drafts/app/" + name, data.getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT);
+    }
 
- private ReviewRequest request(String key) {
-   return new DraftStore(leader.tree(), "app").requestsOf(List.of(draft(key))).get(0);
- }
+    private ReviewRequest request(String key) {
+        return new DraftStore(leader.tree(), "app")
+                .requestsOf(List.of(draft(key)))
+                .get(0);
+    }
 
- private List<String> approvers(String key) {
-   return request(key).review(draft(key)).approvers();
- }
+    private List<String> approvers(String key) {
+        return request(key).review(draft(key)).approvers();
+    }
 
- private Draft draft(String key) {
+    private Draft draft(String key) {
         return Objects.requireNonNull(new DraftStore(leader.tree(), "app").get(new ConfigKey("app", key)));
     }
 }

@@ -30,7 +30,8 @@ final class AccessOperations {
     private AccessOperations() {}
 
     static void createAccounts(Run run) {
-        run.accounts.put(Actor.ANN, new Account("", "", "", false, false, ALL_NAMESPACES, ALL_NAMESPACES, ALL_NAMESPACES));
+        run.accounts.put(
+                Actor.ANN, new Account("", "", "", false, false, ALL_NAMESPACES, ALL_NAMESPACES, ALL_NAMESPACES));
         assertThat(putUser(run, Actor.ANN, false) && issueToken(run, Actor.ANN)).isTrue();
         assertThat(run.inspect("PUT", ACCESS + "/roles/anonymous", new JsonObject().put("rules", new JsonArray()))
                         .isSuccess())
@@ -106,7 +107,16 @@ final class AccessOperations {
         }
         Account old = run.accounts.get(actor);
         run.accounts.put(
-                actor, new Account(old.name(), old.tokenId(), old.token(), old.valid(), old.disabled(), reads, writes, administers));
+                actor,
+                new Account(
+                        old.name(),
+                        old.tokenId(),
+                        old.token(),
+                        old.valid(),
+                        old.disabled(),
+                        reads,
+                        writes,
+                        administers));
         return true;
     }
 

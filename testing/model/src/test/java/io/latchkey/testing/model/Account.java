@@ -12,7 +12,8 @@ record Account(
         String name,
         String tokenId,
         String token,
-        boolean valid, boolean disabled,
+        boolean valid,
+        boolean disabled,
         List<String> reads,
         List<String> writes,
         List<String> administers) {
@@ -33,10 +34,10 @@ record Account(
     }
 
     boolean canReview(Namespace namespace, String key) {
- return !disabled && canRead(namespace, key) && canWrite(namespace, key);
- }
+        return !disabled && canRead(namespace, key) && canWrite(namespace, key);
+    }
 
- boolean canReadAny(Namespace namespace) {
+    boolean canReadAny(Namespace namespace) {
         return reads.stream().anyMatch(scope -> scope.startsWith(namespace.name));
     }
 

@@ -24,13 +24,13 @@ final class DraftOperations {
             new Operation("approve", 70, DraftOperations::approve),
             new Operation("discard draft", 12, DraftOperations::discard),
             new Operation("discard request", 5, DraftOperations::discardRequest),
-new Operation("publish drafts", 45, DraftOperations::publish));
+            new Operation("publish drafts", 45, DraftOperations::publish));
 
     private DraftOperations() {}
 
- private static ReviewRequests requests(Attempt attempt) {
- return new ReviewRequests(attempt.run, attempt.namespace);
- }
+    private static ReviewRequests requests(Attempt attempt) {
+        return new ReviewRequests(attempt.run, attempt.namespace);
+    }
 
     private static String path(Namespace namespace, String key) {
         return namespace.path() + "/drafts/" + key;
@@ -58,21 +58,26 @@ new Operation("publish drafts", 45, DraftOperations::publish));
             query.add("plan=" + Run.encode(plan.json()));
         }
         String companion = namespace.drafts.isEmpty() || random.nextInt(3) > 0 ? null : pickDrafted(random, namespace);
- if (companion != null) {
- query.add("request=" + namespace.drafts.get(companion).request());
- }
- Consumer<List<JsonObject>> apply = requests(attempt).predictSave(attempt, Collections.singletonMap(key, value), new ReviewRequests.Delivery(audience, plan), companion);
- String path = path(namespace, key) + (query.isEmpty() ? "" : "?" + String.join("&", query));
+        if (companion != null) {
+            query.add("request=" + namespace.drafts.get(companion).request());
+        }
+        Consumer<List<JsonObject>> apply = requests(attempt)
+                .predictSave(
+                        attempt,
+                        Collections.singletonMap(key, value),
+                        new ReviewRequests.Delivery(audience, plan),
+                        companion);
+        String path = path(namespace, key) + (query.isEmpty() ? "" : "?" + String.join("&", query));
         if (attempt.send("PUT", path, "", Objects.requireNonNullElse(value, ""))) {
             Invariant.OUTCOMES.checkEquals(
                     namespace.drafts.containsKey(key) ? 200 : 201,
                     attempt.response().status(),
                     "the status");
             apply.accept(List.of(attempt.response().json()));
-}
-}
+        }
+    }
 
-private static void saveAll(Run run, Random random) {
+    private static void saveAll(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         Map<String, String> changes = run.changes(random, namespace);
@@ -84,13 +89,14 @@ private static void saveAll(Run run, Random random) {
             }
             attempt.rejectIf(present != null && !replaced.containsKey(key), Rejection.CONFLICT);
         }
-        Consumer<List<JsonObject>> apply = requests(attempt).predictSave(attempt, changes, ReviewRequests.Delivery.DIRECT, null);
- if (attempt.send("POST", namespace.path() + "/drafts", Run.body(changes).put("versions", replaced))) {
- apply.accept(attempt.response().list("drafts"));
- }
- }
+        Consumer<List<JsonObject>> apply =
+                requests(attempt).predictSave(attempt, changes, ReviewRequests.Delivery.DIRECT, null);
+        if (attempt.send("POST", namespace.path() + "/drafts", Run.body(changes).put("versions", replaced))) {
+            apply.accept(attempt.response().list("drafts"));
+        }
+    }
 
-private static void decline(Run run, Random random) {
+    private static void decline(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = pickDrafted(random, namespace);
@@ -98,8 +104,7 @@ private static void decline(Run run, Random random) {
         JsonObject reviewed = new JsonObject().put("key", key).put("version", draft == null ? 1 : draft.version());
         if (attempt.writes(List.of(key))
                 .rejectIf(
-                        attempt.actor == Actor.BOT
-                                || requests(attempt).isAuthor(attempt.actor, key),
+                        attempt.actor == Actor.BOT || requests(attempt).isAuthor(attempt.actor, key),
                         Rejection.UNREVIEWED)
                 .rejectIf(draft == null, Rejection.NOT_FOUND)
                 .send(
@@ -137,29 +142,33 @@ private static void decline(Run run, Random random) {
         Namespace namespace = attempt.namespace;
         String key = pickDrafted(random, namespace);
         Set<String> members = requests(attempt).of(key).keySet();
- Set<String> listed = members.isEmpty() || random.nextInt(3) == 0 ? Set.of(key) : members;
- boolean reads = random.nextInt(4) > 0;
- JsonArray reviewed = new JsonArray();
- for (String each : listed) {
-   if (reads) {
-     read(new Attempt(run, attempt.actor, namespace), each);
-   }
-   Namespace.Draft seen = run.seenDrafts.get(List.of(attempt.actor, each));
-   Namespace.Draft draft = namespace.drafts.get(each);
-   attempt.rejectIf(draft != null && (seen == null || seen.id() != draft.id()), Rejection.UNREVIEWED);
-   // Without having read the draft, the actor tries a wildcard.
-   reviewed.add(new JsonObject().put("key", each).put("version", seen == null ? -1 : seen.version()));
- }
- if (attempt.writes(listed)
-   .rejectIf(!members.stream().allMatch(each -> attempt.account.canReview(namespace, each)), Rejection.FORBIDDEN)
-   .rejectIf(attempt.actor == Actor.BOT || requests(attempt).isAuthor(attempt.actor, key), Rejection.UNREVIEWED)
-   .rejectIf(members.isEmpty(), Rejection.NOT_FOUND)
-   .send("POST", namespace.path() + "/approvals", new JsonObject().put("drafts", reviewed))) {
-   requests(attempt).approve(attempt.actor, listed);
- }
- }
+        Set<String> listed = members.isEmpty() || random.nextInt(3) == 0 ? Set.of(key) : members;
+        boolean reads = random.nextInt(4) > 0;
+        JsonArray reviewed = new JsonArray();
+        for (String each : listed) {
+            if (reads) {
+                read(new Attempt(run, attempt.actor, namespace), each);
+            }
+            Namespace.Draft seen = run.seenDrafts.get(List.of(attempt.actor, each));
+            Namespace.Draft draft = namespace.drafts.get(each);
+            attempt.rejectIf(draft != null && (seen == null || seen.id() != draft.id()), Rejection.UNREVIEWED);
+            // Without having read the draft, the actor tries a wildcard.
+            reviewed.add(new JsonObject().put("key", each).put("version", seen == null ? -1 : seen.version()));
+        }
+        if (attempt.writes(listed)
+                .rejectIf(
+                        !members.stream().allMatch(each -> attempt.account.canReview(namespace, each)),
+                        Rejection.FORBIDDEN)
+                .rejectIf(
+                        attempt.actor == Actor.BOT || requests(attempt).isAuthor(attempt.actor, key),
+                        Rejection.UNREVIEWED)
+                .rejectIf(members.isEmpty(), Rejection.NOT_FOUND)
+                .send("POST", namespace.path() + "/approvals", new JsonObject().put("drafts", reviewed))) {
+            requests(attempt).approve(attempt.actor, listed);
+        }
+    }
 
-private static void discard(Run run, Random random) {
+    private static void discard(Run run, Random random) {
         Attempt attempt = run.attempt(random);
         Namespace namespace = attempt.namespace;
         String key = pickDrafted(random, namespace);
@@ -167,27 +176,33 @@ private static void discard(Run run, Random random) {
                 .rejectIf(!namespace.drafts.containsKey(key), Rejection.NOT_FOUND)
                 .send("DELETE", path(namespace, key))) {
             requests(attempt).discard(attempt.actor, key);
- }
- }
+        }
+    }
 
- private static void discardRequest(Run run, Random random) {
- Attempt attempt = run.attempt(random);
- Namespace namespace = attempt.namespace;
- if (namespace.drafts.isEmpty()) {
- return;
- }
- JsonObject draft = Run.pick(random, run.inspect(namespace.path() + "/drafts").list("drafts"));
- Set<String> members = requests(attempt).of(draft.getString("key")).keySet();
- if (attempt.writes(members).send("DELETE", path(namespace, draft.getString("key")) + "?requestRevision=" + draft.getString("requestRevision"))) {
- requests(attempt).remove(members);
- }
- }
+    private static void discardRequest(Run run, Random random) {
+        Attempt attempt = run.attempt(random);
+        Namespace namespace = attempt.namespace;
+        if (namespace.drafts.isEmpty()) {
+            return;
+        }
+        JsonObject draft =
+                Run.pick(random, run.inspect(namespace.path() + "/drafts").list("drafts"));
+        Set<String> members = requests(attempt).of(draft.getString("key")).keySet();
+        if (attempt.writes(members)
+                .send(
+                        "DELETE",
+                        path(namespace, draft.getString("key")) + "?requestRevision="
+                                + draft.getString("requestRevision"))) {
+            requests(attempt).remove(members);
+        }
+    }
 
- private static Origin origin(Collection<Namespace.Draft> drafts, boolean approved, Attempt attempt) {
-Set<String> authors = new TreeSet<>();
+    private static Origin origin(Collection<Namespace.Draft> drafts, boolean approved, Attempt attempt) {
+        Set<String> authors = new TreeSet<>();
         Set<String> approvers = new TreeSet<>();
         for (Namespace.Draft draft : drafts) {
-            ReviewRequests.authors(draft).forEach(author -> authors.add(author.person().userName()));
+            ReviewRequests.authors(draft)
+                    .forEach(author -> authors.add(author.person().userName()));
             draft.approvers().forEach(approver -> approvers.add(approver.userName()));
         }
         return new Origin("", authors, approvers, approved, false, false, null).continuedBy(attempt.origin());
@@ -211,13 +226,16 @@ Set<String> authors = new TreeSet<>();
         String one = random.nextInt(5) == 0 ? null : pickDrafted(random, namespace);
         TreeMap<String, Namespace.Draft> drafts = new TreeMap<>(namespace.drafts);
         ReviewRequests requests = requests(attempt);
- List<String> listed = one == null ? List.copyOf(drafts.keySet())
-   : drafts.isEmpty() || random.nextInt(3) == 0 ? List.of(one) : List.copyOf(requests.of(one).keySet());
- drafts.keySet().retainAll(listed);
- JsonObject body = new JsonObject().put("drafts", one == null ? true : new JsonArray(listed));
- boolean whole = requests.of(listed).equals(drafts);
- attempt.writes(listed).rejectIf(!whole && namespace.policy().review(), Rejection.UNREVIEWED);
-if (drafts.isEmpty()) {
+        List<String> listed = one == null
+                ? List.copyOf(drafts.keySet())
+                : drafts.isEmpty() || random.nextInt(3) == 0
+                        ? List.of(one)
+                        : List.copyOf(requests.of(one).keySet());
+        drafts.keySet().retainAll(listed);
+        JsonObject body = new JsonObject().put("drafts", one == null ? true : new JsonArray(listed));
+        boolean whole = requests.of(listed).equals(drafts);
+        attempt.writes(listed).rejectIf(!whole && namespace.policy().review(), Rejection.UNREVIEWED);
+        if (drafts.isEmpty()) {
             attempt.rejectIf(true, Rejection.NOT_FOUND).send("POST", namespace.path() + "/releases", body);
             return;
         }
@@ -238,7 +256,10 @@ if (drafts.isEmpty()) {
         });
         // A draft that deletes an absent key changes nothing, so it is immaterial whether it is approved.
         attempt.mayRejectIf(changes.size() < drafts.size() && namespace.policy().review(), Rejection.UNREVIEWED);
-        Origin origin = origin(changes.keySet().stream().map(drafts::get).toList(), whole && changes.keySet().stream().allMatch(requests::isApproved), attempt);
+        Origin origin = origin(
+                changes.keySet().stream().map(drafts::get).toList(),
+                whole && changes.keySet().stream().allMatch(requests::isApproved),
+                attempt);
         if (first.audience() != null) {
             GrayOperations.predictStart(attempt.delivers(changes, origin), changes);
         } else if (plan != null) {
@@ -252,9 +273,9 @@ if (drafts.isEmpty()) {
         }
 
         if (namespace.policy().review()) {
- requests.checkSeen(drafts.values());
- }
- requests.remove(drafts.keySet());
+            requests.checkSeen(drafts.values());
+        }
+        requests.remove(drafts.keySet());
         JsonObject result = attempt.response().json();
         if (first.audience() != null) {
             namespace.grays.put(

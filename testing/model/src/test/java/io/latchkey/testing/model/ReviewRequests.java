@@ -17,7 +17,11 @@ import java.util.stream.Stream;
 record ReviewRequests(Run run, Namespace namespace) {
     /** Returns all drafts of the requests that contain any of these keys. */
     TreeMap<String, Namespace.Draft> of(Collection<String> keys) {
-        List<String> ids = keys.stream().map(namespace.drafts::get).filter(Objects::nonNull).map(Namespace.Draft::request).toList();
+        List<String> ids = keys.stream()
+                .map(namespace.drafts::get)
+                .filter(Objects::nonNull)
+                .map(Namespace.Draft::request)
+                .toList();
         TreeMap<String, Namespace.Draft> drafts = new TreeMap<>(namespace.drafts);
         drafts.values().removeIf(draft -> !ids.contains(draft.request()));
         return drafts;
@@ -40,17 +44,22 @@ record ReviewRequests(Run run, Namespace namespace) {
     }
 
     private List<Actor> counted(Collection<Actor> reviewers, String key) {
-        return reviewers.stream().filter(actor -> run.accounts.get(actor).canReview(namespace, key)).toList();
+        return reviewers.stream()
+                .filter(actor -> run.accounts.get(actor).canReview(namespace, key))
+                .toList();
     }
 
     boolean isApproved(String key) {
-        return of(key).entrySet().stream().allMatch(each -> counted(each.getValue().approvers(), each.getKey()).size() >= required(key));
+        return of(key).entrySet().stream()
+                .allMatch(each ->
+                        counted(each.getValue().approvers(), each.getKey()).size() >= required(key));
     }
 
     boolean approversRemain(Namespace.Pending change) {
         return Stream.of(Actor.values())
                 .filter(actor -> change.origin().approvedBy().contains(actor.userName()))
-                .allMatch(actor -> change.values().keySet().stream().anyMatch(key -> run.accounts.get(actor).canReview(namespace, key)));
+                .allMatch(actor -> change.values().keySet().stream()
+                        .anyMatch(key -> run.accounts.get(actor).canReview(namespace, key)));
     }
 
     private static List<Object> view(Actor actor, Stream<Namespace.Draft> drafts) {
@@ -67,7 +76,10 @@ record ReviewRequests(Run run, Namespace namespace) {
         for (Namespace.Draft draft : published) {
             for (Actor approver : draft.approvers()) {
                 Invariant.REVIEWED.check(
-                        run.seenRequests.contains(view(approver, published.stream().filter(other -> other.request().equals(draft.request())))),
+                        run.seenRequests.contains(view(
+                                approver,
+                                published.stream()
+                                        .filter(other -> other.request().equals(draft.request())))),
                         () -> approver.userName() + " never saw request " + draft.request() + " as it was published");
             }
         }
@@ -75,8 +87,10 @@ record ReviewRequests(Run run, Namespace namespace) {
 
     void approve(Actor actor, Set<String> listed) {
         Map<String, Namespace.Draft> drafts = of(listed);
-        boolean whole = drafts.entrySet().stream().allMatch(each -> listed.contains(each.getKey())
-                || each.getValue().partial().contains(actor) || each.getValue().approvers().contains(actor));
+        boolean whole = drafts.entrySet().stream()
+                .allMatch(each -> listed.contains(each.getKey())
+                        || each.getValue().partial().contains(actor)
+                        || each.getValue().approvers().contains(actor));
         for (String key : whole ? drafts.keySet() : listed) {
             Namespace.Draft draft = drafts.get(key);
             List<Actor> all = new ArrayList<>(counted(draft.approvers(), key));
@@ -88,7 +102,8 @@ record ReviewRequests(Run run, Namespace namespace) {
             } else {
                 partial.add(actor);
             }
-            namespace.drafts.put(key, draft.withReview(all.subList(Math.max(0, all.size() - required(key)), all.size()), partial));
+            namespace.drafts.put(
+                    key, draft.withReview(all.subList(Math.max(0, all.size() - required(key)), all.size()), partial));
         }
     }
 
@@ -123,9 +138,24 @@ record ReviewRequests(Run run, Namespace namespace) {
         Set<Actor> editors = new TreeSet<>(draft.editors());
         editors.addAll(moreEditors);
         int version = run.inspect(namespace.path() + "/drafts").list("drafts").stream()
-                .filter(each -> each.getString("key").equals(key)).findFirst().orElseThrow().getInteger("version");
-        namespace.drafts.put(key, new Namespace.Draft(run.nextId(), version, draft.value(), draft.base(), draft.author(), List.of(),
-                like.audience(), like.plan(), like.request(), Set.of(), editors));
+                .filter(each -> each.getString("key").equals(key))
+                .findFirst()
+                .orElseThrow()
+                .getInteger("version");
+        namespace.drafts.put(
+                key,
+                new Namespace.Draft(
+                        run.nextId(),
+                        version,
+                        draft.value(),
+                        draft.base(),
+                        draft.author(),
+                        List.of(),
+                        like.audience(),
+                        like.plan(),
+                        like.request(),
+                        Set.of(),
+                        editors));
     }
 
     /** The gray release rules and the plan of a draft, either of which may be null. */
@@ -142,19 +172,28 @@ record ReviewRequests(Run run, Namespace namespace) {
      *
      * @param companion a key whose request the drafts are added to, or null
      */
-    Consumer<List<JsonObject>> predictSave(Attempt attempt, Map<String, String> changes, Delivery requested, String companion) {
-        List<String> touched = Stream.concat(Stream.ofNullable(companion), changes.keySet().stream()).filter(namespace.drafts::containsKey).toList();
+    Consumer<List<JsonObject>> predictSave(
+            Attempt attempt, Map<String, String> changes, Delivery requested, String companion) {
+        List<String> touched = Stream.concat(Stream.ofNullable(companion), changes.keySet().stream())
+                .filter(namespace.drafts::containsKey)
+                .toList();
         List<String> joined = companion != null || namespace.policy().review()
                 ? touched
-                : touched.stream().filter(key -> Delivery.of(namespace.drafts.get(key)).equals(requested)).limit(1).toList();
-        String request = joined.isEmpty() ? null : namespace.drafts.get(joined.get(0)).request();
+                : touched.stream()
+                        .filter(key -> Delivery.of(namespace.drafts.get(key)).equals(requested))
+                        .limit(1)
+                        .toList();
+        String request =
+                joined.isEmpty() ? null : namespace.drafts.get(joined.get(0)).request();
         Map<String, Namespace.Draft> others = of(joined);
         others.keySet().removeAll(changes.keySet());
         List<Delivery> candidates = others.isEmpty() || !requested.equals(Delivery.DIRECT)
                 ? List.of(requested)
                 : others.values().stream().map(Delivery::of).distinct().toList();
         Delivery delivery = candidates.get(0);
-        others.values().removeIf(draft -> draft.request().equals(request) && Delivery.of(draft).equals(delivery));
+        others.values()
+                .removeIf(draft ->
+                        draft.request().equals(request) && Delivery.of(draft).equals(delivery));
         attempt.writes(changes.keySet()).writes(others.keySet()).rejectIf(candidates.size() > 1, Rejection.CONFLICT);
         return saved -> {
             String id = Objects.requireNonNullElse(request, saved.get(0).getString("request"));
@@ -162,10 +201,24 @@ record ReviewRequests(Run run, Namespace namespace) {
             remove(changes.keySet());
             for (JsonObject draft : saved) {
                 String key = draft.getString("key");
-                namespace.drafts.put(key, new Namespace.Draft(run.nextId(), draft.getInteger("version"), changes.get(key), namespace.liveVersion(key),
-                        attempt.actor, List.of(), delivery.audience(), delivery.plan(), id, Set.of(), Set.of()));
+                namespace.drafts.put(
+                        key,
+                        new Namespace.Draft(
+                                run.nextId(),
+                                draft.getInteger("version"),
+                                changes.get(key),
+                                namespace.liveVersion(key),
+                                attempt.actor,
+                                List.of(),
+                                delivery.audience(),
+                                delivery.plan(),
+                                id,
+                                Set.of(),
+                                Set.of()));
             }
-            others.keySet().forEach(key -> rewrite(key, namespace.drafts.get(saved.get(0).getString("key")), Set.of(attempt.actor)));
+            others.keySet()
+                    .forEach(key ->
+                            rewrite(key, namespace.drafts.get(saved.get(0).getString("key")), Set.of(attempt.actor)));
         };
     }
 }

@@ -149,7 +149,10 @@ final class RolloutControlOperations {
                 : failed.plan().at(failed.plan().steps().isEmpty() ? nowMs : 0);
         Origin origin = failed.change()
                 .origin()
-                .retriedBy(attempt.origin(), failed.plan().atMs() == 0 && new ReviewRequests(run, namespace).approversRemain(failed.change()));
+                .retriedBy(
+                        attempt.origin(),
+                        failed.plan().atMs() == 0
+                                && new ReviewRequests(run, namespace).approversRemain(failed.change()));
         attempt.rejectIf(
                         !namespace.retryable().contains(number)
                                 || (namespace.isOutdated(failed.change()) && !(cancelled && overwrite)),

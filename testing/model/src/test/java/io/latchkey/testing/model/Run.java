@@ -39,8 +39,8 @@ final class Run implements AutoCloseable {
     /** The draft that each actor last read, by actor and key. People remember it whatever happens to the server. */
     final Map<List<Object>, Namespace.Draft> seenDrafts = new HashMap<>();
 
- /** Each actor with the draft IDs of every review request, as it was when the actor read one of its drafts. */
- final Set<List<Object>> seenRequests = new HashSet<>();
+    /** Each actor with the draft IDs of every review request, as it was when the actor read one of its drafts. */
+    final Set<List<Object>> seenRequests = new HashSet<>();
 
     /** The requests so far, with their outcomes. */
     final List<String> trace = new ArrayList<>();

@@ -27,9 +27,20 @@ class ConcurrentReviewIT extends FleetTestBase {
     private String namespace;
 
     /** The last step before the second user acts. */
-    enum Step { REQUESTED, APPROVAL_OPENED, APPROVED, PUBLICATION_OPENED }
+    enum Step {
+        REQUESTED,
+        APPROVAL_OPENED,
+        APPROVED,
+        PUBLICATION_OPENED
+    }
 
-    enum Interference { EDIT_DRAFT, ADD_DRAFT, DISCARD_DRAFT, PUBLISH_KEY, DELETE_KEY }
+    enum Interference {
+        EDIT_DRAFT,
+        ADD_DRAFT,
+        DISCARD_DRAFT,
+        PUBLISH_KEY,
+        DELETE_KEY
+    }
 
     ConcurrentReviewIT() {
         super(0);
@@ -47,7 +58,11 @@ class ConcurrentReviewIT extends FleetTestBase {
     }
 
     private void request(String moreFields) throws Exception {
-        anna.send("POST", path("/drafts"), "{'comment': 'new database', 'changes': [{'key': 'host', 'value': '2'}, {'key': 'port', 'value': '2'}]" + moreFields + "}");
+        anna.send(
+                "POST",
+                path("/drafts"),
+                "{'comment': 'new database', 'changes': [{'key': 'host', 'value': '2'}, {'key': 'port', 'value': '2'}]"
+                        + moreFields + "}");
         openRequest();
     }
 
@@ -90,7 +105,10 @@ class ConcurrentReviewIT extends FleetTestBase {
             }
             case PUBLISH_KEY, DELETE_KEY -> {
                 String change = interference == Interference.DELETE_KEY ? "'delete': true" : "'value': '9'";
-                anna.send("POST", path("/releases"), "{'override': true, 'comment': 'outage', 'changes': [{'key': 'port', " + change + "}]}");
+                anna.send(
+                        "POST",
+                        path("/releases"),
+                        "{'override': true, 'comment': 'outage', 'changes': [{'key': 'port', " + change + "}]}");
                 yield null;
             }
         };
@@ -102,12 +120,14 @@ class ConcurrentReviewIT extends FleetTestBase {
     }
 
     static Stream<Arguments> interruptions() {
-        return Stream.of(Step.values()).flatMap(step -> Stream.of(Interference.values()).map(what -> Arguments.of(step, what)));
+        return Stream.of(Step.values())
+                .flatMap(step -> Stream.of(Interference.values()).map(what -> Arguments.of(step, what)));
     }
 
     @ParameterizedTest
     @MethodSource("interruptions")
-    void a_changed_request_is_not_published_until_it_is_reviewed_again(Step step, Interference interference) throws Exception {
+    void a_changed_request_is_not_published_until_it_is_reviewed_again(Step step, Interference interference)
+            throws Exception {
         request("");
         if (step == Step.APPROVAL_OPENED) {
             openDialog("accept");
@@ -125,6 +145,9 @@ class ConcurrentReviewIT extends FleetTestBase {
         if (step == Step.APPROVAL_OPENED || step == Step.PUBLICATION_OPENED) {
             browser.click("#publish-now");
             browser.see(CONFLICT);
+            // The browser logs the response that reports a discarded draft.
+            assertThat(browser.consoleErrors())
+                    .allMatch(error -> interference == Interference.DISCARD_DRAFT && error.contains("status of 404"));
             browser.click("dialog button", "Cancel");
         }
         browser.see("#drafts .request:only-child .badge", proposed == null ? "outdated" : "awaiting approval");
@@ -157,7 +180,9 @@ class ConcurrentReviewIT extends FleetTestBase {
         confirm();
 
         openRequest();
-        assertThat(browser.see("#drafts .request").getText()).contains("anna, ann", "awaiting approval", "1 → 3").doesNotContain("Approve");
+        assertThat(browser.see("#drafts .request").getText())
+                .contains("anna, ann", "awaiting approval", "1 → 3")
+                .doesNotContain("Approve");
     }
 
     @Test

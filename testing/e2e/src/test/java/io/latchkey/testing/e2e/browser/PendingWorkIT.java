@@ -243,12 +243,12 @@ class PendingWorkIT extends FleetTestBase {
 
         browser.click("#drafts button[name=publish]");
         browser.see("dialog .plan", "retries");
- browser.awaitAbsent("dialog input[aria-label=retries]", "");
- browser.press(Keys.ESCAPE);
+        browser.awaitAbsent("dialog input[aria-label=retries]", "");
+        browser.press(Keys.ESCAPE);
 
- ann.send("PUT", "namespaces/bank/settings", "{'review': false, 'override': true, 'comment': 'test'}");
- browser.click("#drafts button[name=publish]");
- browser.click("dialog input[aria-label=retries]");
+        ann.send("PUT", "namespaces/bank/settings", "{'review': false, 'override': true, 'comment': 'test'}");
+        browser.click("#drafts button[name=publish]");
+        browser.click("dialog input[aria-label=retries]");
         browser.see("dialog .banner:has([name=partial]:invalid)", "These drafts remain: retries");
         checkAccessibility("review-partial");
         browser.click("dialog input[name=partial]");
