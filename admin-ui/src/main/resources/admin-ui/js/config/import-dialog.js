@@ -5,11 +5,13 @@ import { Dialog } from '../components/dialog.js';
 import { formatNumber, t } from '../i18n.js';
 import { fromBytes } from '../logic/content.js';
 import { detectExporter, pathsToKeys, planOf } from '../logic/plan.js';
+import { profileFiles } from '../logic/profile-files.js';
 import { confirmChange } from './change.js';
 import { SplitDialog } from './split-dialog.js';
 
 /** Maximum total size of an import. */
 const BYTES_MAX = 16_000_000;
+const FILES_SHOWN = 10;
 
 /** Checks the uncompressed size before extracting, to reject oversized archives. */
 async function unzip(bytes) {
@@ -41,6 +43,12 @@ async function planImport(ns, list) {
   return planOf(new Map(present.map(entry => /** @type {[string, any]} */ ([entry.key, entry]))), wanted);
 }
 
+function profileWarnings(ns, steps) {
+  const merged = profileFiles(ns, steps.map(step => step.key));
+  const files = merged.slice(0, FILES_SHOWN).join(', ') + (merged.length > FILES_SHOWN ? ', …' : '');
+  return merged.length ? [t('import.profiles', { ns, files, command: 'latchkey import --from spring DIR' })] : [];
+}
+
 const Pick = ({ id, text, folder, onPick }) => html`<label class="button" tabindex="0">${text}
   <input id=${id} type="file" class="unseen" multiple webkitdirectory=${folder} onChange=${e => onPick(e.target.files)} /></label>`;
 
@@ -52,7 +60,7 @@ export function ImportDialog({ ns, onClose }) {
   const pick = list => planImport(ns, list).then(steps => {
     const same = steps.filter(step => step.kind === 'same').length;
     onClose();
-    confirmChange({ ns, title, steps, selectable: true, note: same ? t('import.unchanged', { n: formatNumber(same) }) : '' });
+    confirmChange({ ns, title, steps, warnings: profileWarnings(ns, steps), selectable: true, note: same ? t('import.unchanged', { n: formatNumber(same) }) : '' });
   }, e => setError(e.message));
   return html`<${Dialog} small title=${title} onClose=${onClose}><div class="part"><p class="quiet">${t('import.text')}</p>
     <div class="row"><${Pick} id="import-files" text=${t('import.files')} onPick=${pick} /><${Pick} id="import-folder" text=${t('import.folder')} folder onPick=${pick} /></div>

@@ -190,6 +190,15 @@ class ReleasesIT extends BrowserTestBase {
     }
 
     @Test
+    void an_import_that_would_merge_profiles_warns() throws Exception {
+        others.publish("profiles", "profiles.yml", "db: main");
+        open("config/profiles");
+        browser.click("#import");
+        browser.load("#import-files", Files.writeString(dir.resolve("profiles-test.yml"), "db: test"));
+        browser.see("dialog", "latchkey import --from spring DIR");
+    }
+
+    @Test
     void an_import_is_previewed_published_and_rolled_back() throws Exception {
         others.publish("files", "same.txt", "same");
         others.publish("files", "other.txt", "before");
