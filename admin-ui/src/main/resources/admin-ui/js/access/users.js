@@ -15,6 +15,7 @@ const SECONDS = 15;
 const auditOf = name => `${link('access', 'audit')}?who=${encodeURIComponent(name)}`;
 
 export function UsersPanel({ roles }) {
+  useNamespaces(); // loads them early, so that their roles do not move the buttons of an open dialog
   const { answer, error, refresh } = usePolled(api.users, SECONDS);
   const [dialog, setDialog] = useState(/** @type {{kind: string, user?: any}|null} */ (null));
   const close = () => setDialog(null);
