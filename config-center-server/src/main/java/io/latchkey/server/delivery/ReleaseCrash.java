@@ -102,7 +102,7 @@ public record ReleaseCrash(Release release, ConfigSubscriber subscriber, List<St
         });
     }
 
-    /** The crash of a canary is no evidence against an earlier release. */
+    /** The crash of a canary is not attributed to an earlier release. */
     private boolean followsGrayRelease(List<GrayEvent> events, long lostMs) {
         return events.stream()
                 .filter(event -> event.zxid() > release.zxid() && event.timeMs() <= lostMs)
