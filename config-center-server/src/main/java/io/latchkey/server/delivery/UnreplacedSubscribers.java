@@ -2,6 +2,7 @@ package io.latchkey.server.delivery;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,12 +24,12 @@ final class UnreplacedSubscribers {
     private final AtomicReference<List<SubscriberEntry>> entries = new AtomicReference<>(List.of());
 
     Stream<SubscriberEntry> stream() {
-        return entries.get().stream();
+        return Objects.requireNonNull(entries.get()).stream();
     }
 
     /** @param listed supplies all entries of the table */
     void update(List<SubscriberEntry> evicted, Supplier<Stream<SubscriberEntry>> listed, long nowMs) {
-        if (evicted.isEmpty() && entries.get().isEmpty()) {
+        if (evicted.isEmpty() && stream().findAny().isEmpty()) {
             return;
         }
         Set<List<String>> returned = listed.get()

@@ -122,6 +122,10 @@ public record AttentionRoutes(HttpLoopContext loop, Rollouts rollouts) {
                 .collect(Collectors.groupingBy(Draft::request, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(drafts -> json.summary(drafts.stream().filter(json::isOutdated).findFirst().orElse(drafts.get(0))).put("drafts", drafts.size()));
+                .map(drafts -> json.summary(drafts.stream()
+                                .filter(json::isOutdated)
+                                .findFirst()
+                                .orElse(drafts.get(0)))
+                        .put("drafts", drafts.size()));
     }
 }
