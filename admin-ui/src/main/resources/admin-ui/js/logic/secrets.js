@@ -21,7 +21,7 @@ const OAUTH_SETTING = /\b(?:token|authorization) (?:ur[il]|endpoint|issuer|audie
 /** Whether a key or property name suggests a secret, such as `db/password` or `apiKey`. @param {string} name */
 export function isSecretName(name) {
   const words = ` ${name.replace(/([a-z\d])([A-Z])/g, '$1 $2').toLowerCase().replace(/[^\p{L}\d]+/gu, ' ')}`;
-  return /\.(?:pem|key)$/i.test(name) || (!ATTRIBUTE.test(words) && SECRET_WORDS.test(words.replace(OAUTH_SETTING, '')));
+  return /\.(?:pem|key)$/i.test(name) || name.endsWith('_KEY') || (!ATTRIBUTE.test(words) && SECRET_WORDS.test(words.replace(OAUTH_SETTING, '')));
 }
 
 /** @typedef {(name: string, secret: string) => string} Mask */
@@ -32,7 +32,7 @@ const FIRST_IN_LINE = /^\s*(?:[-#]\s*|export )?["']?$/;
 const SIMPLE_PROPERTY = /^\s*"?([\w.-]{1,200})"?: +[^\s,{[]+,?$/;
 const QUOTED = /^(?:"(?:[^"\\]|\\.)*"|'[^']*')/;
 const XML_ELEMENT = /(<([\w.:-]{1,100}(?:\s[^<>]{0,200})?)>)(<!\[CDATA\[[^<]*|[^<]+)/g;
-const URL_PASSWORD = /(:\/\/[^\s:/@]{0,200}:)([^\s/]{1,500})(?=@)/g;
+const URL_PASSWORD = /(:\/\/[^\s:/@]{0,200}:|:oracle:\w{1,9}:\w{1,200}\/|:(?=\S{1,500}@tcp\())([^\s/]{1,500})(?=@)/g;
 const CIPHER = /(\{cipher\})([^\s"'<]+)/g;
 
 /** @param {string} line */

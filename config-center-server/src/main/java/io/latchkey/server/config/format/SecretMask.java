@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Masks the secrets among the properties of one key. This prevents accidental disclosure on screens and in job logs; it
  * is not access control. The rule for names matches that of the admin UI's {@code secrets.js}.
  */
-final class SecretMask {
+public final class SecretMask {
     private static final String MASK = "******";
 
     private static final Pattern SECRET_WORDS = Pattern.compile(
@@ -27,7 +27,7 @@ final class SecretMask {
 
     private static final Pattern OAUTH_SETTING =
             Pattern.compile("\\b(?:token|authorization) (?:ur[il]|endpoint|issuer|audience)$");
-    private static final Pattern KEY_FILE = Pattern.compile("(?i)\\.(?:pem|key)$");
+    private static final Pattern KEY_SUFFIX = Pattern.compile("(?:(?i:\\.pem|\\.key)|_KEY)$");
     private static final Pattern CAMEL_CASE = Pattern.compile("([a-z\\d])([A-Z])");
     private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\d]+");
 
@@ -35,7 +35,10 @@ final class SecretMask {
     private static final Pattern INNER_NAME =
             Pattern.compile("(?<![\\p{L}\\w.-])([\\p{L}\\w.-]++)[\"']?\\s*+[:=>\\uff1a]");
 
-    private static final Pattern URL_PASSWORD = Pattern.compile("(://[^\\s:/@]{0,200}:)\\S{1,500}(?=@)");
+    /** Also matches the connection strings of Oracle and of Go's MySQL driver. */
+    private static final Pattern URL_PASSWORD = Pattern.compile(
+            "(://[^\\s:/@]{0,200}:|:oracle:\\w{1,9}:\\w{1,200}/|:(?=\\S{1,500}@tcp\\())\\S{1,500}(?=@)");
+
     private static final Pattern SECRET_TAIL = Pattern.compile("(?s)(\\{cipher}|PRIVATE KEY-----).+");
     /** Values that equal a secret only by coincidence. */
     private static final Pattern COMMON = Pattern.compile("true|false|.{0,3}");
@@ -56,7 +59,7 @@ final class SecretMask {
                 + SEPARATORS
                         .matcher(CAMEL_CASE.matcher(name).replaceAll("$1 $2").toLowerCase(Locale.ROOT))
                         .replaceAll(" ");
-        return KEY_FILE.matcher(name).find()
+        return KEY_SUFFIX.matcher(name).find()
                 || (SECRET_WORDS
                                 .matcher(OAUTH_SETTING.matcher(words).replaceFirst(""))
                                 .find()
@@ -88,7 +91,7 @@ final class SecretMask {
     }
 
     /** Masks the secrets within a text. A missing space after a colon can make one a part of a name. */
-    static String applyInside(String value) {
+    public static String applyInside(String value) {
         String masked = SECRET_TAIL
                 .matcher(URL_PASSWORD.matcher(value).replaceAll("$1" + MASK))
                 .replaceFirst("$1" + MASK);

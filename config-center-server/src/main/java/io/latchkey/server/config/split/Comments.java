@@ -1,6 +1,7 @@
 package io.latchkey.server.config.split;
 
 import io.latchkey.server.config.format.Property;
+import io.latchkey.server.config.format.SecretMask;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -20,6 +21,9 @@ public final class Comments {
     /** A capitalized word before a colon, as in "Default: 30", is prose. */
     private static final Pattern DISABLED =
             Pattern.compile("(?:export +|- +)?(?![A-Z][a-z]+:|https?://)([\\w.\\[\\]/*%\"'-]++)\\s*+[=:]|- ");
+
+    /** As in "old password: x". Several words after the colon are prose. */
+    private static final Pattern ENDS_WITH_VALUE = Pattern.compile("[:=]\\s*+\\S{1,500}+$");
 
     private static final Pattern LIST_HEAD = Pattern.compile("[^#]*:\\s*+");
 
@@ -75,7 +79,7 @@ public final class Comments {
             String text = comment.group(1).strip();
             Matcher disabled = DISABLED.matcher(text);
             if (!disabled.lookingAt()) {
-                found.addFirst(text);
+                found.addFirst(ENDS_WITH_VALUE.matcher(text).find() ? SecretMask.applyInside(text) : text);
             } else if (text.endsWith("\\") || text.endsWith("|") || text.endsWith(">")) {
                 return ""; // The following lines are its value.
             } else if (!("." + property.name()).endsWith("." + disabled.group(1))) {

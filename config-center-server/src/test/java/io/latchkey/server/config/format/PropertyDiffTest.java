@@ -42,6 +42,9 @@ class PropertyDiffTest {
             strings = {
                 "db: {password: hunter2}",
                 "apiKeys: [hunter2]",
+                "STRIPE_KEY: hunter2",
+                "url: 'jdbc:oracle:thin:app/hunter2@db:1521/x'",
+                "url: 'app:hunter2@tcp(db:3306)/x'",
                 "x: &x hunter2\nsecret: *x",
                 "env: [{value: hunter2, name: DB_PASSWORD}]",
                 "url: 'redis://ann:hunter2@db'",
