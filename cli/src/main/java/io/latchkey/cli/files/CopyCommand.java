@@ -1,11 +1,9 @@
 package io.latchkey.cli.files;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.latchkey.cli.config.ChangePlan;
 import io.latchkey.cli.config.DescriptionImport;
 import io.latchkey.cli.config.KeyDescriptions;
 import io.latchkey.cli.config.PlanOptions;
-import io.latchkey.cli.config.PlanPreview;
 import io.latchkey.cli.config.RemoteValues;
 import io.latchkey.cli.config.RolloutOptions;
 import io.latchkey.cli.support.ApiClient;
@@ -95,16 +93,12 @@ public final class CopyCommand extends KeyCommand {
         DescriptionImport descriptions =
                 new DescriptionImport(client, true, options.isDryRun(), humanOutput(), this::printNote);
         ChangePlan plan = ChangePlan.of(target, wanted, live, prune);
-        List<ChangePlan.Step> unsaved = draft ? DraftBatch.unsaved(client, plan) : List.of();
-        if (draft && !options.isDryRun()) {
-            PlanPreview.of(client, plan).noteExistingDocuments(this::printNote);
-            ArrayNode drafts = DraftBatch.save(client, target.namespace(), unsaved, options.attribution());
+        if (draft && options.isDryRun()) {
+            DraftBatch.unsaved(client, plan); // Reports conflicting drafts.
+        } else if (draft) {
+            CommandResult saved = DraftBatch.saveAll(client, List.of(plan), options.attribution(), this::printNote);
             descriptions.store(target, texts);
-            return new CommandResult(
-                    drafts,
-                    target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
-                            + " saved; publish with: latchkey drafts publish "
-                            + KeyName.shellQuote(target.namespace()));
+            return saved;
         }
         CommandResult result = options.executor(client, rollouts, humanOutput(), this::printNote)
                 .perform(List.of(plan))

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.Attribution;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.PlanPreview;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
@@ -24,6 +26,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Saves a change plan as drafts that are reviewed together. Existing drafts are never replaced. */
 final class DraftBatch {
@@ -31,6 +34,26 @@ final class DraftBatch {
     private static final int RELEASE_NOTE_BYTES = 200;
 
     private DraftBatch() {}
+
+    /** Checks all plans before it saves any. */
+    static CommandResult saveAll(ApiClient client, List<ChangePlan> plans, Attribution by, Consumer<String> notes)
+            throws InterruptedException {
+        List<List<ChangePlan.Step>> steps = new ArrayList<>();
+        for (ChangePlan plan : plans) {
+            steps.add(unsaved(client, plan));
+        }
+        ArrayNode all = Json.array();
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < plans.size(); i++) {
+            KeyName target = plans.get(i).to();
+            PlanPreview.of(client, plans.get(i)).noteExistingDocuments(notes);
+            ArrayNode drafts = save(client, target.namespace(), steps.get(i), by);
+            all.addAll(drafts);
+            lines.add(target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
+                    + " saved; publish with: latchkey drafts publish " + KeyName.shellQuote(target.namespace()));
+        }
+        return new CommandResult(all, lines);
+    }
 
     /**
      * Returns the steps that have no identical draft yet, so that rerunning an interrupted command resumes it.
@@ -42,6 +65,9 @@ final class DraftBatch {
         List<ChangePlan.Step> unsaved = new ArrayList<>();
         long bytes = 0;
         for (ChangePlan.Step step : plan.steps()) {
+            if (step.kind() == ChangePlan.StepType.KEEP) {
+                continue;
+            }
             byte[] value = step.value();
             bytes += value == null ? 0 : value.length;
             KeyName key = new KeyName(plan.to().namespace(), step.key());
@@ -55,7 +81,8 @@ final class DraftBatch {
         }
         if (existing.size() + unsaved.size() > DraftWrite.DRAFTS_MAX || bytes > DraftWrite.BYTES_MAX) {
             throw new CliException("the namespace would exceed its limit of " + DraftWrite.DRAFTS_MAX + " drafts or "
-                    + DraftWrite.BYTES_MAX + " bytes of drafts; copy fewer keys with --only. Nothing was changed");
+                    + DraftWrite.BYTES_MAX
+                    + " bytes of drafts; save fewer keys at a time, as with copy --only. Nothing was changed");
         }
         return unsaved;
     }
@@ -79,7 +106,7 @@ final class DraftBatch {
         return draft.path("base").asInt() == step.version() && Arrays.equals(value, step.value());
     }
 
-    static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
+    private static ArrayNode save(ApiClient client, String namespace, List<ChangePlan.Step> steps, Attribution by)
             throws InterruptedException {
         ArrayNode saved = Json.array();
         for (List<ChangePlan.Step> part :

@@ -84,6 +84,9 @@ public final class ImportCommand extends ApiCommand {
     @Mixin
     private final RolloutOptions rollouts = new RolloutOptions();
 
+    @Option(names = "--draft", description = "Save the values as drafts for review instead of publishing them.")
+    private boolean draft;
+
     @Mixin
     private final SplitOptions split = new SplitOptions();
 
@@ -147,7 +150,9 @@ public final class ImportCommand extends ApiCommand {
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        if (origin == SourceFormat.spring && !split.isSpecified()) {
+        if (draft && rollouts.isRequested()) {
+            throw usageError("--draft cannot be combined with the options of a rollout");
+        } else if (origin == SourceFormat.spring && !split.isSpecified()) {
             if (namespace == null || from != null || !environment.isEmpty() || released != null) {
                 throw usageError("--from spring requires a directory, and no namespace, --env or --released; use '"
                         + SpringRepository.COMMAND + "'");
@@ -165,7 +170,8 @@ public final class ImportCommand extends ApiCommand {
         if (from == null || all != (namespace == null)) {
             throw usageError(
                     "missing arguments; use 'latchkey import NAMESPACE DIR', 'latchkey import --all FILE' or 'latchkey"
-                            + " import zookeeper'");
+                            + " import zookeeper'. For a Spring Cloud Config repository, run: "
+                            + SpringRepository.COMMAND);
         }
         InputFiles given = InputFiles.isOneFile(from) ? InputFiles.readOne(from) : InputFiles.read(from);
         printSkipped(given);
@@ -189,23 +195,35 @@ public final class ImportCommand extends ApiCommand {
         } else if (onConflict == OnConflict.skip) {
             plans.replaceAll(ChangePlan::keepingConflicts);
         }
+        DescriptionImport descriptions = new DescriptionImport(
+                client, onConflict == OnConflict.overwrite, options.isDryRun(), humanOutput(), this::printNote);
+        if (draft && !options.isDryRun()) {
+            CommandResult saved = DraftBatch.saveAll(client, plans, options.attribution(), this::printNote);
+            for (ImportBatch one : incoming) {
+                storeMetadata(client, one, descriptions);
+            }
+            return saved;
+        }
         PlanExecutor.Outcome outcome = options.executor(client, rollouts, humanOutput(), this::printNote)
                 .perform(plans);
         ArrayNode done = outcome.results();
         int exitCode = outcome.exitCode();
         int imported = done.size() - (exitCode == ExitCode.OK ? 0 : 1);
-        DescriptionImport descriptions = new DescriptionImport(
-                client, onConflict == OnConflict.overwrite, options.isDryRun(), humanOutput(), this::printNote);
         incoming.subList(imported, incoming.size()).forEach(one -> descriptions.skip(one.to(), one.descriptions()));
         for (int i = 0; i < imported; i++) {
             ImportBatch one = incoming.get(i);
-            if (!options.isDryRun() && !one.formats().isEmpty()) {
-                setFormats(client, one.to(), one.formats());
-            }
-            descriptions.store(one.to(), one.descriptions());
+            storeMetadata(client, one, descriptions);
             printSummary(one, before.get(i), done.get(i));
         }
         return new CommandResult(done, List.of()).with(exitCode);
+    }
+
+    private void storeMetadata(ApiClient client, ImportBatch one, DescriptionImport descriptions)
+            throws InterruptedException {
+        if (!options.isDryRun() && !one.formats().isEmpty()) {
+            setFormats(client, one.to(), one.formats());
+        }
+        descriptions.store(one.to(), one.descriptions());
     }
 
     private List<ImportBatch> incoming(Path from, InputFiles given, @Nullable KeyName to) throws InterruptedException {
@@ -270,7 +288,9 @@ public final class ImportCommand extends ApiCommand {
         if (!conflicts.isEmpty()) {
             throw new CliException(
                     ExitCode.CONFLICT,
-                    conflicts.size() + " keys have different values: " + Table.abbreviate(conflicts)
+                    conflicts.size()
+                            + (conflicts.size() == 1 ? " key has a different value: " : " keys have different values: ")
+                            + Table.abbreviate(conflicts)
                             + "; nothing was changed. Use --on-conflict overwrite or --on-conflict skip");
         }
     }

@@ -141,7 +141,7 @@ class ImportExportTest {
         assertFails(
                 server.run("import", "choice", directory),
                 ExitCode.CONFLICT,
-                "1 keys have different values: a",
+                "1 key has a different value: a",
                 "overwrite");
         assertThat(server.run("get", "choice/b").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         CliRun dry = server.run("import", "choice", directory, "--on-conflict", "overwrite", "--dry-run");

@@ -50,6 +50,21 @@ class SplitImportTest {
     }
 
     @Test
+    void drafts_leave_out_skipped_conflicts() throws Exception {
+        server.runOk("put", "drafted/a", "1");
+        String file = file("drafted.properties", "a=2\n# old password: hunter2\nb=3\n");
+        server.runOk("import", "drafted", file, "--split", "--draft", "--on-conflict", "skip");
+        assertFails(server.run("get", "drafted/b"), ExitCode.NOT_FOUND, "b");
+
+        server.runOk("drafts", "publish", "drafted");
+        assertThat(server.runOk("get", "drafted/a").strip()).isEqualTo("1");
+        assertThat(server.runOk("get", "drafted/b").strip()).isEqualTo("3");
+        assertThat(server.runOk("describe", "drafted/b"))
+                .contains("old password")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
     void ambiguous_input_writes_nothing() throws Exception {
         String yaml = file("ambiguous.yaml", "a: 1\nversion: 1.10\n");
         assertFails(server.run("import", "unclear", yaml), ExitCode.USAGE, "--split");
