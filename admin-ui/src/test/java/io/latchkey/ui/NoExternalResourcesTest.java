@@ -29,7 +29,8 @@ class NoExternalResourcesTest {
         try (Stream<Path> files = Files.walk(ROOT.resolve("js"))) {
             for (Path f : files.filter(p -> p.toString().endsWith(".js")).toList()) {
                 String script = Files.readString(f);
-                imports.matcher(script)
+                // JSDoc imports only types.
+                imports.matcher(script.replaceAll("(?s)/\\*\\*.*?\\*/", ""))
                         .results()
                         .map(m -> m.group(1))
                         .forEach(name -> assertThat(f.resolveSibling(name))
