@@ -20,7 +20,7 @@ const warningsOf = (drafts, rollouts = [], intent = {}) =>
 const TABLE = [
   ['other keys', [draft], [schedule], { keys: ['b'] }, ''],
   ["another user's work", [draft], [schedule], {}, 'replaced! cancelled!'],
-  ['own work', [draft], [schedule], { user: 'ben' }, 'replaced cancelled!'],
+  ['own work', [draft], [schedule], { user: 'ben' }, 'replaced! cancelled!'],
   ['an own approved draft', [{ ...draft, approvedBy: 'cy' }], [], { user: 'ben' }, 'replaced!'],
   ['the edited draft', [draft], [], { saved: draft }, 'edited'],
   ['the edited draft, saved again', [{ ...draft, timeMs: 11 }], [], { saved: draft }, 'replaced!'],

@@ -24,6 +24,7 @@ const keyList = keys => html`<span class="mono"><${KeyName} name=${keyNames({ ch
 /** @param {Schema<'Rollout'>} rollout */
 function progressOf(rollout) {
   const { outcome, at, active, step, steps = [] } = rollout;
+  if (rollout.state === 'paused' && isScheduled(rollout)) return t('rollout.event.held');
   if (outcome?.cause) return html`<${RolloutCause} event=${outcome} />`;
   if (isScheduled(rollout)) return at ? formatZonedTime(Date.parse(at)) : t('rollout.queued');
   return active && t('rollout.step', { n: Math.max(1, step), all: steps.length });

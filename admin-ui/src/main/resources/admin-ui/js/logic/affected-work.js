@@ -25,11 +25,11 @@ import { isScheduled } from './rollout.js';
  * @property {Rollout} [rollout]
  */
 
-/** @param {Draft[]} replaced @param {boolean} fromDraft @param {string} user @return {Warning} */
-const draftWarning = (replaced, fromDraft, user) => ({
+/** @param {Draft[]} replaced @param {boolean} fromDraft @return {Warning} */
+const draftWarning = (replaced, fromDraft) => ({
   id: JSON.stringify(replaced.map(draft => [draft.key, draft.version, draft.approvedBy])),
   kind: fromDraft ? 'edited' : 'replaced',
-  required: !fromDraft && replaced.some(draft => draft.author !== user || draft.approvedBy),
+  required: !fromDraft,
   keys: replaced.map(draft => draft.key),
   authors: [...new Set(replaced.map(draft => draft.author))],
 });
@@ -53,7 +53,7 @@ function rolloutWarnings(rollout, { action, keys, user, stored, endsRollouts }) 
  * @param {{drafts: D[], rollouts: Rollout[]}} pending @param {Intent} intent
  */
 export function affectedWork({ drafts, rollouts }, intent) {
-  const { keys, stored, saved, user } = intent;
+  const { keys, stored, saved } = intent;
   const replaced = stored ? [] : drafts.filter(draft => keys.includes(draft.key));
   // A draft that was saved after the user loaded it is another user's work.
   const fromDraft = saved !== undefined && replaced.length > 0 && replaced[0].timeMs <= saved.timeMs;
@@ -69,7 +69,7 @@ export function affectedWork({ drafts, rollouts }, intent) {
   /** @type {Warning} */
   const joined = { id: 'joined', kind: 'joined', required: false, keys: others.map(draft => draft.key), authors: [] };
   const warnings = [
-    ...(splits ? [split] : replaced.length ? [draftWarning(replaced, fromDraft, user)] : []),
+    ...(splits ? [split] : replaced.length ? [draftWarning(replaced, fromDraft)] : []),
     ...(intent.action === 'propose' && others.length ? [joined] : []),
     ...rollouts.flatMap(rollout => rolloutWarnings(rollout, intent)),
   ];

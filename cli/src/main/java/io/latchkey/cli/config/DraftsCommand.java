@@ -95,18 +95,16 @@ public final class DraftsCommand extends CommandGroup {
             Map<String, String> headers = signature.attribution().headers(condition.expected());
             headers.put("Content-Type", "application/octet-stream");
             String path = name.apiPath("drafts") + query(name, bytes == null);
+            EarlierDrafts earlier = EarlierDrafts.read(client(), name);
             JsonNode answer = client().send("PUT", path, headers, bytes == null ? new byte[0] : bytes);
             ForceOption.printWarnings(answer, this::printNote);
+            earlier.lossesBy(answer).forEach(this::printNote);
             String needs = ListDrafts.requiredApprovals(answer);
-            int others = answer.path("requestDrafts").asInt(1) - 1;
             return new CommandResult(
                     answer,
                     name + " draft " + answer.path("version").asText() + (needs.isEmpty() ? "" : "; it " + needs)
-                            + "; publish it with: latchkey drafts publish " + name.namespace() + " " + name.key()
-                            + (others > 0
-                                    ? ", listing all " + (others + 1) + " keys of review request "
-                                            + answer.path("request").asText()
-                                    : ""));
+                            + "; publish it with: latchkey drafts publish " + name.namespace() + " "
+                            + earlier.requestKeys(answer));
         }
 
         private String query(KeyName name, boolean deletion) throws InterruptedException {

@@ -225,7 +225,8 @@ final class RolloutReport {
                 + rollout.arguments() + "' to ";
         Rollout.Event pause = rollout.outcome();
         if (!rollout.hasStarted()) {
-            return "it has not started, and no instance has the values; " + commands + "schedule it again";
+            return "it has not started, and no instance has the values; " + commands
+                    + "schedule it again, or to start it now if its time has passed";
         }
         String cause = pause.cause();
         // After a backup is restored, the values are withdrawn.

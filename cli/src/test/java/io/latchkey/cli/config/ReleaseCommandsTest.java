@@ -114,11 +114,22 @@ class ReleaseCommandsTest {
         runOk("drafts", "save", "renamed/other", "1");
         runOk("drafts", "save", "renamed/old", "--delete");
 
-        assertThat(runOk("drafts", "save", "renamed/new", "1", "--with", "old")).contains("all 2 keys");
+        assertThat(runOk("drafts", "save", "renamed/new", "1", "--with", "old"))
+                .contains("drafts publish renamed new old");
         assertThat(runOk("drafts", "diff", "renamed", "old")).contains("one of 2 drafts");
 
         runOk("drafts", "discard", "renamed/new", "--whole-request");
         assertThat(runOk("drafts", "publish", "renamed")).contains("1 key changed");
+    }
+
+    @Test
+    void replacing_a_draft_reports_its_author_and_its_lost_start_time() {
+        runOk("put", "replaced/a", "1");
+        runOk("drafts", "save", "replaced/a", "2", "--at", "8h", "--author", "first");
+
+        assertThat(run("drafts", "save", "replaced/a", "3", "--author", "second")
+                        .err())
+                .contains("replaced the draft by first", "removed the draft's start time");
     }
 
     @Test
