@@ -221,6 +221,7 @@ paths:
               properties:
                 changes:
                   type: array
+                  description: The keys and their new descriptions
                   minItems: 1
                   maxItems: 200
                   items:

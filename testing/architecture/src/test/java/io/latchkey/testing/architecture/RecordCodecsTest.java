@@ -17,6 +17,7 @@ import java.util.TreeSet;
 class RecordCodecsTest {
     private static final String CODECS = """
             audit.AuditRecord
+            config.description.DescriptionStore
             config.draft.Draft config.draft.DraftStore config.draft.DraftVersions
             config.validation.FormatSettings config.JsonHeaderCodec
             config.NamespaceSettings config.release.Release config.Revision config.write.KeyClaims
@@ -33,7 +34,7 @@ class RecordCodecsTest {
     private static final String OTHER_PARSERS = """
             audit.AuditPosition
             compat.apollo.ApolloNameResolver compat.nacos.GrpcPayload
-            config.format.SchemaValidator config.format.SyntaxValidator
+            config.format.JsonFlattener config.format.SchemaValidator config.format.SyntaxValidator
             discovery.RegistryLayout
             http.config.ConfigWriteService http.config.DraftRoutes http.config.ReleaseRoutes http.support.ApiRequest
             http.support.EndedRolloutReport
