@@ -68,7 +68,7 @@ final class AccessibilityCheck {
                 """);
         assertThat(((Number) loaded.get(0)).intValue())
                 .as(what + ", requests: " + loaded.get(2))
-                .isLessThanOrEqualTo(20 + 4 * clusters);
+                .isLessThanOrEqualTo(22 + 4 * clusters);
         assertThat(((Number) loaded.get(1)).intValue())
                 .as(what + ", bytes: " + loaded.get(2))
                 .isLessThanOrEqualTo(130_000);

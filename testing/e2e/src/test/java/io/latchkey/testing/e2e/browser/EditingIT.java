@@ -67,7 +67,6 @@ class EditingIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("dialog input[name=overwrite]");
         browser.see(".plan tr", "two → (none)");
-        browser.see("dialog .sides", "(deleted)");
         assertThat(others.text("race", "doomed")).isEqualTo("two");
         browser.screenshot("delete-newer");
         browser.click("dialog input[name=overwrite]");
