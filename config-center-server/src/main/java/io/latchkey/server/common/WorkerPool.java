@@ -27,7 +27,7 @@ public enum WorkerPool {
 
     /** Waiting for garbage collections that shrink the heap. */
     HEAP("latchkey-heap", 1),
-    /** Comparing the properties of values. One thread bounds the memory for their expansion. */
+    /** Comparing, splitting and joining properties. One thread bounds the memory for their expansion. */
     PREVIEWS("latchkey-previews", 1),
     /** Validating values against user-supplied schemas. */
     VALIDATION("latchkey-validation", 2);

@@ -2,6 +2,7 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
+import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.split.ConversionException;
 import io.latchkey.server.config.split.FileFormat;
 import io.latchkey.server.config.split.FileSplitter;
@@ -43,7 +44,8 @@ public record SplitRoutes(HttpLoopContext loop) {
                         POST,
                         ConfigRoutes.NAMESPACE + path,
                         RequiredPermission.someKeys(),
-                        request -> loop.readInBackground(request, tree -> ApiResponse.ok(conversion.apply(request))))
+                        request -> loop.readInBackground(
+                                request, WorkerPool.PREVIEWS, tree -> ApiResponse.ok(conversion.apply(request))))
                 .withBody(RequestBodyType.VALUES);
     }
 

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -198,7 +199,8 @@ final class HttpRequests {
         JsonObject schema = resolve(reference);
         Object known = known(name, sample);
         if (name.equals("keys") && "array".equals(schema.getValue("type"))) {
-            return new JsonArray().add(Sample.LARGE_KEY);
+            JsonObject item = schema.getJsonObject("items");
+            return new JsonArray().add(item.containsKey("properties") ? object(item, sample) : Sample.LARGE_KEY);
         } else if (known != null) {
             return known;
         } else if (schema.containsKey("oneOf")) {
@@ -236,6 +238,9 @@ final class HttpRequests {
             case "key" -> s.name();
             case "name", "user" -> shortName(s);
             case "value" -> s.value();
+            case "fileName" -> "app.properties";
+            case "contentBase64", "valueBase64" ->
+                Base64.getEncoder().encodeToString(("a=" + s.value()).getBytes(StandardCharsets.UTF_8));
             case "comment" -> s.text(2_000);
             case "lease" -> s.lease();
             case "ttlMs" -> 300_000;
