@@ -59,6 +59,7 @@ class OtherClustersIT {
             browser.see(".toast", "Saved 1 draft in staging/orders");
             browser.click("#sides input[aria-label='pool.max']");
             browser.click(".copy-to", "Copy 1 to staging/orders");
+            browser.click("dialog input[name=replaced]");
             browser.click("#publish-now");
             browser.see("#sides", "retries");
             browser.awaitAbsent("#sides", "pool.max");
