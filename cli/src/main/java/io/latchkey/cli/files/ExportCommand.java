@@ -34,12 +34,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "Export keys to files, or all data for ZooKeeper.",
             "Values are written byte for byte. The key db/url becomes the file url in the directory db.",
-            "A destination that ends in .properties, .yaml, .json or .env receives all keys as one file."
+            "With --format, the destination is one file that contains all keys."
         },
         footer = {
             "  latchkey export orders                        to the directory orders",
             "  latchkey export orders orders.zip",
-            "  latchkey export orders orders.yaml            as one file",
+            "  latchkey export orders --format yaml          to the file orders.yaml",
             "  latchkey export orders/db/ backup/db --at 12  as of release 12",
             "  latchkey export orders nacos.zip --for nacos",
             "  latchkey export orders apollo.zip --for apollo --as orders/PRO",
@@ -74,8 +74,7 @@ public final class ExportCommand extends ClientCommand {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "Write one file in this format: " + FileFormat.NAMES
-                    + ". Default: implied by the destination's name.")
+            description = "Write one file in this format: " + FileFormat.NAMES + ".")
     private @Nullable FileFormat format;
 
     @Option(
@@ -113,7 +112,7 @@ public final class ExportCommand extends ClientCommand {
         } else if (reader != null) {
             return writeFor(reader, from);
         }
-        FileFormat single = format == null ? impliedFormat(from) : format;
+        FileFormat single = format;
         if (single != null) {
             Path file = to == null ? Path.of(from.namespace() + "." + single.externalName()) : to;
             int count = new SingleFileExport(api.client(), ImportCommand.folder(namespace), this::printNote)
@@ -133,6 +132,7 @@ public final class ExportCommand extends ClientCommand {
                 KeyPathMapper.writeArchive(target, KeyPathMapper.MARK, files);
                 out().println("exported " + files.size() + " keys of " + from + " to " + target);
             } else {
+                noteIfNamedLikeFile(target);
                 write(client, from, target, files);
             }
         } catch (IOException e) {
@@ -141,12 +141,12 @@ public final class ExportCommand extends ClientCommand {
         return ExitCode.OK;
     }
 
-    /** Returns null if the destination is an archive or a directory, whose name may also have an extension. */
-    private @Nullable FileFormat impliedFormat(KeyName from) {
-        boolean namedAfterNamespace = to != null && to.endsWith(from.namespace());
-        return to == null || prune || namedAfterNamespace || to.toString().endsWith(ZIP) || Files.isDirectory(to)
-                ? null
-                : FileFormat.ofFile(String.valueOf(to.getFileName()));
+    private void noteIfNamedLikeFile(Path directory) {
+        FileFormat named = FileFormat.ofFile(String.valueOf(directory.getFileName()));
+        if (to != null && named != null && !Files.isDirectory(directory)) {
+            printNote("exporting to " + directory + " as a directory; to write one file, pass --format "
+                    + named.externalName());
+        }
     }
 
     private int writeFor(ExportFormat reader, KeyName from) throws InterruptedException {

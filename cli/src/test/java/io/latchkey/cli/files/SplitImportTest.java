@@ -40,7 +40,7 @@ class SplitImportTest {
         server.runOk("import", "shop", file("shop.properties", text), "--split");
         assertThat(server.runOk("get", "shop/pool.max").strip()).isEqualTo("30");
         String yaml = dir.resolve("new/shop.yml").toString();
-        assertThat(server.runOk("export", "shop", yaml)).contains("5 properties");
+        assertThat(server.runOk("export", "shop", yaml, "--format", "yaml")).contains("5 properties");
         assertThat(server.runOk("import", "shop", yaml, "--split")).contains("nothing to change");
 
         server.runOk("import", "copy/eu/", yaml, "--split");
@@ -77,7 +77,7 @@ class SplitImportTest {
     @Test
     void a_directory_with_an_extension_still_receives_a_file_for_each_key() throws Exception {
         server.runOk("put", "old/a", "1");
-        Path directory = Files.createDirectory(dir.resolve("prod.env"));
+        Path directory = dir.resolve("prod.env");
         server.runOk("export", "old", directory.toString());
         assertThat(directory.resolve("a")).hasContent("1");
 
