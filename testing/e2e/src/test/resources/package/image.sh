@@ -49,7 +49,8 @@ mount -o remount,ro "$copy"
 
 # shellcheck disable=SC2086 # words of a command
 for arguments in --version 'server --help'; do
-  LATCHKEY_JAVA_OPTS='-Xmx256m -Xlog:class+load' chroot --userspec="$user" --groups= "$copy" $entry $arguments >"$2/classes"
+  LATCHKEY_JAVA_OPTS='-Xmx256m -Xlog:class+load' LATCHKEY_COMMAND_JAVA_OPTS=-Xlog:class+load \
+    chroot --userspec="$user" --groups= "$copy" $entry $arguments >"$2/classes"
   grep -q 'io.latchkey.cli.Main source: shared objects file' "$2/classes" ||
     { echo "latchkey $arguments does not use a class archive" && exit 1; }
 done

@@ -1,6 +1,7 @@
 package io.latchkey.cli;
 
 import io.latchkey.cli.server.ServerLauncher;
+import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.CommandOutput;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.HttpClients;
@@ -30,6 +31,11 @@ public final class Main {
 
     /** @param args a command and its options; {@code --help} lists them */
     public static void main(String[] args) {
+        if (List.of(args).equals(List.of(CommandJvmOptions.FLAG))) {
+            // The JVM reads an argument file in the platform's encoding.
+            System.out.print(CommandJvmOptions.select(System.getenv(), Main::warn));
+            System.exit(System.out.checkError() ? StandardOutput.FAILED : ExitCode.OK);
+        }
         disableAnsiForPipes();
         ProcessContext context = new ProcessContext(
                 Map.copyOf(System.getenv()),
@@ -41,6 +47,12 @@ public final class Main {
         int code = List.of(args).equals(List.of(TrainingRun.FLAG)) ? train(context) : run(context, args);
         HttpClients.stopAll();
         System.exit(code);
+    }
+
+    private static void warn(String message) {
+        PrintWriter err = new CommandOutput(utf8(System.err));
+        err.println("latchkey: " + message);
+        err.flush();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.latchkey.cli.config;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.zab.platform.Platform;
 import java.io.BufferedReader;
@@ -47,6 +48,7 @@ final class GateCheckOption {
     int run(Rollout rollout, Consumer<String> notes) throws InterruptedException {
         ProcessBuilder shell =
                 new ProcessBuilder(Platform.current().shellCommand(String.valueOf(command))).redirectErrorStream(true);
+        CommandJvmOptions.restoreVariables(shell);
         shell.environment().put("ROLLOUT_NAMESPACE", rollout.namespace());
         shell.environment().put("ROLLOUT_NUMBER", String.valueOf(rollout.number()));
         shell.environment().put("ROLLOUT_STEP", String.valueOf(rollout.step()));

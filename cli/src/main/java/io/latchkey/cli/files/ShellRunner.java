@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
@@ -27,6 +28,7 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
     /** Starts a command. The future completes with its exit code. */
     CompletableFuture<Integer> start(String line, Map<String, String> environment) throws IOException {
         ProcessBuilder shell = new ProcessBuilder(Platform.current().shellCommand(line)).inheritIO();
+        CommandJvmOptions.restoreVariables(shell);
         shell.environment().putAll(environment);
         Process process = shell.start();
         List<ProcessHandle> terminated = new CopyOnWriteArrayList<>();

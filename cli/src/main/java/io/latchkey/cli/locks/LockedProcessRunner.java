@@ -1,6 +1,7 @@
 package io.latchkey.cli.locks;
 
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LossReason;
@@ -189,6 +190,7 @@ public final class LockedProcessRunner implements AutoCloseable {
         public static ChildCommand start(
                 List<String> command, Map<String, String> variables, Duration killAfter, Duration afterDeath) {
             ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+            CommandJvmOptions.restoreVariables(builder);
             builder.environment().putAll(variables);
             Watchdog watch = Watchdog.start(afterDeath);
             try {

@@ -41,7 +41,7 @@ class LaunchersTest {
         assertThat(assigned("bin/latchkey.cmd", "set \"?(\\w+)=")).allMatch(name -> name.startsWith("_LATCHKEY_"));
         assertThat(assigned("bin/latchkey", "(?m)(?:^|[ ;])(\\w+)="))
                 .allMatch(name ->
-                        name.matches("lk_.*|LATCHKEY_PROGRAM|LC_ALL|disable")); // "disable" is a shellcheck directive
+                        name.matches("lk_.*|_LATCHKEY_.*|LATCHKEY_PROGRAM|LC_ALL|disable")); // "disable" is a shellcheck directive
     }
 
     private static List<String> assigned(String launcher, String assignment) throws IOException {
