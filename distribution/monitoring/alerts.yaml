@@ -16,6 +16,32 @@ groups:
           description: >-
             Prometheus cannot scrape this server. Check that it is running, and check its log. The cluster stays
             available while it has a quorum.
+      - alert: LatchkeyMemberMissing
+        # A Pending pod is not a target, so only the other servers can report it. The average also detects a crash loop.
+        expr: |
+          min by (job, member) (
+            avg_over_time(latchkey_member_connected[3m]) and on (job, instance) latchkey_serving == 1
+          ) < 0.5
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymembermissing
+          summary: Server {{ $labels.member }} is disconnected from other servers
+          description: >-
+            Fault tolerance is reduced. Check that its process or pod is running, and that its peer port is reachable.
+      - alert: LatchkeyMetricsAbsent
+        # Fires for a day for a job that has disappeared, and indefinitely if no job has these metrics.
+        expr: |
+          (group by (job) (last_over_time(latchkey_serving[1d])) unless on (job) latchkey_serving)
+            or on () absent(latchkey_serving)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeymetricsabsent
+          summary: No server of the cluster reports metrics
+          description: >-
+            All servers are down, or Prometheus cannot discover or scrape them. Check the servers, and then
+            Prometheus's targets and access token.
       - alert: LatchkeyNoLeader
         expr: latchkey_server_has_leader == 0 unless on (job, instance) latchkey_disk_hangs == 1
         for: 1m
@@ -34,8 +60,9 @@ groups:
           summary: "{{ $labels.instance }} is not serving clients"
           description: See /readyz?verbose on its HTTP port for the reason.
       - alert: LatchkeyLeaderChanges
+        # The changes of one rolling restart leave the window before the alert fires.
         expr: increase(latchkey_server_leader_changes_seen_total[15m]) >= 4
-        for: 5m
+        for: 15m
         labels: {severity: warning}
         annotations:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyleaderchanges
@@ -69,7 +96,7 @@ groups:
           description: Fault tolerance is reduced until the server catches up. Check its disk, network and CPU.
       - alert: LatchkeyWriteOutcomeUnknown
         expr: rate(latchkey_server_proposals_failed_total[15m]) > 0
-        for: 15m
+        for: 30m
         labels: {severity: warning}
         annotations:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteoutcomeunknown
@@ -138,10 +165,15 @@ groups:
           summary: "Webhook {{ $labels.webhook }} lost events in the last hour"
           description: "Its queue was full or all attempts failed. Run 'latchkey releases NS' to see what changed."
       - alert: LatchkeyNoBackup
-        # Adjust the two days to your backup schedule. Does not fire for a younger cluster.
+        # Adjust the two days to your backup schedule. Without any backup the timestamp is 0, and the
+        # cluster must be two days old. Uptime alone would not show that, because restarts reset it.
         expr: |
           time() - max by (job) (latchkey_last_backup_timestamp_seconds) > 2 * 86400
-            and on (job) max by (job) (process_uptime_seconds and on (job, instance) latchkey_serving) > 2 * 86400
+            and on (job) (
+              latchkey_last_backup_timestamp_seconds > 0
+              or last_over_time(latchkey_serving[1d] offset 2d)
+              or (process_uptime_seconds > 2 * 86400 and on (job, instance) latchkey_serving)
+            )
         for: 1h
         labels: {severity: warning}
         annotations:
@@ -158,6 +190,38 @@ groups:
           summary: "{{ $labels.instance }} has rejected clients {{ $value | printf \"%.0f\" }} times in 5 minutes"
           description: >-
             The server log shows which limit was reached. Raise it, or look for a client that leaks connections.
+      - alert: LatchkeyTokenRejected
+        expr: |
+          sum by (job) (
+            increase(latchkey_token_expired_rejections_total[5m]) + increase(latchkey_token_secret_rejections_total[5m])
+          ) > 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeytokenrejected
+          summary: Clients keep authenticating with an expired or replaced access token
+          description: >-
+            These clients cannot acquire locks or receive configuration. The server log shows the token and their
+            addresses.
+      - alert: LatchkeyPermissionDenied
+        expr: sum by (job) (increase(latchkey_permission_denials_total[5m])) > 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeypermissiondenied
+          summary: Clients keep sending requests for which they lack a permission
+          description: >-
+            Run 'latchkey audit' to see the denied writes and lock requests, and recent changes to roles.
+      - alert: LatchkeyConfigurationWithheld
+        expr: sum by (job) (latchkey_subscriptions_withheld) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyconfigurationwithheld
+          summary: "{{ $value }} subscriptions receive no configuration"
+          description: >-
+            The instances lack a read permission, or the cluster has lost their keys. They keep their last values and
+            log the cause.
       - alert: LatchkeyMemory
         # all servers have the same data, and the smallest heap sets the limit
         expr: |

@@ -478,3 +478,84 @@ tests:
             exp_annotations: {summary: a is rejecting clients}
           - exp_labels: {severity: warning, instance: b}
             exp_annotations: {summary: b is rejecting clients}
+
+  - name: member 2 restarts, 3 is Pending, 4 is in a crash loop, and the server of job b is isolated
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_serving{job="a", instance="1"}', values: "1x30"}
+      - {series: 'latchkey_member_connected{job="a", instance="1", member="2"}', values: "1x16 0x3 1x9"}
+      - {series: 'latchkey_member_connected{job="a", instance="1", member="3"}', values: "1x10 0x19"}
+      - {series: 'latchkey_member_connected{job="a", instance="1", member="4"}', values: "1x5 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0 1 0 0 0 1"}
+      - {series: 'latchkey_serving{job="b", instance="1"}', values: "0x30"}
+      - {series: 'latchkey_member_connected{job="b", instance="1", member="2"}', values: "0x30"}
+    promql_expr_test:
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyMemberMissing", alertstate="firing"})
+        eval_time: 21m
+        exp_samples: [{labels: '{job="a", member="3"}', value: 1}, {labels: '{job="a", member="4"}', value: 1}]
+
+  - name: no server is scraped at first, and later one of two clusters disappears
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_serving{job="a", instance="1"}', values: "_x10 1x40"}
+      - {series: 'latchkey_serving{job="b", instance="1"}', values: "_x10 1x10 stale"}
+    promql_expr_test:
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyMetricsAbsent", alertstate="firing"})
+        eval_time: 8m
+        exp_samples: [{labels: '{}', value: 1}]
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyMetricsAbsent", alertstate="firing"})
+        eval_time: 24m
+        exp_samples: []
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyMetricsAbsent", alertstate="firing"})
+        eval_time: 30m
+        exp_samples: [{labels: '{job="b"}', value: 1}]
+
+  - name: servers restart daily, the backups of a have stopped, b never had one, and c is a new cluster
+    interval: 5m
+    input_series:
+      - {series: 'latchkey_last_backup_timestamp_seconds{job="a", instance="1"}', values: "3600x640"}
+      - {series: 'latchkey_serving{job="a", instance="1"}', values: "1x640"}
+      - {series: 'latchkey_last_backup_timestamp_seconds{job="b", instance="1"}', values: "0x640"}
+      - {series: 'latchkey_serving{job="b", instance="1"}', values: "1x640"}
+      - {series: 'latchkey_last_backup_timestamp_seconds{job="c", instance="1"}', values: "_x500 0x140"}
+      - {series: 'latchkey_serving{job="c", instance="1"}', values: "_x500 1x140"}
+      - {series: 'process_uptime_seconds{job="a", instance="1"}', values: "0+300x287 0+300x287 0+300x64"}
+      - {series: 'process_uptime_seconds{job="b", instance="1"}', values: "0+300x287 0+300x287 0+300x64"}
+    promql_expr_test:
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyNoBackup", alertstate="firing"})
+        eval_time: 51h
+        exp_samples: [{labels: '{job="a"}', value: 1}, {labels: '{job="b"}', value: 1}]
+
+  - name: a rolling restart moves the leadership with every server
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_server_leader_changes_seen_total{job="a", instance="1"}', values: "1x10 2 1 2 3 4x40"}
+      - {series: 'latchkey_server_proposals_failed_total{job="a", instance="1"}', values: "0x12 1 2 3x40"}
+    promql_expr_test:
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyLeaderChanges", alertstate="firing"})
+        eval_time: 22m
+        exp_samples: []
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyWriteOutcomeUnknown", alertstate="firing"})
+        eval_time: 28m
+        exp_samples: []
+
+  - name: clients of a are locked out, and those of b only for a minute
+    interval: 1m
+    input_series:
+      - {series: 'latchkey_token_expired_rejections_total{job="a", instance="1"}', values: "0x20"}
+      - {series: 'latchkey_token_secret_rejections_total{job="a", instance="1"}', values: "0+2x20"}
+      - {series: 'latchkey_permission_denials_total{job="a", instance="1"}', values: "0+2x20"}
+      - {series: 'latchkey_subscriptions_withheld{job="a", instance="1"}', values: "3x20"}
+      - {series: 'latchkey_token_expired_rejections_total{job="b", instance="1"}', values: "0x20"}
+      - {series: 'latchkey_token_secret_rejections_total{job="b", instance="1"}', values: "0x10 50x9"}
+      - {series: 'latchkey_permission_denials_total{job="b", instance="1"}', values: "0x10 50x9"}
+      - {series: 'latchkey_subscriptions_withheld{job="b", instance="1"}', values: "0x12 3 0x6"}
+    promql_expr_test:
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyTokenRejected", alertstate="firing"})
+        eval_time: 13m
+        exp_samples: [{labels: '{job="a"}', value: 1}]
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyPermissionDenied", alertstate="firing"})
+        eval_time: 13m
+        exp_samples: [{labels: '{job="a"}', value: 1}]
+      - expr: group by (job, member) (ALERTS{alertname="LatchkeyConfigurationWithheld", alertstate="firing"})
+        eval_time: 13m
+        exp_samples: [{labels: '{job="a"}', value: 1}]

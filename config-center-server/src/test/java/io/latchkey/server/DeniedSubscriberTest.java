@@ -11,6 +11,7 @@ import io.latchkey.client.StaleCause;
 import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -42,6 +43,11 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
         admin.ok("PUT", ROLE, "{\"rules\":[\"" + rule + "\"]}");
     }
 
+    private List<String> metrics() {
+        HttpRequest.Builder request = nodes.request(1, "/metrics").header("Authorization", "Bearer " + token);
+        return EmbeddedNodes.send(1, request, HttpResponse.BodyHandlers.ofString()).body().lines().toList();
+    }
+
     @Test
     void subscribers_keep_their_values_until_the_rule_is_restored() throws Exception {
         ConfigView view = ready();
@@ -59,6 +65,25 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
         admin.ok("DELETE", SHOP + "/keys/limit", "");
         rule("read shop/");
         awaitLive(view, Map.of("db/url", "prod"));
+    }
+
+    @Test
+    void metrics_report_a_denied_subscriber_until_it_recovers_or_leaves() throws Exception {
+        ConfigView view = ready();
+        String cursor = cursorAfter("");
+        rule("read server");
+        awaitStale(view, DENIED);
+        assertThat(poll(cursor).statusCode()).isEqualTo(403);
+        assertThat(metrics()).contains("latchkey_subscriptions_withheld 1", "latchkey_permission_denials_total 1");
+
+        admin.ok("PUT", ROLE, "{\"rules\":[\"read server\",\"read shop/\"]}");
+        awaitLive(view, VALUES);
+        assertThat(metrics()).contains("latchkey_subscriptions_withheld 0");
+
+        rule("read server");
+        awaitStale(view, DENIED);
+        stopApplications();
+        Waiting.until("the subscriber has left", () -> metrics().contains("latchkey_subscriptions_withheld 0"));
     }
 
     @Test

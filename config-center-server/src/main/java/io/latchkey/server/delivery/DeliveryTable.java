@@ -42,6 +42,7 @@ public final class DeliveryTable {
     private final AtomicLong peerUpdate = new AtomicLong();
 
     private final AtomicLong peerResets = new AtomicLong();
+    private final AtomicLong withheld = new AtomicLong();
 
     private final Map<ConfigSubscriber.Id, LocalSubscriber> own = new ConcurrentHashMap<>();
     private final Map<Integer, Map<ConfigSubscriber.Id, SubscriberEntry>> others = new ConcurrentHashMap<>();
@@ -50,6 +51,11 @@ public final class DeliveryTable {
     public DeliveryTable(LongSupplier nowMs) {
         this.nowMs = nowMs;
         this.anonymous = new AnonymousSubscribers(nowMs);
+    }
+
+    /** Returns the counter of this server's client port subscriptions whose values are {@link Withheld}. */
+    public AtomicLong withheld() {
+        return withheld;
     }
 
     /** Returns the counts of the subscribers that have no record in this table. */

@@ -193,6 +193,7 @@ final class KeySubscriber implements ChangeSubscriber {
     }
 
     void leave(boolean byItself) {
+        setWithheld(null);
         left = true;
         restart = null;
         connection.hub().remove(feed);
@@ -306,7 +307,7 @@ final class KeySubscriber implements ChangeSubscriber {
             withhold(reason, tree);
             return;
         }
-        withheld = null;
+        setWithheld(null);
         reload = false;
         audit(tree);
         SnapshotTransfer begun = new SnapshotTransfer(tree);
@@ -314,11 +315,18 @@ final class KeySubscriber implements ChangeSubscriber {
         proceed(begun);
     }
 
+    private void setWithheld(@Nullable Withheld reason) {
+        if (!left && (withheld == null) != (reason == null)) {
+            connection.loop.server.deliveries.withheld().addAndGet(reason == null ? -1 : 1);
+        }
+        withheld = reason;
+    }
+
     private void withhold(Withheld reason, DataTree tree) {
         restart = null;
         feed.withhold();
         if (reason != withheld) {
-            withheld = reason;
+            setWithheld(reason);
             int flag = reason == Withheld.DENIED ? ProtocolExtension.DENIED : ProtocolExtension.DATA_LOST;
             connection.push(subscriber.feed(), flag, tree.zxid(), new EncodedKeys().encoded());
         }

@@ -297,6 +297,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         Resource target = DeniedWrite.target(request.request(), result);
         PasswordChecker signIns = loop.server.signIn.passwords();
         if (target != null && signIns != null) {
+            signIns.permissionDenials().increment();
             signIns.audit()
                     .deniedWrites()
                     .record(

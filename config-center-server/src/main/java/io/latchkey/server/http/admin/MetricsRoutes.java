@@ -30,6 +30,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -122,6 +123,8 @@ public final class MetricsRoutes {
                             "Used fraction of the fullest data disk, where 1 means that only data.freeBytesMin is left.")
                     .add(Map.of(), disk.usage());
         }
+        writeMembers(text, tree, state.serverId());
+        writeDenials(text);
         ReplicationLag own = cluster.status().lag(status);
         text.gauge(
                         "latchkey_behind_seconds",
@@ -192,6 +195,22 @@ public final class MetricsRoutes {
                 })
                 .map(all ->
                         new ApiResponse(200, Map.of("Content-Type", MetricsReport.CONTENT_TYPE), Buffer.buffer(all))));
+    }
+
+    /** Prometheus may have no target for a missing member, so the other members report it. */
+    private void writeMembers(MetricsReport text, DataTree tree, int ownId) {
+        Set<Integer> connected = loop.cluster().status().all().keySet();
+        MetricsReport.Series members = text.gauges("latchkey_member_connected", "1 if this server is connected to the other member whose ID is in the label member.");
+        for (int id : loop.cluster().membership().of(tree).ids()) {
+            if (id != ownId) {
+                members.add(Map.of("member", String.valueOf(id)), connected.contains(id) ? 1 : 0);
+            }
+        }
+    }
+
+    private void writeDenials(MetricsReport text) {
+        text.counter("latchkey_permission_denials_total", "HTTP API requests, and writes and lock requests on the client port, that lacked a permission.", loop.passwords().permissionDenials().sum());
+        text.gauge("latchkey_subscriptions_withheld", "Client port subscriptions that receive no values, because they lack a permission or the cluster has lost their keys.", loop.dependencies().deliveries().withheld().get());
     }
 
     private static void writeAccounts(MetricsReport text, List<MemoryAccount> accounts) {

@@ -58,6 +58,14 @@ public final class AuthorizationHandler {
         return context.get(LOOP);
     }
 
+    /** Counts a response with status 403. Omits the admin UI, where the user sees the denial. */
+    static void countDenial(RoutingContext context) {
+        AuthenticatedCaller caller = context.get(VISITOR);
+        if (caller != null && caller.authentication().credentialType() != Authentication.CredentialType.SESSION) {
+            loop(context).passwords().permissionDenials().increment();
+        }
+    }
+
     /** Passes the request on or rejects it, before its body is read. */
     public void check(RoutingContext context, Endpoint endpoint) {
         if (credentials.policy().isOpen()) {

@@ -50,6 +50,7 @@ public final class Responses {
     public static void fail(RoutingContext context, ProblemException problem) {
         if (problem.status() == 403) {
             AttemptedWrite.recordDenial(context);
+            AuthorizationHandler.countDenial(context);
         }
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.crypto.Mac;
@@ -51,6 +52,7 @@ public final class PasswordChecker {
     private final AuditEventRecorder audit = new AuditEventRecorder(System::nanoTime);
     private final TokenUsageTracker tokens = new TokenUsageTracker();
     private final TokenRejections tokenRejections = new TokenRejections();
+    private final LongAdder permissionDenials = new LongAdder();
     private final Cache<String, String> verifiedCache =
             Caffeine.newBuilder().maximumSize(CACHE_SIZE_MAX).build();
 
@@ -267,6 +269,11 @@ public final class PasswordChecker {
 
     public TokenRejections tokenRejections() {
         return tokenRejections;
+    }
+
+    /** Returns the counter of the requests on all ports that lacked a permission. */
+    public LongAdder permissionDenials() {
+        return permissionDenials;
     }
 
     /** Returns the source of token and session secrets. */
