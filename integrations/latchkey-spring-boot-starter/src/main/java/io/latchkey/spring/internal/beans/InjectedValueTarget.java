@@ -199,7 +199,7 @@ final class InjectedValueTarget implements RefreshTarget {
                 Object value = resolve(round);
                 round.write(() -> write(() -> value, round));
             } catch (RuntimeException e) {
-                round.reject(rejection());
+                round.reject(rejection().causedBy(e));
             }
         }
     }
@@ -229,7 +229,7 @@ final class InjectedValueTarget implements RefreshTarget {
                     record.values.write(() -> ReflectionUtils.setField(field, instance, value));
                 }
             } catch (RuntimeException e) {
-                throw new WriteFailedException(rejection(), e);
+                throw new WriteFailedException(rejection().causedBy(e), e);
             }
         }
         snapshot = round.desired;

@@ -58,15 +58,8 @@ final class LiveRecordTarget<T> implements RefreshTarget {
             });
             handle.listeners.forEach(listener -> round.writeLast(() -> deliver(listener, value, round)));
         } catch (RuntimeException e) {
-            Throwable thrown = FailureMessages.constructorFailure(e);
-            if (thrown != null) {
-                LOG.warn(
-                        "A constructor rejected the new values of {}",
-                        handle,
-                        LogRedaction.of(round.context).apply(thrown));
-            }
             String reason = FailureMessages.withoutValue(e, "cannot be bound to " + handle.type.getSimpleName());
-            round.reject(new Rejection(this::inputs, Rejection.ALL, reason));
+            round.reject(new Rejection(this::inputs, Rejection.ALL, reason).causedBy(e));
         }
     }
 

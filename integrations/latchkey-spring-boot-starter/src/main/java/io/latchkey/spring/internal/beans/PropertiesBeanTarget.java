@@ -1,5 +1,8 @@
 package io.latchkey.spring.internal.beans;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.document.FailureMessages;
 import io.latchkey.spring.internal.environment.Lookups;
 import io.latchkey.spring.internal.environment.PropertyChanges;
@@ -29,6 +32,8 @@ import org.springframework.util.ClassUtils;
  * and validated before any setter is called, and only slots whose inputs differ are written.
  */
 final class PropertiesBeanTarget implements RefreshTarget {
+    private static final Logger LOG = LoggerFactory.getLogger(PropertiesBeanTarget.class);
+
     /** Lets another target take responsibility for slots, as {@link ConnectionPoolTarget} does. */
     interface SlotPolicy {
         /** Returns why a slot must not be written now, or null if it may be. */
@@ -196,7 +201,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
             }
         } catch (RuntimeException e) {
             String reason = FailureMessages.withoutValue(e, "cannot be bound to '" + slot.name + "'");
-            round.reject(new Rejection(inputs, this::inputs, reason));
+            round.reject(new Rejection(inputs, this::inputs, reason).causedBy(e));
         } finally {
             slot.lookups.addAll(lookups);
             record.bound.addAll(lookups);
@@ -220,6 +225,7 @@ final class PropertiesBeanTarget implements RefreshTarget {
     }
 
     private void write(Map<PropertySlot, @Nullable Object> values, ReconciliationRound round) {
+        PropertySnapshot previous = compared;
         compared = round.desired;
         List<PropertySlot> todo = new ArrayList<>();
         for (PropertySlot slot : slots.values()) {
@@ -244,7 +250,9 @@ final class PropertiesBeanTarget implements RefreshTarget {
             if (slot.blocked == null) {
                 String reason = "the setter of '" + slot.name + "' threw "
                         + failure.getClass().getName();
-                throw new WriteFailedException(new Rejection(slot::inputs, this::inputs, reason), failure);
+                throw new WriteFailedException(new Rejection(slot::inputs, this::inputs, reason, failure), failure);
+            } else if (!slot.inputs(round.since(previous)).isEmpty()) {
+                LOG.warn("The setter of '{}' does not allow changes", slot.name, LogRedaction.of(round.context).apply(failure));
             }
         });
         Rejection invalid = changed ? validator.checkBean(this::inputs, round) : null;

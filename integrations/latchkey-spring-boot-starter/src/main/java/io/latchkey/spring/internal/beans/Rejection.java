@@ -1,5 +1,7 @@
 package io.latchkey.spring.internal.beans;
 
+import org.jspecify.annotations.Nullable;
+import io.latchkey.spring.internal.document.FailureMessages;
 import io.latchkey.spring.internal.environment.PropertyChanges;
 import java.util.Set;
 import java.util.function.Function;
@@ -12,8 +14,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param related selects the changed properties to reject along with them if they were published in the same release; a change
  *     of these also causes a failed write to be tried again
  * @param reason never contains a value, which may be a secret
+ * @param thrown the exception of application code, for the local log only; null if there is none or it is already logged
  */
-public record Rejection(Inputs inputs, Inputs related, String reason) {
+public record Rejection(Inputs inputs, Inputs related, String reason, @Nullable Throwable thrown) {
     /** Selects the changed properties that something depends on. */
     @FunctionalInterface
     public interface Inputs extends Function<PropertyChanges, Set<ConfigurationPropertyName>> {}
@@ -23,5 +26,14 @@ public record Rejection(Inputs inputs, Inputs related, String reason) {
 
     public Rejection(Inputs inputs, String reason) {
         this(inputs, inputs, reason);
+    }
+
+    public Rejection(Inputs inputs, Inputs related, String reason) {
+        this(inputs, related, reason, null);
+    }
+
+    /** Adds the exception of application code, if that is why Spring failed to bind, convert or create something. */
+    Rejection causedBy(Throwable failure) {
+        return new Rejection(inputs, related, reason, FailureMessages.applicationFailure(failure));
     }
 }

@@ -54,7 +54,7 @@ final class ScopedBeanTarget implements RefreshTarget {
                     NestedExceptionUtils.getMostSpecificCause(e).getClass().getName();
             String reason = "bean '" + record.displayName() + "' cannot be created with it: "
                     + FailureMessages.withoutValue(e, cause);
-            throw new WriteFailedException(new Rejection(this::inputs, reason), e);
+            throw new WriteFailedException(new Rejection(this::inputs, reason).causedBy(e), e);
         }
     }
 

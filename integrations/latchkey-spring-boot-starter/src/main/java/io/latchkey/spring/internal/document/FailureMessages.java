@@ -1,5 +1,9 @@
 package io.latchkey.spring.internal.document;
 
+import java.util.stream.Stream;
+import org.springframework.util.Assert;
+import org.springframework.beans.TypeMismatchException;
+import org.springframework.core.convert.ConversionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;
@@ -11,6 +15,8 @@ import org.springframework.validation.ObjectError;
 
 /** Describes failures in one line. */
 public final class FailureMessages {
+    private static final String SPRING = "org.springframework.";
+
     private FailureMessages() {}
 
     /**
@@ -34,8 +40,31 @@ public final class FailureMessages {
                 : reason + ": the constructor threw " + thrown.getClass().getName();
     }
 
+    /**
+     * Returns the exception of application code that Spring has wrapped, or null if there is none. Spring's own
+     * exceptions and those of the built-in converters are omitted, because they repeat the value.
+     */
+    public static @Nullable Throwable applicationFailure(Throwable failure) {
+        boolean converting = false;
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            converting |= cause instanceof ConversionException || cause instanceof TypeMismatchException;
+            if (!cause.getClass().getName().startsWith(SPRING) && !(converting && isFromBuiltInCode(cause))) {
+                return cause;
+            }
+        }
+        return constructorFailure(failure);
+    }
+
+    /** Returns whether Spring or the JDK threw the exception. An assertion belongs to its caller. */
+    private static boolean isFromBuiltInCode(Throwable failure) {
+        return Stream.of(failure.getStackTrace())
+                .filter(frame -> !frame.getClassName().equals(Assert.class.getName()))
+                .limit(1)
+                .allMatch(frame -> frame.getClassName().startsWith(SPRING) || "java.base".equals(frame.getModuleName()));
+    }
+
     /** Returns the exception that the constructor of a bound type threw, or null for any other failure. */
-    public static @Nullable Throwable constructorFailure(Throwable failure) {
+    private static @Nullable Throwable constructorFailure(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof BindException && cause.getCause() instanceof BeanInstantiationException creation) {
                 return creation.getCause();

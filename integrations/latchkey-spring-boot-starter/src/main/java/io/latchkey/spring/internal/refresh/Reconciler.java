@@ -62,7 +62,7 @@ final class Reconciler {
     private final RefreshTargets targets;
     private final StatusEvaluator statuses;
     private final KnownFailures knownFailures = new KnownFailures();
-    private final Map<PendingChange, String> rejected = new HashMap<>();
+    private final Map<PendingChange, Rejection> rejected = new HashMap<>();
 
     private @Nullable SpringCloudBridge cloud;
 
@@ -89,6 +89,7 @@ final class Reconciler {
         reads.muted(() -> {
             cloud = context.getBeanProvider(SpringCloudBridge.class).getIfAvailable();
             targets.update(newRound(), cloud);
+            Map<PendingChange, Rejection> earlier = Map.copyOf(rejected);
             rejected.clear();
             knownFailures.start(pending());
             applyEach(pending());
@@ -101,7 +102,8 @@ final class Reconciler {
             writeAll(prepare());
             namespaces.forEach(namespace -> namespace.prune(environment));
             result.putAll(statuses.evaluate(newRound(), targets.all()));
-            rejected.forEach((change, reason) -> result.put(change.key(), KeyStatus.notInUse(reason)));
+            rejected.forEach((change, rejection) -> result.put(change.key(), KeyStatus.notInUse(rejection.reason())));
+            logNewExceptions(earlier);
         });
         return result;
     }
@@ -109,6 +111,23 @@ final class Reconciler {
     /** Returns the properties that await a restart although a later change of their file is applied. Thread-safe. */
     Map<String, String> awaitingRestart() {
         return statuses.awaitingRestart();
+    }
+
+    /** Logs the exception behind each rejection once, although every reconciliation checks the change again. */
+    private void logNewExceptions(Map<PendingChange, Rejection> earlier) {
+        Set<Rejection> logged = new HashSet<>();
+        rejected.forEach((change, rejection) -> {
+            Rejection before = earlier.get(change);
+            boolean isNew = before == null || !before.reason().equals(rejection.reason());
+            if (isNew && rejection.thrown() != null && logged.add(rejection)) {
+                LOG.warn("The application threw an exception for the new value of {}", change.key(), loggable(rejection));
+            }
+        });
+    }
+
+    private @Nullable Throwable loggable(Rejection rejection) {
+        Throwable thrown = rejection.thrown();
+        return thrown == null ? null : LogRedaction.of(context).apply(thrown);
     }
 
     private void applyEach(Set<PendingChange> changes) {
@@ -132,7 +151,7 @@ final class Reconciler {
         Set<PendingChange> remaining = new HashSet<>(changes);
         boolean ambiguous = false;
         while (!remaining.isEmpty()) {
-            Map<PendingChange, String> culprits = attempt(remaining);
+            Map<PendingChange, Rejection> culprits = attempt(remaining);
             if (culprits.isEmpty()) {
                 rejected.keySet().removeAll(remaining);
                 break;
@@ -161,7 +180,7 @@ final class Reconciler {
     }
 
     /** Applies all of these changes or none. Returns the ones to reject, with the reasons. */
-    private Map<PendingChange, String> attempt(Set<PendingChange> changes) {
+    private Map<PendingChange, Rejection> attempt(Set<PendingChange> changes) {
         PropertySnapshot accepted = reads.snapshot();
         boolean applied = false;
         boolean written = false;
@@ -171,7 +190,7 @@ final class Reconciler {
             ReconciliationRound round = prepare();
             PropertyChanges diff = round.since(accepted);
             knownFailures.check(round);
-            Map<PendingChange, String> culprits = new HashMap<>();
+            Map<PendingChange, Rejection> culprits = new HashMap<>();
             round.rejections().forEach(rejection -> culprits.putAll(culprits(rejection, round, diff, changes)));
             if (!culprits.isEmpty()) {
                 return culprits;
@@ -241,19 +260,19 @@ final class Reconciler {
     }
 
     /** Writes the accepted state. There is no change to reject, so a target that fails reports itself as stale. */
-    private static void writeAll(ReconciliationRound round) {
+    private void writeAll(ReconciliationRound round) {
         for (Runnable write : round.writes()) {
             try {
                 write.run();
             } catch (WriteFailedException e) {
-                LOG.warn("Cannot apply the accepted configuration: {}", e.getMessage());
+                LOG.warn("Cannot apply the accepted configuration: {}", e.getMessage(), loggable(e.rejection));
             }
         }
     }
 
-    private Map<PendingChange, String> remember(
+    private Map<PendingChange, Rejection> remember(
             Rejection rejection, ReconciliationRound round, PropertyChanges diff, Set<PendingChange> changes) {
-        Map<PendingChange, String> culprits = culprits(rejection, round, diff, changes);
+        Map<PendingChange, Rejection> culprits = culprits(rejection, round, diff, changes);
         if (!culprits.isEmpty()) {
             knownFailures.add(rejection, round.desired, culprits.keySet());
         }
@@ -261,7 +280,7 @@ final class Reconciler {
     }
 
     /** Returns the changes that caused a rejection, and related changes from the same releases. */
-    private static Map<PendingChange, String> culprits(
+    private static Map<PendingChange, Rejection> culprits(
             Rejection rejection, ReconciliationRound round, PropertyChanges diff, Set<PendingChange> changes) {
         Set<PendingChange> culprits = changing(rejection.inputs(), diff, changes);
         addSameReleases(culprits, culprits, changing(rejection.related(), diff, changes));
@@ -273,7 +292,7 @@ final class Reconciler {
                         culprits, members.stream().filter(culprits::contains).toList(), members);
             }
         }
-        return culprits.stream().collect(Collectors.toMap(change -> change, change -> rejection.reason()));
+        return culprits.stream().collect(Collectors.toMap(change -> change, change -> rejection));
     }
 
     private static Set<PendingChange> changing(
