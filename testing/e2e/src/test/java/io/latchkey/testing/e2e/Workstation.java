@@ -1,0 +1,105 @@
+package io.latchkey.testing.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The machine of a reader of the tutorials: a home directory with its own Maven repository, a copy of the sources, and
+ * {@code latchkey dev} on free ports.
+ */
+final class Workstation implements AutoCloseable {
+    /** Reuses this build's jar and launcher, so that the first command does not build the server again. */
+    private static final String COPY_SOURCES = """
+            mkdir -p "$1/distribution/target"
+            tar -C "$0" --exclude=target --exclude=node_modules --exclude=.git --exclude=.latchkey -cf - . | tar -C "$1" -xf -
+            cp "$0/distribution/target/latchkey.jar" "$1/distribution/target"
+            ln -sf "$0/distribution/bin/latchkey" "$1/bin/latchkey"
+            """;
+
+    /** Reads the released artifacts of this build's local repository, to avoid downloading them again. */
+    private static final String SETTINGS = """
+            <settings>
+              <profiles><profile><id>cache</id>
+                <repositories><repository>%1$s</repository></repositories>
+                <pluginRepositories><pluginRepository>%1$s</pluginRepository></pluginRepositories>
+              </profile></profiles>
+              <activeProfiles><activeProfile>cache</activeProfile></activeProfiles>
+            </settings>
+            """;
+
+    private final int clientPort = Ports.free();
+    private final int httpPort = Ports.free();
+    private final Path home;
+    private final Program server;
+
+    Workstation(Path home) throws IOException, InterruptedException {
+        this.home = home;
+        List<String> copy = List.of("sh", "-ec", COPY_SOURCES, Repository.ROOT.toString(), home + "/latchkey");
+        try (Program copying = Program.start(home.resolve("copy.log"), copy, Map.of())) {
+            assertThat(copying.awaitExit()).as(copying.output()).isZero();
+        }
+        Path cache = Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
+        Files.writeString(
+                Files.createDirectory(home.resolve(".m2")).resolve("settings.xml"),
+                SETTINGS.formatted("<id>cache</id><url>" + cache.toUri() + "</url><snapshots><enabled>false</enabled></snapshots>"));
+        server = start("exec bin/latchkey dev --data-dir .latchkey --client-port " + clientPort + " --http-port " + httpPort);
+    }
+
+    void awaitServer() {
+        server.awaitOutput("Try these in another terminal");
+    }
+
+    String api() {
+        return "http://127.0.0.1:" + httpPort;
+    }
+
+    private String address() {
+        return "127.0.0.1:" + clientPort;
+    }
+
+    /** Saves a file in an existing directory under the home directory. */
+    void save(String path, String text) throws IOException {
+        Files.writeString(home.resolve(path), localize(text));
+    }
+
+    /** Starts shell commands in the copy of the sources. The first failure terminates them. */
+    Program start(String commands) {
+        // The JVM ignores $HOME. No tutorial needs the Javadoc jars, which are slow to build.
+        String options = "-Duser.home=" + home + " -XX:TieredStopAtLevel=1";
+        String script = "cd ~/latchkey\n" + localize(commands).replaceAll("(?m)(?<=^|exec |\\| )java ", "java \\$JVM_FLAGS ");
+        Map<String, String> environment = Map.of(
+                "HOME", home.toString(),
+                "JVM_FLAGS", options,
+                "MAVEN_OPTS", options + " -XX:+UseSerialGC -Dmaven.javadoc.skip=true -Dmaven.repo.local=" + home.resolve(".m2/repository"),
+                "MAVEN_ARGS", "",
+                "MAVEN_SKIP_RC", "true",
+                "LATCHKEY_API", api(),
+                "LATCHKEY_SERVER", address(),
+                "LATCHKEY_AUTHOR", "ann");
+        return Program.start(home.resolve("terminal-" + System.nanoTime()), List.of("bash", "-ec", script), environment);
+    }
+
+    /** Runs a Latchkey command in this process. */
+    CommandResult runInProcess(String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--api", api()));
+        return CommandResult.inProcess(arguments);
+    }
+
+    private String localize(String text) {
+        return text.replace("/tmp/", home + "/").replace("localhost:2181", address());
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
