@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Locks of every kind that are used once, under unique names, must not leak resources. */
 @Isolated("counts objects and threads")
+@Tag("e2e")
 class LockCleanupTest {
     private static final int WARM_UP = 3_000;
     /** The number of locks in use concurrently. */

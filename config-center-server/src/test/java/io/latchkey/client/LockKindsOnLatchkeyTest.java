@@ -6,6 +6,7 @@ import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the lock client's read-write lock and multi-lock tests against a Latchkey server, with both protocols. */
 class LockKindsOnLatchkeyTest {
@@ -63,6 +64,7 @@ class LockKindsOnLatchkeyTest {
     }
 
     @Nested
+    @Tag("e2e")
     class StockMulti extends MultiLockTest {
         @Override
         ClientTestBed bench(Path home) {
@@ -89,6 +91,7 @@ class LockKindsOnLatchkeyTest {
     }
 
     @Nested
+    @Tag("e2e")
     class StockAbortedWaits extends AbortedWaitsTest {
         @Override
         ClientTestBed bench(Path home) {

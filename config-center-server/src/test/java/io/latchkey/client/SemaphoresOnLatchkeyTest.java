@@ -4,6 +4,7 @@ import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the lock client's semaphore tests against a Latchkey server, with both protocols. */
 class SemaphoresOnLatchkeyTest {
@@ -24,6 +25,7 @@ class SemaphoresOnLatchkeyTest {
     }
 
     @Nested
+    @Tag("e2e")
     class StockSemaphores extends SemaphoreTest {
         @Override
         ClientTestBed bench(Path home) {

@@ -4,6 +4,7 @@ import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.LockTestServer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the lock client's mutex tests against a Latchkey server, with only the stock ZooKeeper protocol. */
 class StockLocksOnLatchkeyTest {
@@ -20,6 +21,7 @@ class StockLocksOnLatchkeyTest {
     }
 
     @Nested
+    @Tag("e2e")
     class LostReplies extends LostRepliesTest {
         @Override
         ClientTestBed bench(Path home) {

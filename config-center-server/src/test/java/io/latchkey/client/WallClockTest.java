@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wall clock steps, whether manual or from NTP, do not affect locks. */
+@Tag("e2e")
 class WallClockTest {
     private static final long HOUR_MS = 3_600_000;
     /** The timeout of a session that is meant to expire. */

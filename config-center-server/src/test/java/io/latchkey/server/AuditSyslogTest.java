@@ -144,6 +144,7 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void records_that_the_collector_never_read_are_reported_and_sent_again() throws Exception {
         AtomicBoolean crashing = new AtomicBoolean(true);
         AtomicInteger crashes = new AtomicInteger();
@@ -182,6 +183,7 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void a_collector_that_drops_connections_is_reported_until_records_arrive() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         NetServer dropping = collect(socket -> {
@@ -197,6 +199,7 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void sent_records_are_not_resent_after_a_restart() throws Exception {
         collect();
         awaitAll();

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers distinguish a cluster that has lost their keys from one in which users have deleted them. */
@@ -59,6 +60,7 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void subscribers_detect_a_loss_after_the_zxid_has_overtaken_theirs_and_follow_the_restore() throws Exception {
         Path backup = dir.resolve("backup");
         admin.ok("DELETE", SHOP + "/keys/limit", "");
@@ -87,6 +89,7 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void watch_based_view_keeps_its_values() throws Exception {
         try (ConfigClient client =
                 ConfigClient.connect(options().configRoot("/apps").build())) {

@@ -51,6 +51,7 @@ class AbortedWaitsTest extends ClientTestBase {
     @ParameterizedTest
     @EnumSource(Abort.class)
     @Tag("trap-38")
+    @Tag("e2e")
     void multi_lock_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
         assertAbortCleansUp(WaitTarget.MULTI_LOCK, abort);
     }
@@ -58,6 +59,7 @@ class AbortedWaitsTest extends ClientTestBase {
     @ParameterizedTest
     @EnumSource(Abort.class)
     @Tag("trap-07")
+    @Tag("e2e")
     void semaphore_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
         assertAbortCleansUp(WaitTarget.SEMAPHORE, abort);
     }

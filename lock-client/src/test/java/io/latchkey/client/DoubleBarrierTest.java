@@ -278,6 +278,7 @@ class DoubleBarrierTest extends ClientTestBase {
 
     @Test
     @Tag("trap-39")
+    @Tag("e2e")
     void enter_succeeds_at_its_timeout_if_the_barrier_opened_without_a_watch_event() throws Exception {
         LockClient client = bench.behindProxy();
         LockClient other = bench.direct(); // connect now: the first member waits only a few seconds

@@ -125,6 +125,7 @@ class GroupTest extends ClientTestBase {
 
     @Test
     @Tag("trap-46")
+    @Tag("e2e")
     void view_catches_up_with_the_group_after_session_expiry() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient observer = bench.behindProxy(clock);

@@ -86,6 +86,7 @@ class LostLeaseTest extends ClientTestBase {
 
     @Test
     @Tag("trap-16")
+    @Tag("e2e")
     void client_that_reconnects_after_a_loss_can_acquire_again() throws Exception {
         ShiftedClock clock = new ShiftedClock();
         LockClient client = bench.behindProxy(clock);

@@ -116,6 +116,7 @@ class RenewalTest extends ClientTestBase {
 
     @Test
     @Tag("trap-21")
+    @Tag("e2e")
     void renewal_without_a_connection_notifies_each_lease_of_the_loss_once() throws Exception {
         assertLost(client -> {
             bench.proxy.refuse();

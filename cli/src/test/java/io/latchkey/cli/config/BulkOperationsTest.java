@@ -104,6 +104,7 @@ class BulkOperationsTest {
     }
 
     @Test
+    @Tag("e2e")
     void namespace_with_many_key_prefixes_is_deleted_and_restored() throws Exception {
         publishSmall("folders", 2_000, "f%d/key");
         String[] undo = undoCommand(server.runOk("rm", "folders", "-r", "--yes", "-o", "json"));
@@ -169,6 +170,7 @@ class BulkOperationsTest {
     }
 
     @Test
+    @Tag("e2e")
     void a_large_rollback_is_split_and_can_be_resumed() throws Exception {
         importLarge("shop", 'a', 7); // releases 1 to 3
         importLarge("shop", 'b', 7);

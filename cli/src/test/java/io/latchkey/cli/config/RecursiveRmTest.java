@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ class RecursiveRmTest {
     }
 
     @Test
+    @Tag("e2e")
     void large_deletion_is_split_into_releases_that_can_be_undone() {
         for (String key : new String[] {"a", "b", "c"}) {
             server.runOk("put", "big/" + key, key.repeat(900_000));

@@ -43,6 +43,7 @@ class AuditEventRecorderTest {
 
     @Test
     @Tag("access-40")
+    @Tag("e2e")
     void sustained_attack_is_aggregated_into_few_records_with_users_and_addresses() {
         AtomicLong number = new AtomicLong();
         long minutes = TimeUnit.DAYS.toMinutes(3);

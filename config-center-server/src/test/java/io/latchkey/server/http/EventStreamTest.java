@@ -24,6 +24,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -199,6 +200,7 @@ class EventStreamTest {
 
     /** A client that applies only the stream's events ends up with exactly the server's keys. */
     @Test
+    @Tag("e2e")
     void replica_built_from_events_across_reconnects_matches_the_server() {
         Map<String, String> copy = new HashMap<>();
         String last = "";
@@ -260,6 +262,7 @@ class EventStreamTest {
 
     /** A client that does not read uses no memory beyond its connection's buffer. */
     @Test
+    @Tag("e2e")
     void slow_reader_gets_coalesced_events_that_end_with_the_latest_value() throws Exception {
         try (Socket socket = new Socket("127.0.0.1", server.port())) {
             String request = "GET /api/v1/namespaces/app/events HTTP/1.1\r\nHost: localhost\r\n\r\n";

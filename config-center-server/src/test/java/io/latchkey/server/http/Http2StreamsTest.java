@@ -17,6 +17,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class Http2StreamsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/livez", "/api/v1/namespaces", "no-leading-slash"})
+    @Tag("e2e")
     void unread_responses_are_bounded_by_the_memory_limit(String path) throws Exception {
         account.setLimit(1 << 20);
         AtomicBoolean closed = new AtomicBoolean();

@@ -30,6 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +147,7 @@ class Http2Test {
 
     /** A slow reader costs the server no more than over HTTP/1.1. */
     @Test
+    @Tag("e2e")
     void slow_reader_gets_coalesced_events_that_end_with_the_latest_value() throws Exception {
         Vertx vertx = Vertx.vertx();
         HttpClientOptions options = new HttpClientOptions()

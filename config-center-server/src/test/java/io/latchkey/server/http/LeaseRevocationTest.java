@@ -157,6 +157,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("access-19")
+    @Tag("e2e")
     void revoked_lease_keeps_its_locks_for_the_ttl_even_if_a_proxy_reads_the_loss(boolean disconnects)
             throws Exception {
         String name = "silent-" + disconnects;

@@ -192,6 +192,7 @@ class LockApiTest {
     }
 
     @Test
+    @Tag("e2e")
     void waiting_request_keeps_its_lease_alive_and_gets_a_higher_fencing_token() throws Exception {
         String first = lease();
         JsonObject hold = held(acquire("handed", withLease(first)));
@@ -352,6 +353,7 @@ class LockApiTest {
 
     @Test
     @Tag("trap-01")
+    @Tag("e2e")
     void reconnecting_waiter_keeps_its_queue_position() throws Exception {
         String first = lease();
         JsonObject hold = held(acquire("back", withLease(first)));

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many waiting requests of one default Java client, which uses HTTP/2 with TLS and otherwise HTTP/1.1. */
+@Tag("e2e")
 class WaitingRequestsTest {
     private static final String CHANGES = "/api/v1/namespaces/app/changes";
     private static final int EXCESS = 150;

@@ -39,6 +39,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Webhooks on one server, with a receiver on loopback. */
@@ -204,6 +205,7 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void chat_webhook_receives_one_message_per_rollout_by_default() throws Exception {
         try (HttpTestServer open = new HttpTestServer();
                 ConfigClient client = ConfigClient.connect(ClientOptions.builder("127.0.0.1:" + open.clientPort())

@@ -16,6 +16,7 @@ import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -287,6 +288,7 @@ class DeadlockFinderTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("e2e")
     void finder_agrees_with_brute_force_cycle_detection(long seed) {
         Random random = new Random(seed);
         TrackedLockTree many = new TrackedLockTree(1, 2, 3, 4, 5, 6);

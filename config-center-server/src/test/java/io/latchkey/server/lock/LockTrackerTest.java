@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -135,6 +136,7 @@ class LockTrackerTest {
     /** After any sequence of changes, incremental tracking must equal a scan of the whole tree. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @Tag("e2e")
     void incremental_stats_match_a_full_scan(long seed) {
         Random random = new Random(seed);
         Set<Long> gone = new HashSet<>();

@@ -15,6 +15,7 @@ class FleetSimulationTest {
     private static final int EXAMPLES_MAX = 5;
 
     @Test
+    @Tag("e2e")
     void harmful_rollouts_are_contained_and_harmless_ones_complete() {
         assertThat(violations("1-300")).isEmpty();
     }

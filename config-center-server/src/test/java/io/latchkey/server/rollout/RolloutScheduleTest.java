@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeded schedules of faults, deployments and user actions. {@code -Drollout.seeds=N} runs more of them. */
+@Tag("e2e")
 class RolloutScheduleTest {
     private static final int SEEDS = Integer.getInteger("rollout.seeds", 60);
     private static final int TICKS = 100;

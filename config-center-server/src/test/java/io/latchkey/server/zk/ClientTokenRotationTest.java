@@ -29,6 +29,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class ClientTokenRotationTest extends ThreeServerTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void unusable_tokens_do_not_even_suspend_the_session() throws Exception {
         JsonObject token = token("steady", "lock shop/");
         String other = token("unrelated", "read other").getString("token");
@@ -142,6 +144,7 @@ class ClientTokenRotationTest extends ThreeServerTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void supplier_that_throws_and_then_hangs_is_called_again_and_interrupted_on_close() throws Exception {
         JsonObject token = token("supplied", "lock shop/");
         AtomicReference<String> text = new AtomicReference<>(token.getString("token"));

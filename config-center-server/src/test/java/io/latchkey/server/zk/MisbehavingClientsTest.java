@@ -113,6 +113,7 @@ class MisbehavingClientsTest {
     }
 
     @Test
+    @Tag("e2e")
     void client_that_does_not_read_responses_gets_backpressure() throws IOException {
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, DEFAULT_LIMITS, 1));
                 RawClient other = RawClient.opened(node.port());

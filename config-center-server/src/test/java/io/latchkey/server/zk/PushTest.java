@@ -38,6 +38,7 @@ import org.apache.zookeeper.proto.SyncRequest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A subscriber receives the current values and then every change, in commit order. */
@@ -294,6 +295,7 @@ class PushTest {
     }
 
     @Test
+    @Tag("e2e")
     void slow_subscriber_gets_coalesced_pushes_that_end_with_the_latest_values() throws Exception {
         String large = "x".repeat(20_000);
         for (int i = 0; i < 100; i++) {

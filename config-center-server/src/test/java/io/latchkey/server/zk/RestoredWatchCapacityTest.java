@@ -23,6 +23,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.proto.ConnectResponse;
 import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.SetWatches;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A lock waiter that also has other watches reconnects to a server whose memory for watches is exhausted. */
@@ -82,6 +83,7 @@ class RestoredWatchCapacityTest {
     }
 
     @Test
+    @Tag("e2e")
     void curator_waiter_does_not_block_the_queue() throws Exception {
         try (TestNode node = TestNode.start(TestNode.shortSessionConfig());
                 FaultProxy proxy = new FaultProxy(node.port());

@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class NacosClientFailoverTest {
     private static final Map<Setting<?>, String> FOR_NACOS =
             Map.of(AdapterSettings.ENABLED, "nacos", AdapterSettings.NACOS_GRPC_PORT, "0");

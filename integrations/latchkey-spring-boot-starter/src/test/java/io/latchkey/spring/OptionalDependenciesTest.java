@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 
 /** An application that has Spring Boot and the starter, and nothing else. */
+@Tag("e2e")
 class OptionalDependenciesTest {
     private static final Pattern OPTIONAL = Pattern.compile(
             "reactor-core|reactive-streams|spring-(tx|integration|messaging|cloud|boot-.*actuator|boot-health)|shedlock|micrometer-core");

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -155,6 +156,7 @@ class WithoutServerTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Timeout(100)
+    @Tag("e2e")
     void all_imports_share_one_timeout(boolean snapshots) throws Exception {
         List<String> arguments =
                 new ArrayList<>(snapshots ? List.of("--latchkey.snapshot-dir=" + directory) : List.of());

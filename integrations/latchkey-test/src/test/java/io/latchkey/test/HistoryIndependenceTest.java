@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * opened view, or reports the keys that it rejects.
  */
 @LatchkeyTest
+@Tag("e2e")
 class HistoryIndependenceTest {
     private static final int SEEDS = 20;
     private static final int RELEASES = 60;

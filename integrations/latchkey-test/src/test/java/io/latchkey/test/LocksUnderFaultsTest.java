@@ -18,6 +18,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Injects faults while a client holds a lock, as the tests of users do. */
@@ -130,6 +131,7 @@ class LocksUnderFaultsTest {
     }
 
     @Test
+    @Tag("e2e")
     void holder_with_a_frozen_connection_reports_the_loss_before_the_handoff(LatchkeyServer server, LockClient bob)
             throws Exception {
         LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(SHORT_SESSION));
@@ -143,6 +145,7 @@ class LocksUnderFaultsTest {
     }
 
     @Test
+    @Tag("e2e")
     void frozen_server_does_not_expire_sessions_until_it_is_thawed(LatchkeyServer server) throws Exception {
         try (LockClient alice = server.lockClient("alice", options -> options.sessionTimeout(SHORT_SESSION));
                 LockClient bob = server.lockClient("bob", options -> options.sessionTimeout(Waiting.SESSION))) {
@@ -171,6 +174,7 @@ class LocksUnderFaultsTest {
     }
 
     @Test
+    @Tag("e2e")
     void third_party_client_is_partitioned_by_its_link_name(
             LatchkeyServer server, @ConnectString("service") String address, LockClient bob) throws Exception {
         try (CuratorFramework service = CuratorFrameworkFactory.newClient(

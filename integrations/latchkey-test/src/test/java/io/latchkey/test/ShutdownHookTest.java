@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends SIGTERM to a process that has not closed its clients. */
 @LatchkeyTest
+@Tag("e2e")
 class ShutdownHookTest {
     /** Holds a lock in a shutdown hook, as applications do, and exits when the test creates the file. */
     static final class Program {

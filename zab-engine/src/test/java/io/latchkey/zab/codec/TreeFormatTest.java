@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TreeFormatTest {
@@ -150,6 +151,7 @@ class TreeFormatTest {
     }
 
     @Test
+    @Tag("e2e")
     void path_of_maximum_depth_round_trips() throws IOException {
         Leader leader = new Leader();
         StringBuilder path = new StringBuilder();

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the journal must report that the loss is uncertain. It must never produce another state, because a forgotten epoch
  * promise allows a second vote.
  */
+@Tag("e2e")
 class JournalLossAnalyzerTest {
     private static final int JOURNALS = 20;
     private static final int CORRUPTIONS = 50; // per journal

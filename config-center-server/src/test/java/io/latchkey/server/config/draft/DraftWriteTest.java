@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DraftWriteTest {
@@ -47,6 +48,7 @@ class DraftWriteTest {
     }
 
     @Test
+    @Tag("e2e")
     void drafts_are_limited_in_count_and_total_size() {
         leader.submit(new Request.Create("/config/app", null, Acl.OPEN, CreateMode.PERSISTENT));
         save("first", 1);

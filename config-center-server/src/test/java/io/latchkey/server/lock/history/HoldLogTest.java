@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class HoldLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one name", "numbers", "UUIDs", "words", "directories"})
+    @Tag("e2e")
     void million_short_holds_evict_neither_a_short_job_nor_a_lost_lock(String names) throws IOException {
         Random random = new Random(1);
         Supplier<String> busy = () -> switch (names) {
@@ -99,6 +101,7 @@ class HoldLogTest {
     }
 
     @Test
+    @Tag("e2e")
     void any_corrupt_byte_or_truncation_of_the_segments_is_a_gap_and_spares_other_blocks() throws IOException {
         HoldLog log = open();
         Hold first = add(log, "a", Outcome.RELEASED);

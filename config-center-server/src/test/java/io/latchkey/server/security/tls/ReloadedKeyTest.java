@@ -74,6 +74,7 @@ class ReloadedKeyTest {
 
     /** The format of {@code openssl genrsa -traditional}: PKCS#8 without its 26-byte header. */
     @Test
+    @Tag("e2e")
     void pkcs1_rsa_key_is_parsed() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);

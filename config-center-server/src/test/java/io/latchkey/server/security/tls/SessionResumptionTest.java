@@ -25,6 +25,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class SessionResumptionTest {
     @ParameterizedTest
     @CsvSource({"CLIENT, TLSv1.2", "CLIENT, TLSv1.3", "HTTP, TLSv1.2", "HTTP, TLSv1.3", "PEER, TLSv1.2", "PEER, TLSv1.3"
     })
+    @Tag("e2e")
     void a_listener_rejects_a_session_whose_ca_was_removed(Port kind, String protocol, @TempDir Path own)
             throws Exception {
         Path authorities = Files.copy(client.certificate(), own.resolve("ca.crt"));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the responses to Apollo clients, including the quirks of clients in other languages. */
@@ -223,6 +224,7 @@ class ApolloAdapterTest {
     }
 
     @Test
+    @Tag("e2e")
     void rollout_reaches_only_clients_that_long_poll() throws Exception {
         server.publish("rolled", "x", "1");
         JsonObject rollout = new JsonObject("""

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the responses to Nacos gRPC clients, including errors and limits. */
@@ -216,6 +217,7 @@ class NacosGrpcTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void a_rollout_reaches_only_the_keys_that_a_client_listens_to() throws Exception {
         publish("listened", "1");
         publish("read", "1");

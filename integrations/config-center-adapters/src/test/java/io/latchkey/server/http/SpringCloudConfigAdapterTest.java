@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the responses to Spring Cloud Config clients. */
@@ -221,6 +222,7 @@ class SpringCloudConfigAdapterTest {
     }
 
     @Test
+    @Tag("e2e")
     void rollout_reaches_only_watching_clients() throws Exception {
         server.publish("rolled", "x", "1");
         JsonObject rollout = new JsonObject("""

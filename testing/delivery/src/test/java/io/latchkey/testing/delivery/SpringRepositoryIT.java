@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.springframework.core.env.StandardEnvironment;
  * After an import, the adapter and the starter must resolve the same properties as a Spring Cloud Config server. That
  * server delegates to Spring Boot's loader, which this test calls with the same settings.
  */
+@Tag("e2e")
 class SpringRepositoryIT {
     private static final List<String> APPLICATIONS = List.of("shop", "shop-admin", "application-service");
     private static final List<String> PROFILES = List.of("default", "prod", "test", "prod,eu-west", "eu-west,prod");

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the README's commands and its Java program against a server process. */
+@Tag("e2e")
 class ReadmeIT {
     private static final Path README = Repository.ROOT.resolve("README.md");
 

@@ -3,9 +3,11 @@ package io.latchkey.testing.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class RolloutSampleIT {
     @Test
     void the_sample_shows_a_rollback_at_the_second_step(@TempDir Path dir) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -97,6 +98,7 @@ class HungDiskTest {
     /** Among servers with equal histories, the one with the highest ID is elected. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("e2e")
     void follower_with_a_hung_disk_is_not_elected(long seed) {
         Simulation sim = settled(seed, 5);
         SimNode hung = followers(sim).stream()

@@ -3,14 +3,16 @@ package io.latchkey.zab.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Simulates hundreds of three- and five-server clusters in every build. Use bin/latchkey-sim for longer runs. */
+/** Simulates hundreds of three- and five-server clusters. Use bin/latchkey-sim for longer runs. */
 class SimulationTest {
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
+    @Tag("e2e")
     void three_server_runs_have_no_violation(FaultProfile profile) {
         for (long seed = 1; seed <= 15; seed++) {
             run(new Setup(seed, 3, profile));
@@ -19,6 +21,7 @@ class SimulationTest {
 
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
+    @Tag("e2e")
     void five_server_runs_have_no_violation(FaultProfile profile) {
         for (long seed = 1; seed <= 10; seed++) {
             run(new Setup(seed, 5, profile));

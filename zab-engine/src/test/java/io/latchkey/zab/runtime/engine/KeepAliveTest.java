@@ -14,10 +14,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An engine whose turn takes longer than its peers' heartbeat timeout. */
+@Tag("e2e")
 class KeepAliveTest {
     private static final int SYNC_LIMIT_TICKS = 100; // ticks of 10 ms
     private static final int TURN_MS = 2_500;

@@ -10,9 +10,11 @@ import io.latchkey.zab.tree.Submission;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses the default history retention. */
+@Tag("e2e")
 class LaggingFollowerTest {
     private static final int WRITES = 100_000;
     private static final int PENDING = 5_000;

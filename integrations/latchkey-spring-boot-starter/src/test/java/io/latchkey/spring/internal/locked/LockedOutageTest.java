@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import reactor.core.publisher.Mono;
 
 /** Calls during an outage and during shutdown. */
+@Tag("e2e")
 class LockedOutageTest {
     private static final Map<String, Object> SHORT_TIMEOUTS =
             Map.of("latchkey.connect-timeout", "500ms", "latchkey.request-timeout", "2s");
