@@ -21,9 +21,12 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers on small disks that fill up. Mounting them requires root; otherwise the tests are skipped. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "mounts a tmpfs")
 class NearlyFullDiskTest {
     private static final long MIB = 1 << 20;
 

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -174,6 +176,7 @@ class WebhookNetworkTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "requires a port that is only bound to reject connections")
     void an_address_that_rejects_connections_is_skipped() throws Exception {
         assumeAddress("::1");
         listen("127.0.0.1", false);

@@ -15,9 +15,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a full disk. Mounting one requires root, so the tests are otherwise skipped with a message. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "mounts a tmpfs")
 class DiskFullTest {
     private static final String REPORT = "refused at ";
 

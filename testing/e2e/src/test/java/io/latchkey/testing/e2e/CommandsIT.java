@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -156,12 +158,18 @@ class CommandsIT {
     }
 
     @Test
-    void full_or_closed_standard_output_gives_a_nonzero_exit_code() throws Exception {
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "requires /dev/full")
+    void full_standard_output_gives_a_nonzero_exit_code() throws Exception {
         assertThat(shell.runInProcess("put", "unread/a", "0").exitCode()).isZero();
         try (Program full = shell.startInScript("\"$@\" >/dev/full; echo code=$?", "get", "unread/a")) {
             full.awaitOutput("code=1");
             assertThat(full.output()).contains("cannot write to standard output: ");
         }
+    }
+
+    @Test
+    void closed_standard_output_gives_a_nonzero_exit_code() throws Exception {
+        assertThat(shell.runInProcess("put", "unread/a", "0").exitCode()).isZero();
         try (Program closed = shell.startInScript("{ \"$@\"; echo code=$? >&2; } | head -n 1", "watch", "unread")) {
             Waiting.until("the command detects its closed output", closed::output, () -> {
                 shell.runInProcess("put", "unread/a", "1");
@@ -178,7 +186,7 @@ class CommandsIT {
         }
         String script = """
                 latchkey() { "$java" -jar "$jar" "$@"; }
-                source <(latchkey completion bash)
+                eval "$(latchkey completion bash)"
                 for word in sho shop/pool 'shop/$'; do
                   COMP_WORDS=(latchkey get "$word") COMP_CWORD=2
                   _latchkey_complete
