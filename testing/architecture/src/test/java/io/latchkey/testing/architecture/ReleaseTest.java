@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code bin/release} with a stub instead of Maven, which would take minutes. */
+/** Tests {@code bin/release} with a stub instead of Maven, for speed. {@code bin/release-rehearsal} uses Maven. */
 @Tag("e2e")
 class ReleaseTest {
 
