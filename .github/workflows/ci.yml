@@ -16,14 +16,14 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     # Debian, because Ubuntu ships Chromium only as a snap. --init reaps the processes that tests kill. The other
     # options allow the rehearsal to mount file systems in a private namespace.
     container:
       image: node:24-bookworm
       options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Install the JDK and Maven
         run: |
           apt-get update -qq
@@ -34,10 +34,30 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-reports
+          path: |
+            target/test.log
+            **/target/*-reports
+            **/target/test-output
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: bin/test
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-reports-macos
           path: |
             target/test.log
             **/target/*-reports

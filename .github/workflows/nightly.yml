@@ -1,4 +1,5 @@
-# Runs the long tests, and the randomized tests with seeds that no earlier run has used. A failure prints the seed to replay.
+# Rehearses a release, and runs the long tests and the randomized tests with seeds that no earlier run has used.
+# A failure prints the seed to replay.
 name: Nightly
 
 on:
@@ -44,7 +45,7 @@ jobs:
     env:
       SEEDS: ${{ matrix.seeds }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the rehearsal upgrades from an earlier commit
       - uses: actions/setup-java@v5
@@ -56,7 +57,7 @@ jobs:
       - name: Choose the seeds
         run: echo "FIRST=$((1000000 + GITHUB_RUN_NUMBER * SEEDS))" | tee -a "$GITHUB_ENV" "$GITHUB_STEP_SUMMARY"
       - run: ${{ matrix.command }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: ${{ matrix.name }}
@@ -67,3 +68,27 @@ jobs:
             target/rehearsal/seed-*
             testing/model/target/*-reports
             testing/model/target/test-output
+
+  release-rehearsal:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: bin/release-rehearsal
+      - uses: actions/upload-artifact@v7
+        with:
+          name: release-packages
+          path: target/release-rehearsal/latchkey-*.tar.gz
+          retention-days: 1
+
+  images:
+    needs: release-rehearsal
+    uses: ./.github/workflows/images.yml
