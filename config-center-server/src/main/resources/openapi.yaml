@@ -5259,7 +5259,7 @@ components:
                 type: array
                 items: {$ref: "#/components/schemas/LockHolder"}
               waiting: {type: integer}
-              mixed: {type: boolean, description: True if the listed entries include both kazoo and other clients. See docs/use/locks.md}
+              mixed: {type: boolean, description: True if the listed entries include both kazoo and other clients. See docs/use/zookeeper-clients.md}
               queue:
                 type: array
                 description: Waiters in queue order

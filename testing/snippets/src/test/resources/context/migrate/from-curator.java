@@ -1,3 +1,4 @@
+import io.latchkey.spring.Locked;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.*;
 

@@ -1,9 +1,14 @@
-abstract class Context {
-    LockLease lease;
-    Store store;
-    Object order;
+import java.sql.Connection;
+import java.sql.SQLException;
 
-    interface Store {
-        void write(Object order);
-    }
+abstract class Context {
+    LockClient client;
+    ConfigClient config;
+    LockLease lease;
+    Connection connection;
+    List<String> addresses;
+
+    abstract void markShipped(Connection connection, long id) throws SQLException;
+
+    abstract void send(String address);
 }

@@ -1,14 +1,12 @@
-import org.apache.zookeeper.Op;
-import org.apache.zookeeper.ZooKeeper;
+import java.util.concurrent.locks.Lock;
 
 abstract class Context {
     LockClient client;
-    ConfigClient config;
-    LockLease lease;
-    ZooKeeper zooKeeper;
     Object order;
 
     abstract void ship(Object order);
 
     abstract void ship(Object order, FencingToken token);
+
+    abstract void transfer(FencingToken from, FencingToken to);
 }

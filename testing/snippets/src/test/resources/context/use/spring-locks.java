@@ -10,6 +10,9 @@ abstract class Context {
     Store store;
     Object rows;
 
+    /** Stands for the annotation of spring-tx, which is not on this class path. */
+    @interface Transactional {}
+
     interface Store {
         void save(Object data, FencingToken token);
     }

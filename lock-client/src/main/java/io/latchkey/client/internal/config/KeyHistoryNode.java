@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Locates the history node with which Latchkey servers version a key. The key's version is this node's version plus 1,
- * and continues when the key is deleted and re-created. See docs/use/configuration-center.md.
+ * and continues when the key is deleted and re-created. See docs/reference/configuration.md.
  */
 public final class KeyHistoryNode {
     private static final String CONFIG = "/config";

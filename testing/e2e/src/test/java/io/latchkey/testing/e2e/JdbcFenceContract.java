@@ -206,7 +206,7 @@ abstract class JdbcFenceContract {
 
     @Test
     void guide_sql_and_the_class_fence_each_other() throws Exception {
-        String guide = Files.readString(Repository.ROOT.resolve("docs/use/fencing-tokens.md"));
+        String guide = Files.readString(Repository.ROOT.resolve("docs/reference/locks.md"));
         int start = guide.indexOf(guideComment());
         List<String> sql = List.of(
                 guide.substring(start, guide.indexOf("```", start)).strip().split(";"));

@@ -30,7 +30,7 @@ final class HttpReference {
 
     private String render() {
         page.block("""
-                [Using the HTTP API](../use/http-api.md) explains authentication, conventions and [errors](../use/http-api.md#errors).
+                [Using the HTTP API](../use/http-api.md) explains authentication, conventions and [errors](http-conventions.md#errors).
                 The [OpenAPI specification](../../%s) has the full request and
                 response schemas. The example responses omit some fields. If authentication is enabled, add
                 `-H "Authorization: Bearer $TOKEN"` to the example requests.

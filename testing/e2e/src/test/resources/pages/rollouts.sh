@@ -1,0 +1,1 @@
+latchkey put orders/pool.max 30

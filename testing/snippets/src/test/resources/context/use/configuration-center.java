@@ -1,3 +1,0 @@
-abstract class Context {
-    ConfigClient config;
-}

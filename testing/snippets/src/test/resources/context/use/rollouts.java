@@ -1,0 +1,5 @@
+abstract class Context {
+    ConfigView orders;
+
+    abstract double errorRate();
+}
