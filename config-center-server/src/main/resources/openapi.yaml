@@ -207,7 +207,7 @@ paths:
       summary: Set or remove the descriptions of keys atomically
       description: >-
         Creates no version or release, notifies no application, and needs no review. A key must be published, or be part
-        of a draft, gray release or rollout. Requires feature level 6
+        of a draft, gray release or rollout
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -1048,7 +1048,7 @@ paths:
       operationId: claimKeys
       x-permission: write NS/KEY
       summary: Claim keys for a deployment job, so that older jobs cannot change them
-      description: Affects only releases and rollouts that specify an earlier claim in `ifClaim`. Requires feature level 6
+      description: Affects only releases and rollouts that specify an earlier claim in `ifClaim`
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -1099,7 +1099,6 @@ paths:
       operationId: startRollout
       x-permission: write NS/KEY
       summary: Start a rollout, or schedule a rollout or a release
-      description: Requires feature level 4
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/Check"
@@ -1202,7 +1201,7 @@ paths:
       operationId: repeatRolloutStep
       x-permission: write NS/KEY
       summary: Start the paused step of a rollout again
-      description: Unlike a resume, this accepts nothing. Requires feature level 5
+      description: Unlike a resume, this accepts nothing
       parameters:
         - $ref: "#/components/parameters/Namespace"
         - $ref: "#/components/parameters/RolloutNumber"
@@ -1685,7 +1684,7 @@ paths:
       operationId: declineDrafts
       x-permission: write NS/KEY
       summary: Decline specific versions of other users' drafts
-      description: Removes the approvals of their review requests. The decline remains until the request is changed or approved. Requires feature level 5
+      description: Removes the approvals of their review requests. The decline remains until the request is changed or approved
       parameters:
         - $ref: "#/components/parameters/Namespace"
       requestBody:
@@ -3351,7 +3350,7 @@ paths:
         cannot rotate itself or a token that it ends with. An expired token can be rotated while it is listed. If the
         response is lost, repeat the request. A lease and its waiting lock requests outlast the overlap once it has been
         renewed with the new secret. Other requests that are still open then fail with 401, and can be repeated with the
-        new secret. Requires feature level 6.
+        new secret.
       parameters:
         - {name: token, in: path, required: true, description: "The token ID, not the secret", schema: {type: string}}
       requestBody:
@@ -3444,7 +3443,7 @@ paths:
       operationId: addWebhook
       x-permission: admin
       summary: Add a webhook
-      description: Returns 409 if the name is in use, the cluster has 20 webhooks, or its feature level is below 4. A format other than `standard` and an authorization header require level 5.
+      description: Returns 409 if the name is in use, the cluster has 20 webhooks, or a member must be upgraded first.
       requestBody:
         required: true
         content:
@@ -3823,7 +3822,7 @@ components:
               attempt: {type: string, minLength: 1, maxLength: 100, description: Idempotency key. Use a new one for each acquisition and the same one for retries}
               waitMs: {type: integer, minimum: 0, maximum: 50000, default: 0, description: "Maximum wait in milliseconds. With 0, the lock is acquired only if it is free"}
               shared: {type: boolean, default: false, description: "Acquire a shared (read) lock, which other shared holders can hold concurrently"}
-              minHoldMs: {type: integer, format: int64, minimum: 0, maximum: 315360000000, default: 0, description: "Minimum hold in milliseconds, measured from the grant. Until it elapses, the lock stays unavailable even if it is released or the lease ends. Not valid for elections. Requires feature level 6"}
+              minHoldMs: {type: integer, format: int64, minimum: 0, maximum: 315360000000, default: 0, description: "Minimum hold in milliseconds, measured from the grant. Until it elapses, the lock stays unavailable even if it is released or the lease ends. Not valid for elections"}
               owner: {type: string, description: "Description of the holder, visible to other clients. At most 200 bytes of UTF-8"}
     Release:
       required: true
@@ -4163,7 +4162,7 @@ components:
         instances:
           type: array
           maxItems: 1000
-          description: Instance names, as in the delivery status. Requires feature level 4
+          description: Instance names, as in the delivery status
           items: {type: string}
         percent: {type: integer, minimum: 0, maximum: 100, default: 100, description: "Percentage of instances, at least 1 in a request. Raising it keeps the instances that are already selected. A rollout reports 0 while it selects no instance"}
     FirstAudience:
@@ -4181,7 +4180,7 @@ components:
         instances:
           type: array
           maxItems: 1000
-          description: Instance names, as in the delivery status. Requires feature level 4
+          description: Instance names, as in the delivery status
           items: {type: string}
         percent: {type: integer, minimum: 1, maximum: 100, default: 100}
         priority: {type: integer, minimum: 0, maximum: 1000, default: 0, description: "If two gray releases contain the same key, the higher priority takes precedence"}
@@ -4200,9 +4199,9 @@ components:
         exclude:
           type: array
           maxItems: 50
-          description: Applications that ignore the keys. No step selects their instances or waits for them. Requires `steps` and feature level 5
+          description: Applications that ignore the keys. No step selects their instances or waits for them. Requires `steps`
           items: {type: string, maxLength: 200}
-        allowUnverified: {type: boolean, description: "If no application can give evidence at the start, run the holds and complete as unverified instead of waiting. Requires feature level 6"}
+        allowUnverified: {type: boolean, description: "If no application can give evidence at the start, run the holds and complete as unverified instead of waiting"}
     RolloutCoverage:
       type: array
       description: Which applications must give evidence. It is decided before the first step
@@ -4704,12 +4703,12 @@ components:
         review: {type: boolean, description: "Require an approved draft for every change. Unchanged if omitted. Disabling it requires a request from a second user, or override"}
         reviewOverlays: {type: boolean, description: "Also require review in namespaces that Spring and Apollo clients read in addition, such as NS-prod, NS+db and application. Unchanged if omitted; defaults to true when review is enabled"}
         rolloutPlan:
-          description: "The default plan, without `at`. Absent if there is none. Unchanged if omitted, and removed by null. Requires feature level 5"
+          description: "The default plan, without `at`. Absent if there is none. Unchanged if omitted, and removed by null"
           oneOf:
             - $ref: "#/components/schemas/RolloutPlan"
             - type: "null"
-        rolloutRequired: {type: boolean, description: "Reject every change except rollbacks and rollouts that are as careful as `rolloutPlan`. Absent if false. Unchanged if omitted. Requires feature level 5"}
-        rolloutOverlays: {type: boolean, description: "Apply `rolloutRequired` and `rolloutPlan` to overlays such as `NS-prod` and `application` too. Absent if false. Unchanged if omitted. Requires feature level 6"}
+        rolloutRequired: {type: boolean, description: "Reject every change except rollbacks and rollouts that are as careful as `rolloutPlan`. Absent if false. Unchanged if omitted"}
+        rolloutOverlays: {type: boolean, description: "Apply `rolloutRequired` and `rolloutPlan` to overlays such as `NS-prod` and `application` too. Absent if false. Unchanged if omitted"}
         rolloutRequiredBecauseOf: {type: string, description: "The namespace whose rollout requirement applies to this overlay, whose settings can then be read before it exists. Absent if there is none. Ignored in requests"}
         inheritedRolloutPlan: {$ref: "#/components/schemas/RolloutPlan", description: "The plan of that namespace, which applies instead of `rolloutPlan`. Ignored in requests"}
         rolloutWarning: {type: string, description: "Present if an overlay can bypass this namespace's rollout requirement, or if this is such an overlay. Ignored in requests"}

@@ -1,4 +1,4 @@
-for value in 1 2 3 4; do latchkey put orders/pool.max $value; done
-for copy in DIR DIR1 DIR2; do cp -r "$HOME/data-1" $copy; done
+latchkey put orders/pool.max 1
+cp -r "$HOME/data-1" DIR
+openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=CA -keyout ca.key -out ca.crt
 latchkey users add ann --role admin
-latchkey login

@@ -23,6 +23,7 @@ latchkey() {
     "users add "*) command latchkey "$@" --password-file secret ;;
     "login "*) LATCHKEY_USER=ann command latchkey "$@" --password-file secret ;;
     "dev "* | "import zookeeper "*) elsewhere "$@" ;;
+    "members add "* | "members set "* | "members remove "*) elsewhere "$@" ;;
     "drafts approve "*) LATCHKEY_LOGIN_FILE=ben command latchkey "$@" ;;
     "users set "*) # a user who has signed in through SSO by this point
       command latchkey users add "$3" --role viewer --password-file secret

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks every client port operation, for each kind of caller, against {@code docs/run/security.md}. */
+/** Checks every client port operation, for each kind of caller, against {@code docs/reference/access-control.md}. */
 @Tag("access-28")
 class ClientPortPermissionsTest {
     private static final SecureRandom RANDOM = new SecureRandom();

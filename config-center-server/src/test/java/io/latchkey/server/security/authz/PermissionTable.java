@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The permission that each client port request requires, parsed from {@code docs/run/security.md}. */
+/** The permission that each client port request requires, parsed from {@code docs/reference/access-control.md}. */
 public final class PermissionTable {
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 
@@ -45,7 +45,7 @@ public final class PermissionTable {
     }
 
     private static List<String> page() {
-        Path page = Path.of("docs/run/security.md");
+        Path page = Path.of("docs/reference/access-control.md");
         for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
             if (Files.exists(at.resolve(page))) {
                 try {

@@ -20,17 +20,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of the production deployment page. Each host is a directory with its own ports, and this test stands
- * in for apt and systemd, which the package tests cover.
+ * Runs the commands of the production deployment page, and then those for replacing a failed host. Each host is a
+ * directory with its own ports, and this test stands in for apt and systemd, which the package tests cover.
  */
 @Tag("e2e")
 class DeploymentIT {
     private static final Path PAGE = Repository.ROOT.resolve("docs/run/deployment.md");
+    private static final Path OPERATIONS = Repository.ROOT.resolve("docs/run/operations.md");
     private static final Pattern STEP =
-            Pattern.compile("(?ms)^\\*\\*On (your workstation|each server|one server)\\*\\*.*?^```sh\n(.*?)^```");
-    private static final Pattern ADDRESS = Pattern.compile("([abc]\\.example|localhost):(\\d+)");
+            Pattern.compile("(?ms)^\\*\\*On (your workstation|each server|one server|the new server)\\*\\*.*?^```sh\n(.*?)^```");
+    private static final Pattern ADDRESS = Pattern.compile("([a-d]\\.example|localhost):(\\d+)");
     private static final Pattern PORT_SETTING = Pattern.compile("(?m)(?<=[pP]ort: )\\d+$");
     private static final List<String> HOSTS = List.of("a.example", "b.example", "c.example");
+    private static final String NEW_HOST = "d.example";
 
     /** Runs commands without root, and answers password prompts. */
     private static final String PRELUDE = """
@@ -88,6 +90,45 @@ class DeploymentIT {
         String verification =
                 steps.get(steps.size() - 1).group(2).replace("latchkey status", "latchkey status || [ $? = 5 ]");
         assertThat(onWorkstation(exports + verification)).contains("lock acquired");
+
+        assertThat(replaceFailedHost(exports.toString()))
+                .containsPattern("(?m)^4 +https://\\S+ +follower +yes")
+                .doesNotContain("is not connected", "is not a member");
+    }
+
+    /** Returns the output of the last step, which verifies the cluster. */
+    private String replaceFailedHost(String exports) throws Exception {
+        String page = Files.readString(OPERATIONS);
+        String output = "";
+        for (MatchResult step : STEP.matcher(page).results().toList()) {
+            if (step.group(1).equals("the new server")) {
+                onServer(NEW_HOST, copiedSettings(page) + step.group(2));
+                start(NEW_HOST);
+                awaitReady(NEW_HOST);
+            } else {
+                output = onWorkstation(exports + step.group(2));
+            }
+        }
+        return output;
+    }
+
+    /** Returns commands that write a deployed server's settings, with the ID and the servers from the page. */
+    private static String copiedSettings(String page) throws IOException {
+        String settings =
+                find("(?s)<<'END'\n.*?\nEND\n", Files.readString(PAGE)).replace("127.0.0.1", "0.0.0.0");
+        for (String edited : List.of("(?m)^id: \\d+", "  servers:\n(    .*\n)+")) {
+            settings = settings.replaceFirst(edited, find(edited, page));
+        }
+        return "cp ../b.example/etc/latchkey/jvm.options .\ncat >latchkey.yaml " + settings;
+    }
+
+    private static String find(String regex, String text) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group();
     }
 
     private void onEachServer(String commands) throws Exception {

@@ -37,7 +37,7 @@ final class HttpReference {
 
                 ## Permissions
 
-                Once authentication is enabled, the caller of an operation must have a [role](../run/security.md#roles-and-permissions-rbac) whose rules
+                Once authentication is enabled, the caller of an operation must have a [role](access-control.md#roles-and-permissions-rbac) whose rules
                 cover the permission shown. `NS`, `KEY` and `NAME` stand for the namespace, key and lock or election of the request.
 
                 - Lists and searches return only the items that the caller can read. A list of keys requires `read` on at least one key.

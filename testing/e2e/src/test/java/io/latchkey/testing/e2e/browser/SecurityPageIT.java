@@ -54,10 +54,10 @@ class SecurityPageIT {
         }
     }
 
-    /** Returns the page's code blocks, in order. */
-    private static List<String> blocks() throws IOException {
+    /** Returns the code blocks of a section, in order. */
+    private static List<String> blocks(String heading) throws IOException {
         String page = Files.readString(Repository.ROOT.resolve("docs/run/security.md"));
-        int start = page.indexOf("\n## Enabling TLS");
+        int start = page.indexOf("\n## " + heading);
         String section = page.substring(start, page.indexOf("\n## ", start + 1));
         return BLOCK.matcher(section).results().map(block -> block.group(2)).toList();
     }
@@ -91,7 +91,7 @@ class SecurityPageIT {
     @Test
     void the_documented_commands_enable_tls_and_authentication_on_three_servers() throws Exception {
         Path bin = bin();
-        List<String> blocks = blocks();
+        List<String> blocks = blocks("Enabling TLS");
         assertThat(blocks).hasSize(4);
         try (Cluster cluster = Cluster.started(dir, SERVERS)) {
             type(blocks.get(0), bin, cluster.api(1));
@@ -102,10 +102,14 @@ class SecurityPageIT {
                 cluster.restart(server);
             }
             String api = cluster.api(2).replace("http://127.0.0.1", "https://localhost");
-            String output = type(blocks.get(3).replace("https://config.example:8080", api), bin, api);
+            String tasks = blocks.get(3)
+                    + blocks("Adding a user").get(0)
+                    + blocks("Access tokens").get(0)
+                    + blocks("Audit log").get(0);
+            String output = type(tasks.replace("https://config.example:8080", api), bin, api);
             assertThat(output)
                     .contains("signed in to " + api + " as ann until", "created user ben with roles: editor")
-                    .contains("yes: role editor allows: write config:")
+                    .contains("yes: role editor:orders allows: write config:orders")
                     .containsPattern("ann +127.0.0.1 +http +make +config:orders/pool.max +done");
             assertThat(dir.resolve("orders.token")).content().startsWith("lk_").hasLineCount(1);
             assertSignInOnAllServers(cluster);
