@@ -40,6 +40,33 @@ function likeGitHub(md) {
 }
 
 /**
+ * Labels the cells of text tables that have three or more columns, so that style.css can stack them on a phone. A table
+ * with an aligned column compares numbers, and keeps its shape.
+ *
+ * @param {import("vitepress").MarkdownRenderer} md
+ */
+function labelCells(md) {
+  md.core.ruler.push("cell-labels", ({ tokens }) => {
+    /** @type {string[]} */
+    let labels = [];
+    let aligned = false;
+    let cell = 0;
+    tokens.forEach((token, at) => {
+      if (token.type === "table_open") {
+        labels = [];
+        aligned = false;
+        cell = 0;
+      } else if (token.type === "th_open") {
+        labels.push((tokens[at + 1].children ?? []).map((child) => child.content).join(""));
+        aligned ||= token.attrGet("style") !== null;
+      } else if (token.type === "td_open" && labels.length > 2 && !aligned) {
+        token.attrSet("data-label", labels[cell++ % labels.length]);
+      }
+    });
+  });
+}
+
+/**
  * The search dialog has no option for ranking, so it imports ranking.mjs instead of MiniSearch.
  *
  * @type {import("vitepress").Plugin}
@@ -52,6 +79,10 @@ const ranking = {
 };
 
 const logo = locate(LOGO).url;
+
+// The sources do not name their repository, but the workflow that publishes the site does.
+const { GITHUB_SERVER_URL, GITHUB_REPOSITORY } = process.env;
+const source = GITHUB_REPOSITORY ? [{ text: "Source", link: `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` }] : [];
 
 export default defineConfig({
   title: "Latchkey",
@@ -68,16 +99,21 @@ export default defineConfig({
     anchor: { slugify: (heading) => slug(heading) },
     attrs: { disable: true },
     languageAlias: { mjs: "javascript", mts: "typescript" },
-    config: likeGitHub,
+    config: (md) => {
+      likeGitHub(md);
+      labelCells(md);
+    },
   },
   vite: { plugins: [ranking], build: { chunkSizeWarningLimit: 3000, reportCompressedSize: false } },
   themeConfig: {
     logo,
     nav: [
+      { text: "Install", link: locate("docs/run/install.md").url },
       { text: "Contents", link: locate(INDEX).url },
       { text: "HTTP API", link: locate("docs/reference/http-endpoints.md").url },
       { text: "Javadoc", link: "/javadoc/index.html", target: "_self", noIcon: true },
       { text: "中文", link: locate("README.zh.md").url },
+      ...source,
     ],
     sidebar: navigation(),
     outline: [2, 3],

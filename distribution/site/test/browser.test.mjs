@@ -96,6 +96,15 @@ visit("the menu works on a phone, and wide tables do not widen the page", PHONE,
   assert.equal(await page.evaluate("document.documentElement.scrollWidth"), PHONE.width);
 });
 
+visit("text tables need no sideways scrolling on a phone", PHONE, async (page) => {
+  for (const path of ["run/troubleshooting.html", "reference/errors.html", "reference/deprecated.html"]) {
+    await open(page, path);
+    await page.locator(".vp-doc table").first().waitFor();
+    const overflows = await page.locator(".vp-doc table").evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
+    assert.equal(Math.max(...overflows), 0, path);
+  }
+});
+
 visit("links lead to source files and to the Javadoc", DESKTOP, async (page) => {
   await open(page, "reference/http-endpoints.html");
   await page.getByRole("link", { name: "OpenAPI specification", exact: true }).click();
