@@ -56,7 +56,9 @@ final class Tutorial implements AutoCloseable {
 
     /** Follows the blocks before the instructions that contain these words. */
     void followUntil(String words) throws IOException, InterruptedException {
-        assertThat(blocks).as("instructions with '%s'", words).anyMatch(block -> block.instructions().contains(words));
+        assertThat(blocks)
+                .as("instructions with '%s'", words)
+                .anyMatch(block -> block.instructions().contains(words));
         while (!instructions().contains(words)) {
             followNext();
         }
@@ -73,7 +75,9 @@ final class Tutorial implements AutoCloseable {
         Block block = blocks.remove();
         if (!block.language().equals("sh")) {
             Matcher file = FILE.matcher(block.instructions());
-            assertThat(file.find()).as("a file name in: %s", block.instructions()).isTrue();
+            assertThat(file.find())
+                    .as("a file name in: %s", block.instructions())
+                    .isTrue();
             workstation.save(file.group(1), block.text());
             return;
         }
@@ -107,14 +111,16 @@ final class Tutorial implements AutoCloseable {
                 .map(line -> line.equals(ANY_LINES) ? "(?:.*\n)?" : Pattern.quote(line + "\n"))
                 .collect(Collectors.joining());
         Pattern expected = Pattern.compile(program.running() ? lines + ".*" : lines, Pattern.DOTALL);
-        Waiting.until("the output is\n" + shown, program::output, () -> !program.running() || matches(expected, program));
+        Waiting.until(
+                "the output is\n" + shown, program::output, () -> !program.running() || matches(expected, program));
         if (!matches(expected, program)) {
             differences.fail("The page shows:%n%sbut the output is:%n%s", shown, program.output());
         }
     }
 
     private static boolean matches(Pattern expected, Program program) {
-        return expected.matcher(String.join("\n", normalize(program.output())) + "\n").matches();
+        return expected.matcher(String.join("\n", normalize(program.output())) + "\n")
+                .matches();
     }
 
     /** Masks the values that differ between runs, and the column widths that depend on them. */

@@ -88,7 +88,10 @@ class TutorialsIT {
                 page.followUntil("Verify that the instance");
                 Waiting.until(
                         "the instance acknowledges the rollback",
-                        () -> workstation.runInProcess("delivery", "shop").output().contains("0 pending"));
+                        () -> workstation
+                                .runInProcess("delivery", "shop")
+                                .output()
+                                .contains("0 pending"));
                 page.followToEnd();
             }
         }

@@ -46,11 +46,14 @@ final class Workstation implements AutoCloseable {
         try (Program copying = Program.start(home.resolve("copy.log"), copy, Map.of())) {
             assertThat(copying.awaitExit()).as(copying.output()).isZero();
         }
-        Path cache = Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
+        Path cache =
+                Path.of(System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
         Files.writeString(
                 Files.createDirectory(home.resolve(".m2")).resolve("settings.xml"),
-                SETTINGS.formatted("<id>cache</id><url>" + cache.toUri() + "</url><snapshots><enabled>false</enabled></snapshots>"));
-        server = start("exec bin/latchkey dev --data-dir .latchkey --client-port " + clientPort + " --http-port " + httpPort);
+                SETTINGS.formatted("<id>cache</id><url>" + cache.toUri()
+                        + "</url><snapshots><enabled>false</enabled></snapshots>"));
+        server = start(
+                "exec bin/latchkey dev --data-dir .latchkey --client-port " + clientPort + " --http-port " + httpPort);
     }
 
     void awaitServer() {
@@ -74,17 +77,28 @@ final class Workstation implements AutoCloseable {
     Program start(String commands) {
         // The JVM ignores $HOME. No tutorial needs the Javadoc jars, which are slow to build.
         String options = "-Duser.home=" + home + " -XX:TieredStopAtLevel=1";
-        String script = "cd ~/latchkey\n" + localize(commands).replaceAll("(?m)(?<=^|exec |\\| )java ", "java \\$JVM_FLAGS ");
+        String script =
+                "cd ~/latchkey\n" + localize(commands).replaceAll("(?m)(?<=^|exec |\\| )java ", "java \\$JVM_FLAGS ");
         Map<String, String> environment = Map.of(
-                "HOME", home.toString(),
-                "JVM_FLAGS", options,
-                "MAVEN_OPTS", options + " -XX:+UseSerialGC -Dmaven.javadoc.skip=true -Dmaven.repo.local=" + home.resolve(".m2/repository"),
-                "MAVEN_ARGS", "",
-                "MAVEN_SKIP_RC", "true",
-                "LATCHKEY_API", api(),
-                "LATCHKEY_SERVER", address(),
-                "LATCHKEY_AUTHOR", "ann");
-        return Program.start(home.resolve("terminal-" + System.nanoTime()), List.of("bash", "-ec", script), environment);
+                "HOME",
+                home.toString(),
+                "JVM_FLAGS",
+                options,
+                "MAVEN_OPTS",
+                options + " -XX:+UseSerialGC -Dmaven.javadoc.skip=true -Dmaven.repo.local="
+                        + home.resolve(".m2/repository"),
+                "MAVEN_ARGS",
+                "",
+                "MAVEN_SKIP_RC",
+                "true",
+                "LATCHKEY_API",
+                api(),
+                "LATCHKEY_SERVER",
+                address(),
+                "LATCHKEY_AUTHOR",
+                "ann");
+        return Program.start(
+                home.resolve("terminal-" + System.nanoTime()), List.of("bash", "-ec", script), environment);
     }
 
     /** Runs a Latchkey command in this process. */

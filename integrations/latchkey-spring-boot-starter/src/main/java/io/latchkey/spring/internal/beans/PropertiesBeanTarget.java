@@ -1,7 +1,5 @@
 package io.latchkey.spring.internal.beans;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.latchkey.spring.internal.connection.LogRedaction;
 import io.latchkey.spring.internal.document.FailureMessages;
 import io.latchkey.spring.internal.environment.Lookups;
@@ -16,6 +14,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
@@ -252,7 +252,10 @@ final class PropertiesBeanTarget implements RefreshTarget {
                         + failure.getClass().getName();
                 throw new WriteFailedException(new Rejection(slot::inputs, this::inputs, reason, failure), failure);
             } else if (!slot.inputs(round.since(previous)).isEmpty()) {
-                LOG.warn("The setter of '{}' does not allow changes", slot.name, LogRedaction.of(round.context).apply(failure));
+                LOG.warn(
+                        "The setter of '{}' does not allow changes",
+                        slot.name,
+                        LogRedaction.of(round.context).apply(failure));
             }
         });
         Rejection invalid = changed ? validator.checkBean(this::inputs, round) : null;

@@ -125,7 +125,8 @@ final class PropertiesValidator {
                 return null; // Raised after successful validation, because every property was skipped.
             }
             if (complete) {
-                return new Rejection(inputs, FailureMessages.withoutValue(e, "fails the validation of " + beanName)).causedBy(e);
+                return new Rejection(inputs, FailureMessages.withoutValue(e, "fails the validation of " + beanName))
+                        .causedBy(e);
             }
             ConfigurationPropertyName invalid =
                     cause instanceof BindValidationException errors ? firstInvalid(errors, changed) : null;

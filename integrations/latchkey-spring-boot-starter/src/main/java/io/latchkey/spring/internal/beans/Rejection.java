@@ -1,10 +1,10 @@
 package io.latchkey.spring.internal.beans;
 
-import org.jspecify.annotations.Nullable;
 import io.latchkey.spring.internal.document.FailureMessages;
 import io.latchkey.spring.internal.environment.PropertyChanges;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -16,7 +16,11 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  * @param reason never contains a value, which may be a secret
  * @param thrown the exception of application code, for the local log only; null if there is none or it is already logged
  */
-public record Rejection(Inputs inputs, Inputs related, String reason, @Nullable Throwable thrown) {
+public record Rejection(
+        Inputs inputs,
+        Inputs related,
+        String reason,
+        @Nullable Throwable thrown) {
     /** Selects the changed properties that something depends on. */
     @FunctionalInterface
     public interface Inputs extends Function<PropertyChanges, Set<ConfigurationPropertyName>> {}

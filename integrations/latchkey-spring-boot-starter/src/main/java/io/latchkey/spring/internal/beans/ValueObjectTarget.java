@@ -56,7 +56,8 @@ final class ValueObjectTarget implements RefreshTarget {
                 differs = current != null && !current.equals(fresh);
             });
         } catch (RuntimeException e) {
-            round.reject(new Rejection(inputs, FailureMessages.withoutValue(e, "cannot be bound to " + record.name)).causedBy(e));
+            round.reject(new Rejection(inputs, FailureMessages.withoutValue(e, "cannot be bound to " + record.name))
+                    .causedBy(e));
         }
     }
 

@@ -1,15 +1,15 @@
 package io.latchkey.spring.internal.document;
 
-import java.util.stream.Stream;
-import org.springframework.util.Assert;
-import org.springframework.beans.TypeMismatchException;
-import org.springframework.core.convert.ConversionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanInstantiationException;
+import org.springframework.beans.TypeMismatchException;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.validation.BindValidationException;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.util.Assert;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
@@ -60,7 +60,8 @@ public final class FailureMessages {
         return Stream.of(failure.getStackTrace())
                 .filter(frame -> !frame.getClassName().equals(Assert.class.getName()))
                 .limit(1)
-                .allMatch(frame -> frame.getClassName().startsWith(SPRING) || "java.base".equals(frame.getModuleName()));
+                .allMatch(
+                        frame -> frame.getClassName().startsWith(SPRING) || "java.base".equals(frame.getModuleName()));
     }
 
     /** Returns the exception that the constructor of a bound type threw, or null for any other failure. */

@@ -120,7 +120,10 @@ final class Reconciler {
             Rejection before = earlier.get(change);
             boolean isNew = before == null || !before.reason().equals(rejection.reason());
             if (isNew && rejection.thrown() != null && logged.add(rejection)) {
-                LOG.warn("The application threw an exception for the new value of {}", change.key(), loggable(rejection));
+                LOG.warn(
+                        "The application threw an exception for the new value of {}",
+                        change.key(),
+                        loggable(rejection));
             }
         });
     }

@@ -112,7 +112,16 @@ class RejectionLogTest extends ApplicationFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pool.max", "pool.shards[0].max", "pool.sealed", "plain.max", "live.max", "live.size", "field.size"})
+    @ValueSource(
+            strings = {
+                "pool.max",
+                "pool.shards[0].max",
+                "pool.sealed",
+                "plain.max",
+                "live.max",
+                "live.size",
+                "field.size"
+            })
     void reason_is_logged_once(String key) throws Exception {
         startAndRecordLog();
         assertThat(put(key, "60")).doesNotContain(APPLIED, REASON);

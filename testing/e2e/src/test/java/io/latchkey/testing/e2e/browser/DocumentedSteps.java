@@ -31,7 +31,9 @@ public final class DocumentedSteps implements AutoCloseable {
     /** Performs the steps in Markdown text. With {@code -Ddocs.update}, it also regenerates their images. */
     public void follow(String markdown) throws IOException {
         String text = markdown.replace("**", "").replaceAll("\\s+", " ");
-        assertThat(STEP.matcher(text).replaceAll("")).as("labels outside a recognized step").doesNotContain("*");
+        assertThat(STEP.matcher(text).replaceAll(""))
+                .as("labels outside a recognized step")
+                .doesNotContain("*");
         for (Matcher step = STEP.matcher(text); step.find(); ) {
             if (step.group("control") != null) {
                 click(step.group("control"));
@@ -51,7 +53,8 @@ public final class DocumentedSteps implements AutoCloseable {
     /** A button with only an icon has its label as a tooltip. */
     private void click(String label) {
         String controls = ACTIVE + " :is(a, button)";
-        browser.until("a control labeled " + label, () -> has(controls, "innerText", label) || has(controls, "title", label));
+        browser.until(
+                "a control labeled " + label, () -> has(controls, "innerText", label) || has(controls, "title", label));
         if (has(controls, "innerText", label)) {
             browser.click(controls, label);
         } else {
@@ -62,11 +65,15 @@ public final class DocumentedSteps implements AutoCloseable {
     private boolean has(String css, String property, String value) {
         return Boolean.TRUE.equals(browser.run(
                 "return [...document.querySelectorAll(args[0])].some(e => e.checkVisibility() && e[args[1]].trim() === args[2]);",
-                css, property, value));
+                css,
+                property,
+                value));
     }
 
     private void fill(String label, String value) {
-        String name = browser.see(ACTIVE + " label", label).findElement(By.tagName("input")).getDomAttribute("name");
+        String name = browser.see(ACTIVE + " label", label)
+                .findElement(By.tagName("input"))
+                .getDomAttribute("name");
         browser.fill(ACTIVE + " input[name=" + name + "]", value);
     }
 
