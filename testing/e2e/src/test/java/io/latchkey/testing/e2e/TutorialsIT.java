@@ -93,6 +93,8 @@ class TutorialsIT {
                                 .output()
                                 .contains("0 pending"));
                 page.followToEnd();
+                shop.interrupt();
+                shop.awaitExit();
             }
         }
     }
