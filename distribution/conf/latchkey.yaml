@@ -167,6 +167,8 @@ http:
 #  # Existing users are never changed. Store the password in a file that only the server can read.
 #  adminUser: admin
 #  adminPasswordFile: /etc/latchkey/admin.password
+#  # A new cluster starts from this backup. It applies only if all servers are empty and have the same backup.
+#  backupFile: /var/backups/latchkey/latchkey.backup
 
 #log:
 #  # Minimum level of log events: error, warn, info or debug.

@@ -2258,12 +2258,23 @@ paths:
     get:
       tags: [cluster]
       operationId: backup
-      x-permission: admin
+      x-permission: backup server
       summary: Download a consistent backup for `latchkey restore`
       description: >-
         The backup is streamed and ends with a checksum, so truncation can be detected. `latchkey backup` verifies the
         checksum, and other clients should do the same. A server runs one backup at a time and returns 503 while
-        another is in progress.
+        another is in progress. The `admin` role has this permission.
+      parameters:
+        - name: withoutLeader
+          in: query
+          description: >-
+            If the server has no leader, returns its local data, which may lack the latest writes. This requires the
+            admin key
+          schema: {type: boolean}
+        - name: Latchkey-Confirm
+          in: header
+          description: If true, the backup counts as successful only after a POST request to this path
+          schema: {type: boolean}
       security: [{adminKey: []}, {}]
       responses:
         "200":
@@ -2272,8 +2283,30 @@ paths:
             Latchkey-Zxid:
               description: The last transaction in the backup
               schema: {type: string, pattern: "^[0-9]+$"}
+            Latchkey-Confirm:
+              description: Present if the server expects the confirmation
+              schema: {type: string, enum: ["true"]}
+            Latchkey-Leaderless:
+              description: Present if the backup was taken without a leader
+              schema: {type: string, enum: ["true"]}
           content:
             application/octet-stream: {schema: {type: string, format: binary}}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      tags: [cluster]
+      operationId: confirmBackup
+      x-permission: backup server
+      summary: Record that a backup has been verified and stored
+      description: Sets `latchkey_last_backup_timestamp_seconds` to the current time.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, additionalProperties: false}
+      security: [{adminKey: []}, {}]
+      responses:
+        "204": {description: The backup was recorded}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/sessions:
@@ -3391,7 +3424,7 @@ paths:
       summary: Check a permission and report the deciding rule
       parameters:
         - {name: who, in: query, description: A user name or token ID. Defaults to the caller, schema: {type: string}}
-        - {name: verb, in: query, required: true, schema: {type: string, enum: [read, write, lock, administer]}, description: The action to check}
+        - {name: verb, in: query, required: true, schema: {type: string, enum: [read, write, lock, administer, backup]}, description: The action to check}
         - {name: target, in: query, required: true, description: "For example `orders/pool.max`, `lock:orders/17`, `election:scheduler`, `path:/app` or `server`", schema: {type: string}}
       responses:
         "200":
@@ -4992,7 +5025,7 @@ components:
                 type: string
                 description: >-
                   One of access-token, certificate, clock, deadlock, disk-full, disk-stalled, memory, possible-deadlock, quota,
-                  replication, rollout, server-down, webhook and other. Later versions may add kinds
+                  quorum-lost, replication, rollout, server-down, webhook and other. Later versions may add kinds
               message: {type: string}
         sessions: {type: integer}
         nodes: {type: integer}

@@ -251,6 +251,7 @@ async function cluster() {
   expect(leader.leader === 1, "it leads already");
   const { data, response } = await client.GET("/api/v1/cluster/backup", { parseAs: "arrayBuffer" });
   expect(data !== undefined && data.byteLength > 100 && response.headers.has("Latchkey-Zxid"), "a backup");
+  expect((await client.POST("/api/v1/cluster/backup", { body: {} })).response.status === 204, "a confirmed backup");
   expect((await done(client.GET("/api/v1/clusters"))).clusters.length === 0, "no other clusters");
   const elsewhere = { params: { path: { cluster: "staging", operation: "namespaces" } } };
   await refused(404, client.GET("/api/v1/clusters/{cluster}/{operation}", elsewhere));

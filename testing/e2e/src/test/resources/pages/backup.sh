@@ -4,3 +4,5 @@ latchkey put orders/db/url jdbc:mysql://db/orders
 age() { cat "${4--}"; }
 gpg() { cat; }
 echo "age1" >backup.pub
+latchkey users add ann --role admin
+latchkey login

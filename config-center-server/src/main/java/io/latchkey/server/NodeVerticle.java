@@ -3,6 +3,7 @@ package io.latchkey.server;
 import io.latchkey.server.audit.AuditFile;
 import io.latchkey.server.audit.AuditForwarder;
 import io.latchkey.server.audit.AuditSyslog;
+import io.latchkey.server.backup.BootstrapBackup;
 import io.latchkey.server.change.ConfigWriter;
 import io.latchkey.server.change.WritePriorities;
 import io.latchkey.server.change.WriteSimulator;
@@ -277,7 +278,8 @@ public final class NodeVerticle extends VerticleBase {
         engine = created;
         return startLockMonitor(created)
                 .compose(monitor -> vertx.executeBlocking(() -> {
-                    created.start();
+                    Path backup = config.settings().find(Settings.BOOTSTRAP_BACKUP_FILE);
+                    created.start(backup == null ? null : new BootstrapBackup(backup, machine.clock()::wallMs));
                     return created;
                 }));
     }
@@ -307,7 +309,12 @@ public final class NodeVerticle extends VerticleBase {
                 passwords()::hashPassword,
                 tree -> features.unsupportedReason(Feature.USERS, members.of(tree)));
         engineFailure.future().onSuccess(created::abort);
-        return view.onThisLoop(created.run()).map(engine);
+        // Unless a snapshot contains a user, a server that restarts without a quorum cannot open its ports, which
+        // operators
+        // need for its status and a backup.
+        return view.onThisLoop(created.run())
+                .onSuccess(ignored -> engine.requestSnapshot())
+                .map(engine);
     }
 
     /** Warns about a dangerous setting, which stays in effect for the lifetime of this node. */

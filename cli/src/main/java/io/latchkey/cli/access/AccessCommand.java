@@ -60,7 +60,10 @@ public final class AccessCommand extends CommandGroup {
         @Parameters(index = "0", paramLabel = "PRINCIPAL", description = "User name or access token ID.")
         private String principal = "";
 
-        @Parameters(index = "1", paramLabel = "ACTION", description = "Action: read, write, lock or administer.")
+        @Parameters(
+                index = "1",
+                paramLabel = "ACTION",
+                description = "Action: read, write, lock, administer or backup.")
         private String verb = "";
 
         @Parameters(

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "roles",
         description = {
             "Manage roles and their permissions.",
-            "A rule is an action (read, write, lock, administer) and a resource: orders/ for keys with that"
+            "A rule is an action (read, write, lock, administer, backup) and a resource: orders/ for keys with that"
                     + " prefix (or locks, with the action lock), lock:orders/ for locks, path:/app for znodes, or server"
                     + " for the cluster.",
             "\"lock election:orders/\" allows joining elections with that prefix, but not removing other"

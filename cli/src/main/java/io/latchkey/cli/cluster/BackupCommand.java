@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.FileChannel;
@@ -63,6 +64,7 @@ import picocli.CommandLine.Parameters;
             "  latchkey backup latchkey.backup",
             "  latchkey backup /var/backups/latchkey --keep 14      for a daily cron job",
             "  latchkey backup latchkey.backup --data-dir DIR       from the disk of a stopped server",
+            "  latchkey backup latchkey.backup --without-leader     from the survivor of a lost quorum",
             "  latchkey backup - | age -r KEY > latchkey.age        encrypt it before it is stored",
             "",
             "Restore it with 'latchkey restore'."
@@ -80,6 +82,12 @@ public final class BackupCommand extends PrintingCommand {
             paramLabel = "N",
             description = "Retain the newest N backups in the directory and delete older ones.")
     private @Nullable Integer keep;
+
+    @Option(
+            names = "--without-leader",
+            description = "If the server has no leader, save its local data, which may lack the latest writes."
+                    + " Requires the admin key.")
+    private boolean withoutLeader;
 
     @Option(
             names = "--data-dir",
@@ -107,6 +115,10 @@ public final class BackupCommand extends PrintingCommand {
         if (keep != null && !Files.isDirectory(named)) {
             throw usageError("--keep requires an existing directory, but " + named + " is not one");
         }
+        if (withoutLeader && keep != null) {
+            throw usageError(
+                    "--without-leader cannot be combined with --keep, which could delete a more complete backup");
+        }
         return named.toString().equals("-") ? writeToStdout() : save(new BackupTarget(named, Instant.now()));
     }
 
@@ -115,14 +127,35 @@ public final class BackupCommand extends PrintingCommand {
         OutputStream open() throws IOException;
     }
 
-    private void fetch(Path file, Opener opener) throws IOException, InterruptedException {
+    /** Returns whether the server expects {@link #confirm}. Earlier releases count the download itself. */
+    private boolean fetch(Path file, Opener opener) throws IOException, InterruptedException {
         if (dataDir == null) {
-            ApiClient client = api.client().withExchange(new Download(file, opener, this::printNote));
-            adminKey.send(client, "GET", "/cluster/backup", Map.of(), null);
-            return;
+            Download download = new Download(file, opener, this::printNote);
+            adminKey.send(
+                    api.client().withExchange(download),
+                    "GET",
+                    "/cluster/backup" + (withoutLeader ? "?withoutLeader=true" : ""),
+                    Map.of(Backup.CONFIRM_HEADER, "true"),
+                    null);
+            if (download.hasHeader(Backup.LEADERLESS_HEADER)) {
+                printNote(
+                        "WARNING: the server has no leader, so this backup may lack the latest writes, and may contain"
+                                + " writes that were never acknowledged");
+            }
+            return download.hasHeader(Backup.CONFIRM_HEADER);
         }
         try (OutputStream out = new BufferedOutputStream(opener.open())) {
             Backup.write(OfflineServerData.read(dataDir, logDir).latestTree(this::printNote), out);
+        }
+        return false;
+    }
+
+    /** Reports the stored backup for monitoring. The backup is usable even if this fails. */
+    private void confirm() throws InterruptedException {
+        try {
+            adminKey.send(api.client(), "POST", "/cluster/backup", Map.of(), Map.of());
+        } catch (CliException e) {
+            printNote("WARNING: the backup was saved, but the cluster's metrics do not show it: " + e.getMessage());
         }
     }
 
@@ -135,7 +168,7 @@ public final class BackupCommand extends PrintingCommand {
             throw usageError("cannot write a binary backup to a terminal; redirect standard output, or specify a file");
         }
         try (EncryptedSpool spool = new EncryptedSpool()) {
-            fetch(spool.path(), spool::write);
+            boolean unconfirmed = fetch(spool.path(), spool::write);
             DataTree tree;
             try (InputStream in = spool.read()) {
                 tree = Backup.read(in, "the downloaded backup");
@@ -144,6 +177,9 @@ public final class BackupCommand extends PrintingCommand {
                     OutputStream out = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
                 in.transferTo(out);
             }
+            if (unconfirmed) {
+                confirm();
+            }
             printNote(String.format("%,d znodes, as of transaction 0x%x", tree.nodeCount(), tree.zxid()));
         }
         return ExitCode.OK;
@@ -151,13 +187,17 @@ public final class BackupCommand extends PrintingCommand {
 
     private int save(BackupTarget target) throws IOException, InterruptedException {
         DataTree tree;
+        boolean unconfirmed;
         boolean replaces = Files.exists(target.file);
         try {
             Path partial = target.begin();
-            fetch(partial, () -> Files.newOutputStream(partial));
+            unconfirmed = fetch(partial, () -> Files.newOutputStream(partial));
             tree = target.finish();
         } finally {
             target.abandon();
+        }
+        if (unconfirmed) {
+            confirm();
         }
         if (replaces) {
             printNote("replaced the existing backup; to retain older backups, specify a directory");
@@ -184,8 +224,8 @@ public final class BackupCommand extends PrintingCommand {
     private static final class BackupTarget {
         private static final DateTimeFormatter TIME =
                 DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-        /** The name pattern, which sorts chronologically. */
-        private static final String NAMES = "latchkey-[0-9]{8}T[0-9]{6}Z\\.backup";
+        /** The age after which an unfinished file cannot belong to a running download. */
+        private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
         /** The signature of every backup. */
         private static final String SIGNATURE = "LKSN";
 
@@ -202,6 +242,26 @@ public final class BackupCommand extends PrintingCommand {
             }
             if (Files.exists(file) && !isBackup(file)) {
                 throw new IOException(file + " exists and is not a backup; choose another name or delete it");
+            }
+            if (folder && Files.isReadable(named)) {
+                deleteAbandoned(now);
+            }
+        }
+
+        /** Deletes the files of killed runs, which would otherwise fill the volume. */
+        private void deleteAbandoned(Instant now) throws IOException {
+            for (Path path : list(Backup.TIMESTAMPED_NAMES + "\\.part")) {
+                if (path.toFile().lastModified() < now.minus(ABANDONED_AFTER).toEpochMilli()) {
+                    RetryingFileOps.delete(path);
+                }
+            }
+        }
+
+        private List<Path> list(String names) throws IOException {
+            try (Stream<Path> files = Files.list(folder())) {
+                return files.filter(path -> path.getFileName().toString().matches(names))
+                        .sorted()
+                        .toList();
             }
         }
 
@@ -256,13 +316,11 @@ public final class BackupCommand extends PrintingCommand {
          * @return the deleted files
          */
         List<Path> retainNewest(int newest) throws IOException {
-            List<Path> all;
-            try (Stream<Path> files = Files.list(folder())) {
-                all = files.filter(path -> path.getFileName().toString().matches(NAMES))
-                        .sorted()
-                        .toList();
-            }
-            List<Path> old = all.subList(0, Math.max(0, all.size() - newest));
+            // The new file does not sort last if an earlier run had a wrong clock.
+            List<Path> others = list(Backup.TIMESTAMPED_NAMES).stream()
+                    .filter(path -> !path.equals(file))
+                    .toList();
+            List<Path> old = others.subList(0, Math.max(0, others.size() - (newest - 1)));
             for (Path path : old) {
                 RetryingFileOps.delete(path);
             }
@@ -280,6 +338,8 @@ public final class BackupCommand extends PrintingCommand {
         private final Consumer<String> progress;
         /** The first write failure. Data received after it is discarded. */
         private final AtomicReference<IOException> writeFailure = new AtomicReference<>();
+
+        private @Nullable HttpHeaders headers;
 
         /**
          * @param file an existing file, whose content is replaced
@@ -305,11 +365,18 @@ public final class BackupCommand extends PrintingCommand {
                                         saved -> "")
                                 : HttpResponse.BodySubscribers.ofString(StandardCharsets.UTF_8));
                 try {
-                    return await(answer);
+                    HttpResponse<String> response = await(answer);
+                    headers = response.headers();
+                    return response;
                 } finally {
                     answer.cancel(true);
                 }
             }
+        }
+
+        /** Returns whether the last response had the header. */
+        boolean hasHeader(String name) {
+            return headers != null && headers.firstValue(name).isPresent();
         }
 
         private void write(OutputStream out, byte[] bytes) {

@@ -71,8 +71,8 @@ public final class StatusCommand extends ApiCommand {
         if (!servers.isEmpty()) {
             lines.add("");
             lines.addAll(Table.of("SERVER=serverId, ROLE, STATE, ACKNOWLEDGED=ackedZxid, BEHIND")
-                    .with("ROLE", StatusCommand::role)
-                    .with("STATE", StatusCommand::state)
+                    .with("ROLE", server -> isQuorumLost(authoritativeResponse(responses)) ? "none" : role(server))
+                    .with("STATE", server -> state(server, isQuorumLost(authoritativeResponse(responses))))
                     .with("BEHIND", StatusCommand::lag)
                     .rows(servers)
                     .lines());
@@ -182,8 +182,14 @@ public final class StatusCommand extends ApiCommand {
         return reporter;
     }
 
-    private static String state(JsonNode server) {
-        return server.path("state").asText() + (server.path("diskHangs").asBoolean() ? ", DISK STALLED" : "");
+    private static boolean isQuorumLost(JsonNode response) {
+        return response.path("warnings").findValuesAsText("kind").contains("quorum-lost");
+    }
+
+    private static String state(JsonNode server, boolean quorumLost) {
+        String state = server.path("state").asText();
+        return (quorumLost && state.equals("synchronizing") ? "not serving" : state)
+                + (server.path("diskHangs").asBoolean() ? ", DISK STALLED" : "");
     }
 
     private static String lag(JsonNode server) {
@@ -195,7 +201,7 @@ public final class StatusCommand extends ApiCommand {
         return switch (server.path("role").asText()) {
             case "LEADING" -> "leader";
             case "FOLLOWING" -> server.path("kind").asText().equals("OBSERVER") ? "observer" : "follower";
-            case "LOOKING" -> "electing a leader";
+            case "LOOKING" -> isQuorumLost(server) ? "quorum lost" : "electing a leader";
             default -> "unknown";
         };
     }

@@ -26,6 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes backups. A backup is a checksummed file that holds the tree at one zxid. */
 public final class Backup {
+    /** The pattern of the file names that are generated in a backup directory. They sort chronologically. */
+    public static final String TIMESTAMPED_NAMES = "latchkey-[0-9]{8}T[0-9]{6}Z\\.backup";
+
+    /** The header with which a client offers, and the server agrees, to count a backup only once it is stored. */
+    public static final String CONFIRM_HEADER = "Latchkey-Confirm";
+
+    /** The response header of a backup that was taken without a leader. */
+    public static final String LEADERLESS_HEADER = "Latchkey-Leaderless";
+
     private static final String PATH = ReservedPath.BACKUP;
 
     private static final List<Acl> READ_ONLY = List.of(new Acl(Acl.READ, Id.ANYONE));

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class BackupRestore {
     private static final long EPOCHS_AHEAD = RestoreMarker.EPOCHS_AHEAD;
     /** Clients read a zxid as a signed number, so an epoch has 31 bits. The restored cluster needs some headroom. */
-    private static final long EPOCH_MAX = Integer.MAX_VALUE - EPOCHS_AHEAD;
+    static final long EPOCH_MAX = Integer.MAX_VALUE - EPOCHS_AHEAD;
 
     private final ProgressListener progress;
     private final LongSupplier wallClockMs;
@@ -85,12 +85,7 @@ public final class BackupRestore {
         DataTree old = backup.read();
         long epoch = options.epoch() == null ? Zxid.epoch(old.zxid()) + EPOCHS_AHEAD : options.epoch();
         checkEpoch(epoch, Zxid.epoch(old.zxid()), used ? knownEpoch(to, toLogs) : 0);
-        List<String> without = options.withoutTokens()
-                ? List.of(AccessStore.SESSIONS, AccessStore.TOKENS)
-                : List.of(AccessStore.SESSIONS);
-        DataTree tree = new RestoredTreeFactory(List.of(
-                        new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(ReleaseStore.DEFAULT_RETAINED)))
-                .of(old, Zxid.of(epoch, 1), without);
+        DataTree tree = initialTree(old, epoch, options.withoutTokens());
         Path quarantineDir = used ? ImportTarget.quarantine(to, toLogs, "a backup was restored: " + backup) : null;
         progress.report("writing " + to);
         new ImportTarget(to, toLogs).write(tree, epoch, RestoreMarker.epoch(epoch, wallClockMs.getAsLong()));
@@ -102,6 +97,14 @@ public final class BackupRestore {
                 old.sessions().size(),
                 tokens == null ? 0 : tokens.childCount(),
                 quarantineDir);
+    }
+
+    static DataTree initialTree(DataTree backup, long epoch, boolean withoutTokens) {
+        List<String> without =
+                withoutTokens ? List.of(AccessStore.SESSIONS, AccessStore.TOKENS) : List.of(AccessStore.SESSIONS);
+        return new RestoredTreeFactory(List.of(
+                        new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(ReleaseStore.DEFAULT_RETAINED)))
+                .of(backup, Zxid.of(epoch, 1), without);
     }
 
     /** Requires an epoch above any that clients have seen, so that no zxid or fencing token is reused. */

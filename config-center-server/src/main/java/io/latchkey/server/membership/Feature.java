@@ -51,6 +51,8 @@ public enum Feature {
     KEY_DESCRIPTIONS(6, "describing keys"),
     /** Older servers reject a previous secret during its overlap, and do not end its sessions afterwards. */
     TOKEN_ROTATION(6, "rotating an access token"),
+    /** Older servers grant nothing for this rule. */
+    BACKUP_RULE(6, "granting the backup permission"),
     /** An older leader grants the lock again before the minimum hold has elapsed. */
     MIN_HOLD(6, "a minimum hold");
 

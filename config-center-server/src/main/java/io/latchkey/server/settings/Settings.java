@@ -329,6 +329,10 @@ public final class Settings {
                     + " revokes anonymous access before it accepts clients");
     public static final Setting<String> BOOTSTRAP_ADMIN_USER =
             setting("bootstrap.adminUser", SettingType.text(1, 100), "admin", "name of the first administrator");
+    public static final Setting<Path> BOOTSTRAP_BACKUP_FILE = path(
+            "bootstrap.backupFile",
+            "backup that a new cluster starts from, or a directory whose newest backup is used; applies only if all"
+                    + " servers are empty and have the same backup");
 
     public static final Setting<String> LOG_LEVEL = setting(
             "log.level",

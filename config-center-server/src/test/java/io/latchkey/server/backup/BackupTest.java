@@ -89,6 +89,29 @@ class BackupTest {
     }
 
     @Test
+    void bootstrap_epoch_follows_the_clock_and_rejects_a_wrong_one() throws IOException {
+        BootstrapBackup backup = new BootstrapBackup(file, () -> nowMs);
+        DataTree tree = backup.read();
+        assertThatThrownBy(() -> backup.nextEpoch(tree)).hasMessageContaining("correct the clock");
+
+        nowMs = 1_800_000_000_000L;
+        long first = backup.nextEpoch(tree);
+        nowMs += 86_400_000;
+        assertThat(backup.nextEpoch(tree)).isEqualTo(first + 86_400);
+    }
+
+    @Test
+    void bootstrap_uses_the_newest_finished_backup_of_a_directory() throws IOException {
+        BootstrapBackup backup = new BootstrapBackup(dir, () -> nowMs);
+        assertThatThrownBy(backup::version).hasMessageContaining("contains no file");
+
+        Files.createFile(dir.resolve("latchkey-20260101T000000Z.backup"));
+        Files.copy(file, dir.resolve("latchkey-20260102T000000Z.backup"));
+        Files.createFile(dir.resolve("latchkey-20260103T000000Z.backup.part"));
+        assertThat(backup.read().node("/app")).isNotNull();
+    }
+
+    @Test
     void truncated_or_corrupt_backup_is_rejected() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         for (int length : new int[] {0, 3, 15, 16, whole.length / 2, whole.length - 1}) {

@@ -73,6 +73,7 @@ class AdminKeyTest {
                         "DELETE /api/v1/cluster/members/{serverId}",
                         "POST /api/v1/cluster/leader",
                         "GET /api/v1/cluster/backup",
+                        "POST /api/v1/cluster/backup",
                         "DELETE /api/v1/sessions/{session}",
                         "POST /api/v1/memory/free",
                         "GET /api/v1/webhooks",

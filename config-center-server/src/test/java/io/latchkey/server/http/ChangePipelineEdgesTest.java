@@ -104,6 +104,15 @@ class ChangePipelineEdgesTest {
     }
 
     @Test
+    void the_backup_rule_requires_every_member_to_support_it() {
+        otherMemberHasLevel(Feature.BACKUP_RULE.level - 1);
+
+        assertThat(server.put("/api/v1/access/roles/backup", "{\"rules\": [\"backup server\"]}", JSON)
+                        .body())
+                .contains("feature level 6");
+    }
+
+    @Test
     void assigning_a_scope_role_requires_every_member_to_support_it() {
         otherMemberHasLevel(Feature.SCOPE_ROLES.level - 1);
 

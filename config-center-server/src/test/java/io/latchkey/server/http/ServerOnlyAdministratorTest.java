@@ -32,6 +32,21 @@ class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     }
 
     @Test
+    void backup_rule_allows_only_audited_backups_and_a_server_administrator_cannot_grant_it() {
+        String job = createUserWithRules("nightly", "backup server");
+        assertThat(get("/api/v1/cluster/backup", job).statusCode()).isEqualTo(200);
+        assertThat(get("/api/v1/access/users", job).statusCode()).isEqualTo(403);
+        assertThat(get("/api/v1/access/audit", admin).body()).contains("back up");
+
+        String ops = createUserWithRules("ops", "administer server");
+        assertThat(put("/api/v1/access/roles/more", rules("backup server"), ops).statusCode())
+                .isEqualTo(403);
+        assertThat(put("/api/v1/access/roles/more", rules("backup orders/"), admin)
+                        .statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
     void server_administrator_cannot_download_a_backup() {
         String ops = createUserWithRules("ops", "administer server", "read server");
         HttpResponse<String> rejected = get("/api/v1/cluster/backup", ops);

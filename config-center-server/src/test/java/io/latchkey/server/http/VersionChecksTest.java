@@ -51,6 +51,7 @@ class VersionChecksTest extends AuthenticatedServerTestBase {
             POST   /api/v1/webhooks/{webhook}/test                     changes nothing
             POST   /api/v1/memory/free                                 purges history only
             DELETE /api/v1/sessions/{session}                          a session is never another one
+            POST   /api/v1/cluster/backup                              records only the current time
             POST   /api/v1/cluster/leader                              names who is to lead, whoever does now
             POST   /api/v1/tree/copy                                   only to where nothing is
             PUT    /api/v1/clusters/{cluster}/{operation}              passes on what the other cluster asks for

@@ -127,7 +127,7 @@ public final class QuorumConfig {
     }
 
     /** Returns whether the voters that match {@code in} form a quorum. */
-    boolean isQuorum(Predicate<Member> in) {
+    public boolean isQuorum(Predicate<Member> in) {
         return isMajority(members, in) && (outgoing.isEmpty() || isMajority(outgoing, in));
     }
 

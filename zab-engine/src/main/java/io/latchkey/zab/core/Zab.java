@@ -328,14 +328,9 @@ public final class Zab {
         }
     }
 
-    /** Returns the voters whose reports a server with a fresh disk is still waiting for, otherwise an empty list. */
-    public List<Integer> awaitedVoters() {
-        boolean waits = role() == Role.LOOKING && epochs.disk() != 0 && quorum().isVoter(config.self(), 0);
-        return waits ? quorum().ids().stream().filter(this::isAwaited).toList() : List.of();
-    }
-
-    private boolean isAwaited(int id) {
-        return id != config.self() && quorum().isVoter(id) && !promisedNothing[id];
+    /** Returns the notification with which this server starts an election, for diagnostics. */
+    public Notification candidacy() {
+        return notification(ownVote(), Role.LOOKING);
     }
 
     /** Switches to the successor designated by an abdicating leader, if that server can take over. */

@@ -8,6 +8,8 @@ import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +55,19 @@ public interface ZabServer extends AutoCloseable {
     default boolean isOutOfDiskSpace() {
         return status().disk().low();
     }
+
+    /** Returns whether so many voters have lost their disks that no election can succeed. */
+    default boolean isQuorumLost() {
+        return false;
+    }
+
+    /** Returns the local data, even without a leader. Never completes if the engine stops first. */
+    default CompletionStage<AcceptedState> acceptedState() {
+        return CompletableFuture.completedStage(new AcceptedState(DataTree.empty(), List.of()));
+    }
+
+    /** Requests a snapshot, so that a restart finds the current tree before there is a leader. */
+    default void requestSnapshot() {}
 
     @Override
     void close();

@@ -273,6 +273,9 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         List<Permission> rules = BodyFields.parseOrReject(() ->
                 BodyFields.texts(body, "rules").stream().map(Permission::parse).toList());
         AuthenticatedCaller caller = request.caller();
+        if (rules.stream().anyMatch(rule -> rule.verb() == Action.BACKUP)) {
+            loop.require(Feature.BACKUP_RULE);
+        }
         Role role = new Role(name, rules);
         int seen = BodyFields.expectedVersion(body);
         request.respond(loop.changeAccess(request, change -> {

@@ -31,7 +31,7 @@ final class ClusterWarnings {
     ClusterWarnings(HttpLoopContext loop, EngineStatus status, AuthenticatedCaller caller) {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
-        add("replication", status.waitsFor());
+        add(loop.engine().isQuorumLost() ? "quorum-lost" : "replication", status.waitsFor());
         add("other", status.trouble());
         if (status.disk().low()) {
             add(

@@ -162,6 +162,10 @@ public final class MetricsRoutes {
                         "Deprecated alias of latchkey_data_quarantined.",
                         attention.isActive(ActiveAlerts.DAMAGED))
                 .gauge(
+                        "latchkey_quorum_lost",
+                        "1 if so many servers have lost their data that no leader can be elected.",
+                        loop.engine().isQuorumLost())
+                .gauge(
                         "latchkey_last_backup_timestamp_seconds",
                         "Unix time of the most recent backup from any server, or 0 if there is none.",
                         TimeUnit.MILLISECONDS.toSeconds(Backup.lastBackupMs(tree)));

@@ -257,11 +257,13 @@ public final class ProblemException extends RuntimeException {
     }
 
     public static ProblemException notServing() {
-        return of(
-                503,
-                "not-serving",
-                "Server unavailable",
-                "the server has no leader or is still synchronizing; nothing was changed, so retry");
+        return notServing(
+                "the server has no leader or is still synchronizing; nothing was changed, so retry. If this persists,"
+                        + " 'latchkey status' shows the cause");
+    }
+
+    public static ProblemException notServing(String detail) {
+        return of(503, "not-serving", "Server unavailable", detail);
     }
 
     static ProblemException stopping() {

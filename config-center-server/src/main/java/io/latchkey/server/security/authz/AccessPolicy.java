@@ -218,8 +218,14 @@ public final class AccessPolicy {
                 }
             }
         }
+        boolean backup = verb == Action.BACKUP;
+        if (backup && includeAdmin(rolesOf(identity))) {
+            return new AccessDecision(true, "the permissions of role " + Role.ADMIN + " allow backups");
+        }
         return new AccessDecision(
-                false, "no rule of " + describe(identity) + " allows: " + new Permission(verb, target));
+                false,
+                "no rule of " + describe(identity) + " allows: " + new Permission(verb, target)
+                        + (backup ? "; a backup requires that rule, or all permissions of role " + Role.ADMIN : ""));
     }
 
     /** @param principal an {@link Identity} as named in audit records */
@@ -310,7 +316,13 @@ public final class AccessPolicy {
     }
 
     private static boolean allow(List<Role> roles, Action verb, Resource target) {
-        return rules(roles).anyMatch(rule -> rule.covers(verb, target));
+        return rules(roles).anyMatch(rule -> rule.covers(verb, target))
+                || (verb == Action.BACKUP && includeAdmin(roles));
+    }
+
+    /** The admin role has no backup rule, because stored copies of its rules must remain equivalent to it. */
+    private static boolean includeAdmin(List<Role> roles) {
+        return KEY_HOLDER.rules().stream().allMatch(rule -> allow(roles, rule.verb(), rule.scope()));
     }
 
     private static boolean reach(List<Role> roles, Action verb, Resource target) {

@@ -8,7 +8,9 @@ public enum Action {
     WRITE,
     LOCK,
     /** Creates and deletes namespaces, force-releases locks, and changes cluster members, users and permissions. */
-    ADMINISTER;
+    ADMINISTER,
+    /** Downloads a backup. Applies only to the cluster. */
+    BACKUP;
 
     /**
      * Returns the action required to modify a resource's znode. Permission to acquire a lock allows writing to its
@@ -30,6 +32,7 @@ public enum Action {
                 return verb;
             }
         }
-        throw new IllegalArgumentException("the action must be read, write, lock or administer, but is '" + word + "'");
+        throw new IllegalArgumentException(
+                "the action must be read, write, lock, administer or backup, but is '" + word + "'");
     }
 }

@@ -13,14 +13,20 @@ public record Permission(Action verb, Resource scope) {
     /**
      * Parses a rule: an action, a space, and a resource in the syntax of {@link Resource#parse}. An action without a
      * resource applies to all resources of its usual type: keys for read and write, locks for lock, and the cluster for
-     * administer.
+     * administer and backup.
      *
      * @throws IllegalArgumentException if the rule is malformed; the message gives the reason
      */
     public static Permission parse(String text) {
         String[] words = text.strip().split("\\s+", 2);
         Action verb = Action.parse(words[0]);
-        if (words.length == 1) {
+        if (verb == Action.BACKUP) {
+            if (words.length > 1 && !Resource.parse(verb, words[1]).equals(Resource.ENSEMBLE)) {
+                throw new IllegalArgumentException(
+                        "a backup contains all data, so the rule must be 'backup server', but is '" + text + "'");
+            }
+            return new Permission(verb, Resource.ENSEMBLE);
+        } else if (words.length == 1) {
             return new Permission(verb, verb == Action.ADMINISTER ? Resource.ENSEMBLE : Resource.parse(verb, ""));
         }
         return new Permission(verb, Resource.parse(verb, words[1]));

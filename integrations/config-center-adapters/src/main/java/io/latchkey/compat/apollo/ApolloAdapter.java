@@ -356,12 +356,13 @@ public final class ApolloAdapter implements CompatAdapter {
     private Map<String, Long> changed(
             DataTree tree, Map<String, List<CandidateNamespace>> places, Map<String, Long> known) {
         Map<String, Long> changed = new HashMap<>();
-        known.forEach((requested, since) -> {
+        known.forEach((requested, id) -> {
             List<CandidateNamespace> all = places.getOrDefault(requested, List.of());
             long last = all.stream()
                     .mapToLong(place -> contents.changedAt(tree, place.namespace()))
                     .max()
                     .orElse(0);
+            long since = NotificationId.toZxid(id, last);
             // The data may have been replaced since the client last saw it.
             boolean startsOver = since <= 0
                     ? last > 0
@@ -370,7 +371,7 @@ public final class ApolloAdapter implements CompatAdapter {
             Predicate<CandidateNamespace> concerned =
                     place -> contents.hasChanged(tree, place.namespace(), since, key -> place.covers(name, key));
             if (startsOver || (since > 0 && all.stream().anyMatch(concerned))) {
-                changed.put(requested, last);
+                changed.put(requested, NotificationId.of(last));
             }
         });
         return changed;

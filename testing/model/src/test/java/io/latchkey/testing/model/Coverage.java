@@ -18,6 +18,7 @@ final class Coverage {
             entry(
                     "(PUT|DELETE) /api/v1/namespaces/\\{namespace}/editors/.*",
                     "shows who has an editor open, and stores nothing"),
+            entry("POST /api/v1/cluster/backup", "records only a time for the metrics"),
             entry(".* /api/v1/clusters.*", "forwards to another cluster, which applies its own controls"),
             entry(".* /api/v1/cluster/(members.*|leader|figures)", "concerns only the membership and its metrics"),
             entry(

@@ -8,6 +8,7 @@ import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.SnapshotHandle;
 import io.latchkey.zab.core.Zab;
+import io.latchkey.zab.runtime.AcceptedState;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
@@ -32,6 +33,9 @@ import io.latchkey.zab.tree.DataTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,7 +71,8 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final DeferredTurn clockTurn = new DeferredTurn(); // Confined to the ticker thread.
     private final EngineMetrics metrics;
     private final EngineStatusHolder statusHolder;
-    private final EmptyDiskLogger emptyDiskLogger;
+    final QuorumMonitor quorumMonitor;
+    private final AtomicReference<@Nullable CompletableFuture<AcceptedState>> stateRequest = new AtomicReference<>();
     private final RoleChangeLogger roleChangeLogger;
     private final LowDiskLeadershipTransfer lowDiskTransfer;
 
@@ -84,10 +89,10 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         snapshots = parts.snapshots();
         logLagBytesMax = 2 * parts.config().pendingBytesMax();
         lowDiskTransfer = new LowDiskLeadershipTransfer(parts.primary());
-        emptyDiskLogger = new EmptyDiskLogger(parts.config().tickMs());
-        roleChangeLogger = new RoleChangeLogger(parts.config().tickMs());
+        quorumMonitor = new QuorumMonitor(zab, parts.config());
+        roleChangeLogger = new RoleChangeLogger();
         metrics = new EngineMetrics(parts, replica.pendingSubmissions);
-        statusHolder = new EngineStatusHolder(parts, metrics, replica.state());
+        statusHolder = new EngineStatusHolder(parts, metrics, quorumMonitor, replica.state());
         inbox.init(this::runBorrowedTurn, () -> logWriter.queuedBytes() > logLagBytesMax);
     }
 
@@ -107,6 +112,18 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     /** Returns a status that is at most one tick old. Thread-safe. */
     EngineStatus status() {
         return statusHolder.status();
+    }
+
+    /** Completes at the next tick. Thread-safe. */
+    CompletionStage<AcceptedState> acceptedState() {
+        CompletableFuture<AcceptedState> request = new CompletableFuture<>();
+        CompletableFuture<AcceptedState> pending = stateRequest.compareAndExchange(null, request);
+        return pending == null ? request : pending;
+    }
+
+    /** Thread-safe. */
+    void requestSnapshot() {
+        snapshots.request();
     }
 
     /** Handles one tick, on the ticker thread. */
@@ -228,11 +245,23 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         zab.limitHistory(Math.max(HISTORY_BYTES_MIN, replica.tree().dataBytes() / 2));
         replica.onTick();
         snapshots.onTick();
-        emptyDiskLogger.onTick(zab);
-        roleChangeLogger.onTick(replica.state(), zab);
+        quorumMonitor.onTick();
+        answerStateRequest();
         lowDiskTransfer.onTick(logWriter.disk());
         logWriter.onTick();
         statusHolder.onTick(replica.state());
+    }
+
+    private void answerStateRequest() {
+        CompletableFuture<AcceptedState> request = stateRequest.get();
+        DataTree tree = replica.tree();
+        // The tree is below the floor until a received snapshot has replaced it.
+        if (request != null && tree.zxid() >= zab.history().floor()) {
+            stateRequest.set(null);
+            request.complete(new AcceptedState(
+                    tree,
+                    zab.history().between(tree.zxid(), zab.history().last()).toList()));
+        }
     }
 
     private void receive(TurnInput.PeerInput input) {
@@ -246,6 +275,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         if (lost) {
             links.onLinkDown(peer);
             zab.onLinkDown(peer);
+            quorumMonitor.onLinkDown(peer);
         }
         if (found) {
             drain();
@@ -262,6 +292,9 @@ final class EngineLoop implements Effects, LinkReader.Handler {
 
     @Override
     public void onMessage(int from, Message message) {
+        if (message instanceof Message.Notification report) {
+            quorumMonitor.onNotification(from, report);
+        }
         zab.onMessage(from, message);
     }
 

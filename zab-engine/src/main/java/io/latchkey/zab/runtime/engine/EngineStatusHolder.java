@@ -26,12 +26,14 @@ final class EngineStatusHolder {
     private final SnapshotManager snapshots;
     private final PastDivergences past;
     private final EngineMetrics metrics;
+    private final QuorumMonitor quorum;
     private final int tickMs;
     private final LearnerLags lags = new LearnerLags();
     private final DiskStallLogger diskStallLogger = new DiskStallLogger();
     private volatile EngineStatus status;
 
-    EngineStatusHolder(EngineComponents parts, EngineMetrics metrics, ServerState state) {
+    EngineStatusHolder(EngineComponents parts, EngineMetrics metrics, QuorumMonitor quorum, ServerState state) {
+        this.quorum = quorum;
         this.metrics = metrics;
         zab = parts.zab();
         inbox = parts.inbox();
@@ -83,7 +85,7 @@ final class EngineStatusHolder {
                 log.syncNanos(),
                 primary.proposalBytes(),
                 metrics.work(),
-                null,
+                quorum.message(),
                 snapshots.lastError());
     }
 

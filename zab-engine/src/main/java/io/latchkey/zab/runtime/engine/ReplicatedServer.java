@@ -9,9 +9,11 @@ import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.runtime.AcceptedState;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
+import io.latchkey.zab.runtime.InitialBackup;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.ZabServer;
 import io.latchkey.zab.runtime.ZabServer.Batch;
@@ -25,9 +27,10 @@ import io.latchkey.zab.runtime.leader.TxnSizeLimit;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.SnapshotDownloads;
+import io.latchkey.zab.runtime.recovery.ClusterRestore;
 import io.latchkey.zab.runtime.recovery.PeerRepair;
-import io.latchkey.zab.runtime.recovery.ProposalFetcher;
 import io.latchkey.zab.runtime.recovery.RecoveredState;
+import io.latchkey.zab.runtime.recovery.StartupExchange;
 import io.latchkey.zab.runtime.snapshots.RateLimit;
 import io.latchkey.zab.runtime.snapshots.SnapshotManager;
 import io.latchkey.zab.runtime.snapshots.SnapshotWriter;
@@ -46,6 +49,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -82,7 +86,7 @@ public final class ReplicatedServer implements ZabServer {
     private volatile @Nullable SnapshotWriter snapshotWriter;
     private volatile @Nullable Thread thread;
     private volatile @Nullable EngineLoop loop;
-    private volatile @Nullable PeerRepair peerRepair; // Set if the journal lost records.
+    private volatile @Nullable StartupExchange exchange; // Set if the engine cannot start without the peers.
 
     /**
      * @param peers {@link PeerTransport#none} for a standalone server
@@ -121,13 +125,18 @@ public final class ReplicatedServer implements ZabServer {
      */
     @Override
     public void start() {
+        start(null);
+    }
+
+    /** Like {@link #start()}. If the whole cluster is new, it starts from the backup; see {@link ClusterRestore}. */
+    public void start(@Nullable InitialBackup backup) {
         lifecycle.lock();
         try {
             if (started || closed) {
                 throw new IllegalStateException("the server is already started or closed");
             }
             started = true;
-            recover();
+            recover(backup);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "server " + config.zab().self() + " cannot recover its data: " + e.getMessage(), e);
@@ -136,38 +145,55 @@ public final class ReplicatedServer implements ZabServer {
         }
     }
 
-    private void recover() throws IOException {
+    private void recover(@Nullable InitialBackup backup) throws IOException {
         try {
-            startEngine(RecoveredState.from(
-                    environment.storage(), config.zab().quorum().ids().size() == 1));
+            RecoveredState local = RecoveredState.from(
+                    environment.storage(), config.zab().quorum().ids().size() == 1);
+            if (backup != null && ClusterRestore.appliesTo(config.zab(), local.disk())) {
+                ClusterRestore restore =
+                        new ClusterRestore(config, environment.peers(), environment.storage(), backup, local);
+                startAfter(restore, "restore", restore::await);
+            } else {
+                startEngine(local);
+            }
         } catch (MissingProposalsException lost) {
             PeerRepair peers = new PeerRepair(
                     config.zab().self(),
                     environment.peers(),
                     lost,
                     Math.max(REPAIR_BYTES_MIN, config.zab().diffBytesMax()));
-            peerRepair = peers;
-            Thread repair = new Thread(
-                    () -> repair(peers, lost), "latchkey-repair-" + config.zab().self());
-            thread = repair;
-            repair.start();
-            environment.peers().start(peers);
+            startAfter(peers, "repair", () -> switch (peers.await()) {
+                case OPEN -> null;
+                case FOUND -> repaired(peers.found());
+                case NEEDLESS -> emptied(lost);
+            });
         }
     }
 
+    private interface PendingState {
+        /** Returns null if the server was closed first. */
+        @Nullable
+        RecoveredState await() throws IOException;
+    }
+
+    private void startAfter(StartupExchange peers, String name, PendingState pending) {
+        exchange = peers;
+        Thread waiting = new Thread(
+                () -> awaitAndStart(pending),
+                "latchkey-" + name + "-" + config.zab().self());
+        thread = waiting;
+        waiting.start();
+        environment.peers().start(peers);
+    }
+
     /** Runs on a thread that exits when the engine thread starts. */
-    private void repair(PeerRepair peers, MissingProposalsException lost) {
+    private void awaitAndStart(PendingState pending) {
         try {
-            ProposalFetcher.Outcome outcome = peers.await();
-            if (outcome == ProposalFetcher.Outcome.OPEN) {
-                return; // Closed.
-            }
-            RecoveredState repaired =
-                    outcome == ProposalFetcher.Outcome.FOUND ? repaired(peers.found()) : emptied(lost);
+            RecoveredState recovered = pending.await();
             lifecycle.lock();
             try {
-                if (!closed) {
-                    startEngine(repaired);
+                if (recovered != null && !closed) {
+                    startEngine(recovered);
                 }
             } finally {
                 lifecycle.unlock();
@@ -248,10 +274,10 @@ public final class ReplicatedServer implements ZabServer {
         writer.start();
         snapshots.start();
         engineThread.start();
-        if (peerRepair == null) {
+        if (exchange == null) {
             environment.peers().start(inbox);
         } else {
-            peerRepair.redirectTo(inbox);
+            exchange.redirectTo(inbox);
         }
         environment.ticker().start(engine::onClock);
     }
@@ -272,7 +298,7 @@ public final class ReplicatedServer implements ZabServer {
 
     @Override
     public void subscribe(Subscriber subscriber) {
-        if (peerRepair != null && loop == null) { // It may be a long time until the engine exists to report this.
+        if (exchange != null && loop == null) { // It may be a long time until the engine exists to report this.
             subscriber.onBatch(new Batch(DataTree.empty(), List.of(), status().state()));
         }
         if (!inbox.subscribe(subscriber)) {
@@ -334,6 +360,26 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     @Override
+    public boolean isQuorumLost() {
+        EngineLoop engine = loop;
+        return engine != null && engine.quorumMonitor.isQuorumLost();
+    }
+
+    @Override
+    public CompletionStage<AcceptedState> acceptedState() {
+        EngineLoop engine = loop;
+        return engine == null ? ZabServer.super.acceptedState() : engine.acceptedState();
+    }
+
+    @Override
+    public void requestSnapshot() {
+        EngineLoop engine = loop;
+        if (engine != null) {
+            engine.requestSnapshot();
+        }
+    }
+
+    @Override
     public boolean sync(ReplyTo replyTo) {
         return inbox.offerSync(replyTo);
     }
@@ -356,7 +402,7 @@ public final class ReplicatedServer implements ZabServer {
         if (engine != null) {
             return engine.status();
         }
-        PeerRepair peers = peerRepair;
+        StartupExchange peers = exchange;
         return new EngineStatus(
                 ServerState.isolated(config.zab().self(), 0),
                 Zxid.NONE,
@@ -395,7 +441,7 @@ public final class ReplicatedServer implements ZabServer {
 
     private void release() {
         inbox.close();
-        PeerRepair peers = peerRepair;
+        StartupExchange peers = exchange;
         if (peers != null) {
             peers.close();
         }

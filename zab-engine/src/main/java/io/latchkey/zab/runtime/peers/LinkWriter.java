@@ -127,7 +127,7 @@ final class LinkWriter implements Message.Receiver {
 
     @Override
     public void onNotification(int from, Message.Notification m) {
-        add(PeerCodec.frame(PeerCodec.NOTIFICATION, PeerCodec.write(m)));
+        add(PeerCodec.notificationFrame(m));
     }
 
     @Override

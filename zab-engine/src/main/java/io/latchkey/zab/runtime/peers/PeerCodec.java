@@ -274,6 +274,10 @@ public final class PeerCodec {
         return out;
     }
 
+    public static byte[] notificationFrame(Message.Notification m) {
+        return frame(NOTIFICATION, write(m));
+    }
+
     private static Message.Notification notification(BinaryReader in) {
         long round = in.signed();
         Vote vote = new Vote(in.signed(), in.signed(), in.signedInt());

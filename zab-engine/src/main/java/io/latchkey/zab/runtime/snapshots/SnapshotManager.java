@@ -11,6 +11,7 @@ import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.tree.DataTree;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class SnapshotManager {
     private final SnapshotStore store;
     private final SnapshotPolicy policy;
     private final int kept;
+    private final AtomicBoolean requested = new AtomicBoolean();
     private long lastZxid;
     private @Nullable String lastError;
     private long unpurgedSnapshotZxid; // A durable snapshot whose covered data has not been purged yet.
@@ -61,7 +63,15 @@ public final class SnapshotManager {
         }
     }
 
+    /** Makes a snapshot due at the next tick, unless the last one is current. Thread-safe. */
+    public void request() {
+        requested.set(true);
+    }
+
     public void onTick() {
+        if (requested.getAndSet(false)) {
+            policy.requested = zab.history().committed() > lastZxid;
+        }
         policy.onTick();
     }
 
@@ -146,6 +156,7 @@ public final class SnapshotManager {
         private long txns;
         private long bytes;
         private boolean running;
+        private boolean requested;
         private int pauseTicks;
 
         /**
@@ -173,12 +184,16 @@ public final class SnapshotManager {
 
         /** Returns true if a snapshot is due, and marks it as started. */
         boolean startIfDue() {
-            if (running || pauseTicks > 0 || (txns < txnsMax && bytes < bytesMax)) {
+            boolean full = txns >= txnsMax || bytes >= bytesMax;
+            if (running || pauseTicks > 0 || !(full || requested)) {
                 return false;
             }
             running = true;
-            txns = 0;
-            bytes = 0;
+            requested = false;
+            if (full) { // A requested snapshot must not undo the staggering.
+                txns = 0;
+                bytes = 0;
+            }
             return true;
         }
 

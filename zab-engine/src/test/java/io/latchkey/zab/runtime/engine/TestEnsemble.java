@@ -6,6 +6,7 @@ import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.ZabConfig;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.runtime.InitialBackup;
 import io.latchkey.zab.runtime.Ticker;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.engine.EngineEnvironment.ThreadTicker;
@@ -127,6 +128,10 @@ final class TestEnsemble implements AutoCloseable {
     }
 
     Member start(int id) {
+        return start(id, null);
+    }
+
+    Member start(int id, @Nullable InitialBackup backup) {
         // 10 ms ticks, with timeouts generous enough for a loaded machine
         QuorumConfig quorum = id <= SIZE ? QuorumConfig.majorityOf(1, 2, 3) : QuorumConfig.majorityOf(1, 2, 3, id);
         ZabConfig zab = new ZabConfig(id, quorum, 3, 200, 1_500, 300, 10_000, 1 << 20, Zxid.COUNTER_MAX, 0);
@@ -143,7 +148,7 @@ final class TestEnsemble implements AutoCloseable {
         server.subscribe(recorder);
         Member member = new Member(id, server, recorder, ticker, fatal);
         members.set(id, member);
-        server.start();
+        server.start(backup);
         return member;
     }
 

@@ -253,7 +253,7 @@ class SignInIT extends BrowserTestBase {
         browser.fill("dialog input[name=name]", "team");
         browser.fill("dialog textarea", "wrte orders");
         browser.click("dialog button.primary");
-        browser.see("dialog .banner.bad", "must be read, write, lock or administer, but is 'wrte'");
+        browser.see("dialog .banner.bad", "must be read, write, lock, administer or backup, but is 'wrte'");
         browser.fill("dialog textarea", "write orders");
         browser.see("dialog .banner.warn", "but not read: config:orders");
         browser.choose("dialog select[name=edits]", "orders");
