@@ -15,7 +15,7 @@ public final class BackgroundCommand {
     private int consumed;
 
     public BackgroundCommand(String... arguments) {
-        CommandLine line = CliRun.commandLine(InputStream.nullInputStream())
+        CommandLine line = CliRun.commandLine(InputStream.nullInputStream(), arguments)
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(output, true));
         thread = new Thread(() -> LatchkeyCommand.execute(line, arguments));

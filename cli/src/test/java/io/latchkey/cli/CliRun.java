@@ -35,7 +35,7 @@ public record CliRun(int exitCode, String out, String err) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = LatchkeyCommand.execute(
-                commandLine(new ByteArrayInputStream(input))
+                commandLine(new ByteArrayInputStream(input), arguments)
                         .setOut(new PrintWriter(out, true))
                         .setErr(new PrintWriter(err, true)),
                 arguments);
@@ -48,9 +48,10 @@ public record CliRun(int exitCode, String out, String err) {
         assertThat(run.err()).contains(values);
     }
 
-    /** Returns the root command line with the given standard input. */
-    public static CommandLine commandLine(InputStream stdin) {
+    /** Returns the root command line with the given standard input. Like {@link Main}, it models only the named command. */
+    public static CommandLine commandLine(InputStream stdin, String... arguments) {
         return LatchkeyCommand.commandLine(
-                new ProcessContext(Map.of(), "", Path.of("").toAbsolutePath(), stdin, List::of, action -> {}));
+                new ProcessContext(Map.of(), "", Path.of("").toAbsolutePath(), stdin, List::of, action -> {}),
+                arguments);
     }
 }

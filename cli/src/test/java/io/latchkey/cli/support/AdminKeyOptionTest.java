@@ -81,7 +81,7 @@ class AdminKeyOptionTest {
                 action -> {});
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        CommandLine root = LatchkeyCommand.commandLine(context)
+        CommandLine root = LatchkeyCommand.commandLine(context, arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true));
         return new CliRun(root.execute(arguments), out.toString(), err.toString());
