@@ -109,8 +109,8 @@
     <test.its.at.once>3</test.its.at.once>
     <!-- Tests close idle connections before the server's 60-second timeout, so that no request races with the close. -->
     <test.http.unused.seconds>10</test.http.unused.seconds>
-    <!-- Tests are too short to benefit from the C2 compiler, and freshly compiled classes need no verification. -->
-    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.compiler>
+    <!-- Tests are too short to benefit from the C2 compiler, and freshly compiled classes need no verification. Only Linux has the huge pages option. -->
+    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.compiler>
 
     <!-- The JVM options that Chronicle Queue requires. The executable jar sets them in its manifest. -->
     <chronicle.jvm.args>--add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-exports java.base/jdk.internal.ref=ALL-UNNAMED</chronicle.jvm.args>
