@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.latchkey</groupId>
@@ -24,7 +25,7 @@
       <url>https://latchkey.invalid</url>
     </developer>
   </developers>
-  <scm>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
     <url>https://latchkey.invalid</url>
     <connection>scm:git:https://latchkey.invalid.git</connection>
   </scm>
@@ -432,8 +433,24 @@
           <configuration>
             <!-- The client's module descriptor is only in its jar. -->
             <legacyMode>true</legacyMode>
+            <doclint>none</doclint>
+            <quiet>true</quiet>
+            <notimestamp>true</notimestamp>
+            <!-- Links between modules would start nested builds, and point to local build directories. -->
+            <detectOfflineLinks>false</detectOfflineLinks>
           </configuration>
           <executions>
+            <execution>
+              <!-- For each module that declares this plugin, in the last phase before install. bin/test skips it. -->
+              <id>javadoc</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+              <configuration>
+                <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              </configuration>
+            </execution>
             <execution>
               <!-- The public packages of all libraries, for the documentation site. Run by bin/docs. -->
               <id>site</id>
@@ -452,10 +469,6 @@
                 <additionalOptions>--add-stylesheet '${project.basedir}/distribution/site/javadoc.css'</additionalOptions>
                 <bottom>Licensed under the Apache License 2.0.</bottom>
                 <use>false</use>
-                <doclint>none</doclint>
-                <quiet>true</quiet>
-                <notimestamp>true</notimestamp>
-                <detectOfflineLinks>false</detectOfflineLinks>
               </configuration>
             </execution>
           </executions>
@@ -577,22 +590,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>javadoc</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <doclint>none</doclint>
-                  <quiet>true</quiet>
-                  <notimestamp>true</notimestamp>
-                  <!-- Links between modules would point to local build directories. -->
-                  <detectOfflineLinks>false</detectOfflineLinks>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -109,23 +109,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Bound to deployment, so that test builds do not wait for it. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>javadoc</id>
-            <phase>install</phase>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <doclint>none</doclint>
-              <quiet>true</quiet>
-              <excludePackageNames>io.latchkey.client.internal.*</excludePackageNames>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- The server module reuses these tests. -->

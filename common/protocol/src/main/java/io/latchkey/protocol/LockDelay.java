@@ -2,7 +2,7 @@ package io.latchkey.protocol;
 
 /**
  * Encodes the lock-delay in a queue entry's name. {@code _c_UUID-delay15000-lock-0000000042} requests that the lock is
- * not granted for 15 s after its holder's session expires. During the delay, the {@link NodeKind#TOMBSTONE} {@code
+ * not granted for 15 s after its holder's session expires. During the delay, the tombstone {@code
  * _d_UUID-delay15000-lock-0000000042} takes its place.
  */
 public final class LockDelay {

@@ -63,9 +63,7 @@ class PublishedClientIT {
                         repository("fetched", localRepository())));
         Path clone = dir.resolve("clone");
         run(dir, "sh", "-c", COPY_SOURCES, root().toString(), clone.toString());
-        List<String> command = new ArrayList<>(fromPage());
-        command.addAll(List.of("-pl", "integrations/latchkey-bom")); // in addition to the modules that the page lists
-        maven(clone, command.toArray(String[]::new));
+        maven(clone, fromPage().toArray(String[]::new));
         createApplications("", "3.5.0", "4.1.2");
     }
 
@@ -106,7 +104,7 @@ class PublishedClientIT {
         List<String> command = new ArrayList<>(List.of(
                 "mvn", "-B", "-ntp", "-q", "-s", dir.resolve("settings.xml").toString()));
         command.addAll(List.of(arguments));
-        run(project, command.toArray(String[]::new));
+        assertThat(run(project, command.toArray(String[]::new))).doesNotContain("[ERROR]");
     }
 
     private static String run(Path where, String... command) throws InterruptedException {
@@ -241,6 +239,17 @@ class PublishedClientIT {
             assertThat(manifest.getValue("Automatic-Module-Name")).isEqualTo("io.latchkey.client");
             assertThat(manifest.getValue("Implementation-Version")).isEqualTo(VERSION);
             assertThat(jar.getEntry("META-INF/LICENSE")).isNotNull();
+        }
+    }
+
+    @Test
+    void bom_and_javadoc_jars_are_installed() {
+        Path installed = dir.resolve("local/io/latchkey");
+        assertThat(installed.resolve("latchkey-bom/%1$s/latchkey-bom-%1$s.pom".formatted(VERSION)))
+                .exists();
+        for (String library : List.of("lock-client", "latchkey-spring-boot-starter", "latchkey-test")) {
+            assertThat(installed.resolve("%1$s/%2$s/%1$s-%2$s-javadoc.jar".formatted(library, VERSION)))
+                    .exists();
         }
     }
 
