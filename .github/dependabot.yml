@@ -24,6 +24,8 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "com.ctrip.framework.apollo:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      - dependency-name: "org.apache.zookeeper:*"
+        update-types: ["version-update:semver-major", "version-update:semver-minor"]
       # Later versions do not run on JDK 17.
       - dependency-name: "com.google.errorprone:error_prone_core"
         versions: ["[2.43,)"]

@@ -110,7 +110,7 @@
         <dependency>
           <groupId>com.google.jimfs</groupId>
           <artifactId>jimfs</artifactId>
-          <version>1.3.1</version>
+          <version>1.3.2</version>
           <scope>test</scope>
         </dependency>
         <dependency>
@@ -132,7 +132,7 @@
         <dependency>
           <groupId>org.xerial.snappy</groupId>
           <artifactId>snappy-java</artifactId>
-          <version>1.1.10.5</version>
+          <version>1.1.10.12</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -143,7 +143,7 @@ class PublishedClientIT {
         Files.writeString(
                 dir.resolve("pom.xml"),
                 project("applications", "<packaging>pom</packaging><modules>" + modules + "</modules>"));
-        maven(dir, "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath", "-Dmdep.outputFile=cp");
+        maven(dir, "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath", "-Dmdep.outputFile=cp");
     }
 
     private static Path application(String boot) {
