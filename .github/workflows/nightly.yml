@@ -39,8 +39,10 @@ jobs:
           - name: rehearsal
             seeds: 20
             # Ubuntu restricts the user namespace in which the rehearsal mounts the servers' disks.
+            # The prometheus package provides promtool.
             command: >-
               sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 &&
+              sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus &&
               bin/latchkey-rehearsal --seed "$FIRST" --seeds "$SEEDS"
     env:
       SEEDS: ${{ matrix.seeds }}

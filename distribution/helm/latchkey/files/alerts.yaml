@@ -51,6 +51,16 @@ groups:
           summary: "{{ $labels.instance }} has no leader"
           description: >-
             Writes and lock requests are blocked until a quorum of servers is connected. Check which servers are down.
+      - alert: LatchkeyQuorumLost
+        expr: max by (job) (latchkey_quorum_lost) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeyquorumlost
+          summary: Too many servers have lost their data to elect a leader
+          description: >-
+            The cluster does not recover automatically. Do not delete any volume. The server logs show which server
+            still has the data.
       - alert: LatchkeyNotServing
         expr: latchkey_serving == 0 unless on (job, instance) latchkey_disk_hangs == 1
         for: 5m

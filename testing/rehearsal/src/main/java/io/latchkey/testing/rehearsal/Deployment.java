@@ -85,6 +85,14 @@ final class Deployment implements Closeable {
 
     /** Starts those of the servers that are not running, and waits until all of them are ready. */
     void start(List<Integer> ids) throws IOException, InterruptedException {
+        launch(ids);
+        for (int id : ids) {
+            until("curl -fs --cacert ca.crt " + url(id) + "/readyz");
+        }
+    }
+
+    /** Like {@link #start}, but does not wait. */
+    void launch(List<Integer> ids) throws IOException {
         for (int id : ids) {
             Process running = processes.get(id);
             if (running == null || !running.isAlive()) {
@@ -92,9 +100,6 @@ final class Deployment implements Closeable {
                 processes.put(
                         id, build.servers().startServer(config(id), config(id).resolveSibling("server.log")));
             }
-        }
-        for (int id : ids) {
-            until("curl -fs --cacert ca.crt " + url(id) + "/readyz");
         }
     }
 

@@ -64,6 +64,13 @@ final class Fleet {
         }
     }
 
+    /** Waits until every application has read its values, which may be stale. */
+    void awaitReads(long since) throws InterruptedException {
+        for (Application application : withLocks()) {
+            expect(invariants.recovery, application, since, "read its values", seen -> seen.kind() == Kind.READ);
+        }
+    }
+
     /** Waits until one of the applications has run the scheduled job. */
     void awaitJob(long since) throws InterruptedException {
         if (!transcript.await(since, TIMEOUT, seen -> seen.kind() == Kind.RAN)) {

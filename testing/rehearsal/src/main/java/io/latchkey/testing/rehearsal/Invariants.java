@@ -28,6 +28,7 @@ final class Invariants {
     final CheckResult recovery = new CheckResult("recovery");
 
     final HistoryComparison history = new HistoryComparison();
+    final AlertCheck alerts = new AlertCheck();
 
     private final List<Publication> publications = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
@@ -59,6 +60,7 @@ final class Invariants {
                         availability(observations),
                         job(observations),
                         history.result,
+                        alerts.result,
                         reporting,
                         recovery),
                 problems);

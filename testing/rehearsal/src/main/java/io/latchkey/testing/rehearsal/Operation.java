@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 
 /** A routine operation, or a mishap with its repair. {@link Operator} performs it. */
 enum Operation {
@@ -19,15 +20,16 @@ enum Operation {
     RENEW_CERTIFICATES(Impact.NONE),
     BACK_UP(Impact.NONE),
     ROTATE_TOKEN(Impact.NONE),
-    ROTATE_DURING_FAILOVER(Impact.UNANSWERED_PUBLISH),
-    EXPIRE_TOKEN(Impact.OUTAGE),
-    REMOVE_READ_RULE(Impact.NONE),
-    NARROW_READ_RULE(Impact.NONE),
-    REMOVE_LOCK_RULE(Impact.OUTAGE),
-    FILL_DISK(Impact.INTERRUPTION),
-    KILL_SERVER(Impact.INTERRUPTION),
-    STOP_MAJORITY(Impact.OUTAGE),
-    START_EMPTY(Impact.OUTAGE);
+    ROTATE_DURING_FAILOVER(Impact.UNANSWERED_PUBLISH, "LatchkeyMemberMissing"),
+    EXPIRE_TOKEN(Impact.OUTAGE, "LatchkeyTokenRejected"),
+    REMOVE_READ_RULE(Impact.NONE, "LatchkeyConfigurationWithheld"),
+    NARROW_READ_RULE(Impact.NONE, "LatchkeyConfigurationWithheld"),
+    REMOVE_LOCK_RULE(Impact.OUTAGE, "LatchkeyPermissionDenied"),
+    FILL_DISK(Impact.INTERRUPTION, "LatchkeyDiskNearlyFull"),
+    KILL_SERVER(Impact.INTERRUPTION, "LatchkeyMemberMissing"),
+    STOP_MAJORITY(Impact.OUTAGE, "LatchkeyNoLeader"),
+    LOSE_TWO_DISKS(Impact.OUTAGE, "LatchkeyQuorumLost"),
+    START_EMPTY(Impact.OUTAGE, "LatchkeyMetricsAbsent");
 
     /** What an operation may do to the calls of applications. */
     enum Impact {
@@ -43,8 +45,16 @@ enum Operation {
 
     final Impact impact;
 
+    /** The alert that must fire if the mishap lasts, or null for a routine operation. */
+    final @Nullable String alert;
+
     Operation(Impact impact) {
+        this(impact, null);
+    }
+
+    Operation(Impact impact, @Nullable String alert) {
         this.impact = impact;
+        this.alert = alert;
     }
 
     /** Returns every operation in a random order. The upgrade is first, because the release violates the invariants. */

@@ -25,11 +25,17 @@ final class Operator {
     private static final Pattern REJECTED = Pattern.compile("(?i)access token|credential|authenticat");
     private static final Pattern UNAVAILABLE = Pattern.compile("(?i)stale|suspended|no server|unreachable");
 
+    private static final Set<Operation> WITH_HISTORY_GAP =
+            Set.of(Operation.UPGRADE, Operation.LOSE_TWO_DISKS, Operation.START_EMPTY);
+
     /** More than the credentials to which a session can be bound. */
     private static final int ROTATIONS = 10;
 
     /** Longer than a default session or lease, so that one that is not renewed expires during the mishap. */
     private static final Duration MISHAP_TIME = Duration.ofSeconds(12);
+
+    /** Long enough for one of the rejected applications to retry. */
+    private static final Duration RETRY_TIME = Duration.ofSeconds(3);
 
     private final Deployment cluster;
     private final Fleet fleet;
@@ -62,7 +68,7 @@ final class Operator {
         setRules(READ_RULE, LOCK_RULES);
         cluster.run("latchkey put orders/pool.timeout 30s && latchkey put status/created true && mkdir backups");
         cluster.run(
-                "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >metrics.token");
+                "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >" + Scraper.TOKEN_FILE);
         put();
         cluster.run("latchkey tokens create orders --role orders --expires 90d >" + Application.TOKEN_FILE);
         for (Application application : fleet.applications) {
@@ -72,11 +78,12 @@ final class Operator {
     }
 
     /** Performs the operation, and waits until every application works again. */
-    void perform(Operation operation) throws IOException, InterruptedException {
+    void perform(Operation operation, Scraper scraper) throws IOException, InterruptedException {
         long start = transcript.now();
         List<Integer> servers = new ArrayList<>(SERVERS);
         Collections.shuffle(servers, random);
         deployed.clear();
+        Monitoring monitoring = new Monitoring(scraper, invariants.alerts, operation, start);
         try {
             switch (operation) {
                 case UPGRADE -> upgrade(servers);
@@ -96,22 +103,25 @@ final class Operator {
                     rotateToken("90d");
                     endOverlap();
                 }
-                case ROTATE_DURING_FAILOVER -> rotateDuringFailover();
-                case EXPIRE_TOKEN -> expireToken();
-                case REMOVE_READ_RULE -> replaceReadRule("");
-                case NARROW_READ_RULE -> replaceReadRule("'read orders/pool.timeout'");
-                case REMOVE_LOCK_RULE -> removeLockRules();
-                case FILL_DISK -> fillDisk(target(servers));
-                case KILL_SERVER -> kill(target(servers));
-                case STOP_MAJORITY -> stopMajority(servers.subList(0, 2));
-                case START_EMPTY -> loseDataAndRestore();
+                case ROTATE_DURING_FAILOVER -> rotateDuringFailover(monitoring);
+                case EXPIRE_TOKEN -> expireToken(monitoring);
+                case REMOVE_READ_RULE -> replaceReadRule("", monitoring);
+                case NARROW_READ_RULE -> replaceReadRule("'read orders/pool.timeout'", monitoring);
+                case REMOVE_LOCK_RULE -> removeLockRules(monitoring);
+                case FILL_DISK -> fillDisk(target(servers), monitoring);
+                case KILL_SERVER -> kill(target(servers), monitoring);
+                case STOP_MAJORITY -> stopMajority(servers.subList(0, 2), monitoring);
+                case LOSE_TWO_DISKS -> loseTwoDisks(servers.subList(0, 2), servers.get(2), monitoring);
+                case START_EMPTY -> loseDataAndRestore(monitoring);
             }
             verify();
+            monitoring.steady();
             if (!latest.isReleased()) {
                 fleet.awaitJob(transcript.now()
                         - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
-                compareHistory(start, operation == Operation.UPGRADE || operation == Operation.START_EMPTY);
+                compareHistory(start, WITH_HISTORY_GAP.contains(operation));
             }
+            monitoring.finished();
         } finally {
             invariants.performed(operation, start, transcript.now(), Set.copyOf(deployed));
         }
@@ -176,11 +186,15 @@ final class Operator {
     }
 
     private void startEmpty(List<Integer> servers) throws IOException, InterruptedException {
+        erase(servers);
+        cluster.start(servers);
+    }
+
+    private void erase(List<Integer> servers) throws IOException, InterruptedException {
         for (int id : servers) {
             cluster.stop(id, false);
             cluster.run("rm -r server-" + id + "/disk/data");
         }
-        cluster.start(servers);
     }
 
     private void renewCertificates() throws IOException, InterruptedException {
@@ -208,7 +222,7 @@ final class Operator {
     }
 
     /** Kills the leader during one of the rotations, while the applications switch to the new secret. */
-    private void rotateDuringFailover() throws IOException, InterruptedException {
+    private void rotateDuringFailover(Monitoring monitoring) throws IOException, InterruptedException {
         int leader = leader();
         int fatal = random.nextInt(ROTATIONS);
         for (int i = 0; i < ROTATIONS; i++) {
@@ -218,44 +232,53 @@ final class Operator {
             }
             endOverlap();
         }
+        monitoring.beforeRepair();
         cluster.start(List.of(leader));
     }
 
-    private void expireToken() throws IOException, InterruptedException {
+    private void expireToken(Monitoring monitoring) throws IOException, InterruptedException {
         long start = transcript.now();
         rotateToken("3s");
-        fleet.awaitLoss(start);
         fleet.awaitStale(start, REJECTED);
+        monitoring.steady();
+        fleet.awaitLoss(start);
+        fleet.awaitReads(transcript.now() + RETRY_TIME.toNanos());
+        monitoring.beforeRepair();
         rotateToken("90d");
     }
 
-    private void replaceReadRule(String replacement) throws IOException, InterruptedException {
+    private void replaceReadRule(String replacement, Monitoring monitoring) throws IOException, InterruptedException {
         long start = transcript.now();
         setRules(replacement, LOCK_RULES);
         fleet.awaitStale(start, DENIED);
         // This value is published to the applications only by the repair.
         cluster.run("latchkey put orders/pool.max-size " + ++lastSize);
         fleet.awaitCalls(transcript.now());
+        monitoring.beforeRepair();
         long repaired = allow(lastSize);
         setRules(READ_RULE, LOCK_RULES);
         fleet.awaitValues(repaired, values(lastSize));
     }
 
-    private void removeLockRules() throws IOException, InterruptedException {
+    private void removeLockRules(Monitoring monitoring) throws IOException, InterruptedException {
         long start = transcript.now();
         setRules(READ_RULE, "");
         fleet.awaitFailure(start, DENIED);
+        monitoring.steady();
         fleet.awaitValues(put(), values(lastSize));
+        fleet.awaitFailure(transcript.now(), DENIED);
+        monitoring.beforeRepair();
         setRules(READ_RULE, LOCK_RULES);
     }
 
     /** Fills the disk beyond the server's threshold, and then completely, which may stop the server. */
-    private void fillDisk(int id) throws IOException, InterruptedException {
+    private void fillDisk(int id, Monitoring monitoring) throws IOException, InterruptedException {
         cluster.run("cd server-" + id + "/disk && fallocate -l $(($(stat -fc '%a * %S' .) - 100000000)) filler");
-        String writable = "curl -s --cacert ca.crt --oauth2-bearer \"$(cat metrics.token)\" " + cluster.url(id)
+        String writable = "curl -s --cacert ca.crt --oauth2-bearer \"$(cat " + Scraper.TOKEN_FILE + ")\" " + cluster.url(id)
                 + "/metrics | grep -q '^latchkey_read_only 0'";
         cluster.until("! " + writable);
         verifyDuringMishap();
+        monitoring.beforeRepair();
         cluster.run("! cat /dev/zero >>server-" + id + "/disk/filler");
         verify();
         cluster.run("rm server-" + id + "/disk/filler");
@@ -263,23 +286,48 @@ final class Operator {
         cluster.until(writable);
     }
 
-    private void kill(int id) throws IOException, InterruptedException {
+    private void kill(int id, Monitoring monitoring) throws IOException, InterruptedException {
         cluster.stop(id, true);
         verifyDuringMishap();
+        monitoring.beforeRepair();
         cluster.start(List.of(id));
     }
 
-    private void stopMajority(List<Integer> servers) throws IOException, InterruptedException {
+    private void stopMajority(List<Integer> servers, Monitoring monitoring) throws IOException, InterruptedException {
         long start = transcript.now();
         for (int id : servers) {
             cluster.stop(id, random.nextBoolean());
         }
         fleet.awaitLoss(start);
         fleet.awaitStale(start, UNAVAILABLE);
+        monitoring.beforeRepair();
         cluster.start(SERVERS);
     }
 
-    private void loseDataAndRestore() throws IOException, InterruptedException {
+    private void loseTwoDisks(List<Integer> lost, int survivor, Monitoring monitoring)
+            throws IOException, InterruptedException {
+        long start = transcript.now();
+        erase(lost);
+        cluster.launch(lost);
+        fleet.awaitLoss(start);
+        fleet.awaitStale(start, UNAVAILABLE);
+        String onSurvivor = " --api %s --token-file server-%d/disk/data/admin.key".formatted(cluster.url(survivor), survivor);
+        cluster.until("latchkey status" + onSurvivor + " 2>&1 | grep 'server " + survivor + ", which has the only copy'");
+        monitoring.beforeRepair();
+        cluster.run("latchkey backup survivor.backup --without-leader" + onSurvivor);
+        for (int id : lost) {
+            cluster.stop(id, false);
+        }
+        erase(List.of(survivor));
+        cluster.run("sed -i \"s|^bootstrap: {|&backupFile: '$PWD/survivor.backup', |\" server-*/latchkey.yaml");
+        long restored = transcript.now();
+        cluster.start(SERVERS);
+        fleet.awaitValues(restored, values(lastSize));
+        // Otherwise a later start-empty would restore this backup.
+        cluster.run("sed -i \"s|backupFile: '[^']*', ||\" server-*/latchkey.yaml");
+    }
+
+    private void loseDataAndRestore(Monitoring monitoring) throws IOException, InterruptedException {
         int backedUp = lastSize;
         String file = "size-" + backedUp + ".backup";
         cluster.run("latchkey backup " + file);
@@ -288,6 +336,7 @@ final class Operator {
         startEmpty(SERVERS);
         fleet.awaitLoss(start);
         fleet.awaitStale(start, REJECTED);
+        monitoring.beforeRepair();
         for (int id : SERVERS) {
             cluster.stop(id, false);
         }

@@ -124,6 +124,7 @@ public final class RehearsalCommand implements Callable<Integer> {
             Fleet fleet = new Fleet(home.resolve("testing/rehearsal"), cluster, transcript, invariants);
             Operator operator = new Operator(cluster, fleet, invariants, transcript, latest, random);
             operator.setUp();
+            try (Scraper scraper = new Scraper(cluster, transcript)) {
             for (Operation operation : operations.isEmpty() ? Operation.plan(random) : operations) {
                 if (invariants.recovery.verdict() == Verdict.INVALID) {
                     problems.add("stopped before " + operation + ", because an application has not recovered");
@@ -131,13 +132,20 @@ public final class RehearsalCommand implements Callable<Integer> {
                 }
                 System.out.printf("%12s %s%n", History.format(transcript.now()), operation);
                 transcript.note("=== " + operation);
-                operator.perform(operation);
+                operator.perform(operation, scraper);
             }
+}
         } catch (IOException e) {
             problems.add(String.valueOf(e.getMessage()));
         }
         if (Cleanup.isExiting()) {
             throw new InterruptedException("interrupted");
+        }
+        try {
+            invariants.alerts.evaluate(
+                    latest.sources().resolve("distribution/monitoring/alerts.yaml"), directory.resolve("alerts"));
+        } catch (IOException e) {
+            problems.add(String.valueOf(e.getMessage()));
         }
         Analysis analysis = invariants.check(transcript.observations(), problems);
         Files.write(directory.resolve("result.txt"), analysis.lines(Integer.MAX_VALUE));

@@ -15,7 +15,7 @@ class RehearsalIT {
     /** The wait is generous, because the speed of the machine is not the subject. */
     @Test
     void applications_survive_a_full_disk_a_denial_a_rolling_restart_and_a_restore() throws Exception {
-        List.of("curl", "node", "openssl", "python3", "unshare").forEach(Tools::require);
+        List.of("curl", "node", "openssl", "promtool", "python3", "unshare").forEach(Tools::require);
         Path results = Files.createDirectories(Path.of("target", "test-output").toAbsolutePath());
         Path output = results.resolve("rehearsal.txt");
         Process process = new ProcessBuilder(
