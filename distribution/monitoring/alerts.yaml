@@ -106,7 +106,7 @@ groups:
           description: Fault tolerance is reduced until the server catches up. Check its disk, network and CPU.
       - alert: LatchkeyWriteOutcomeUnknown
         expr: rate(latchkey_server_proposals_failed_total[15m]) > 0
-        for: 30m
+        for: 15m
         labels: {severity: warning}
         annotations:
           runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeywriteoutcomeunknown

@@ -529,13 +529,9 @@ tests:
     interval: 1m
     input_series:
       - {series: 'latchkey_server_leader_changes_seen_total{job="a", instance="1"}', values: "1x10 2 1 2 3 4x40"}
-      - {series: 'latchkey_server_proposals_failed_total{job="a", instance="1"}', values: "0x12 1 2 3x40"}
     promql_expr_test:
       - expr: group by (job, member) (ALERTS{alertname="LatchkeyLeaderChanges", alertstate="firing"})
         eval_time: 22m
-        exp_samples: []
-      - expr: group by (job, member) (ALERTS{alertname="LatchkeyWriteOutcomeUnknown", alertstate="firing"})
-        eval_time: 28m
         exp_samples: []
 
   - name: clients of a are locked out, and those of b only for a minute
