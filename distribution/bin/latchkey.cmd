@@ -28,7 +28,9 @@ goto command
 :select
 rem The CLI restores these variables for the programs that it runs. Delayed expansion copies special characters as they are.
 setlocal EnableDelayedExpansion
-for %%v in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set "_LATCHKEY_%%v=!%%v!"
+set "_LATCHKEY_JAVA_TOOL_OPTIONS=!JAVA_TOOL_OPTIONS!"
+set "_LATCHKEY_JDK_JAVA_OPTIONS=!JDK_JAVA_OPTIONS!"
+set "_LATCHKEY__JAVA_OPTIONS=!_JAVA_OPTIONS!"
 for %%v in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set "%%v="
 setlocal DisableDelayedExpansion
 "%_LATCHKEY_JAVA%" %_LATCHKEY_OPTIONS% -Xmx32m -Xlog:disable -jar "%_LATCHKEY_JAR%" --command-jvm-options >"%_LATCHKEY_SCRATCH%\options"
