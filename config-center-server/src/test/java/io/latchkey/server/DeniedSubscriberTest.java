@@ -45,7 +45,10 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
 
     private List<String> metrics() {
         HttpRequest.Builder request = nodes.request(1, "/metrics").header("Authorization", "Bearer " + token);
-        return EmbeddedNodes.send(1, request, HttpResponse.BodyHandlers.ofString()).body().lines().toList();
+        return EmbeddedNodes.send(1, request, HttpResponse.BodyHandlers.ofString())
+                .body()
+                .lines()
+                .toList();
     }
 
     @Test

@@ -32,8 +32,8 @@ public final class CommandJvmOptions {
      * The options that two processes can share: properties, upper limits, and the locations of security providers. Any
      * other option may bind a port, overwrite a file, commit memory or print to standard output.
      */
-    private static final Pattern SHARED = Pattern.compile(
-            "-D(?!com\\.sun\\.management|logback\\.)|-X(mx|ss|share:off|showSettings|bootclasspath/a:)"
+    private static final Pattern SHARED =
+            Pattern.compile("-D(?!com\\.sun\\.management|logback\\.)|-X(mx|ss|share:off|showSettings|bootclasspath/a:)"
                     + "|-XX:(MaxHeapSize|MaxRAM|MinRAM|ActiveProcessorCount|.UseContainerSupport|UseAVX|UseSVE)|"
                     + MODULE_OPTION);
 

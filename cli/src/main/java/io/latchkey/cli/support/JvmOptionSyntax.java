@@ -65,6 +65,11 @@ enum JvmOptionSyntax {
         if (option.matches("[^\\s\"'#]+")) {
             return option;
         }
-        return '"' + option.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r") + '"';
+        return '"'
+                + option.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                + '"';
     }
 }

@@ -204,7 +204,9 @@ public final class MetricsRoutes {
     /** Prometheus may have no target for a missing member, so the other members report it. */
     private void writeMembers(MetricsReport text, DataTree tree, int ownId) {
         Set<Integer> connected = loop.cluster().status().all().keySet();
-        MetricsReport.Series members = text.gauges("latchkey_member_connected", "1 if this server is connected to the other member whose ID is in the label member.");
+        MetricsReport.Series members = text.gauges(
+                "latchkey_member_connected",
+                "1 if this server is connected to the other member whose ID is in the label member.");
         for (int id : loop.cluster().membership().of(tree).ids()) {
             if (id != ownId) {
                 members.add(Map.of("member", String.valueOf(id)), connected.contains(id) ? 1 : 0);
@@ -213,8 +215,14 @@ public final class MetricsRoutes {
     }
 
     private void writeDenials(MetricsReport text) {
-        text.counter("latchkey_permission_denials_total", "HTTP API requests, and writes and lock requests on the client port, that lacked a permission.", loop.passwords().permissionDenials().sum());
-        text.gauge("latchkey_subscriptions_withheld", "Client port subscriptions that receive no values, because they lack a permission or the cluster has lost their keys.", loop.dependencies().deliveries().withheld().get());
+        text.counter(
+                "latchkey_permission_denials_total",
+                "HTTP API requests, and writes and lock requests on the client port, that lacked a permission.",
+                loop.passwords().permissionDenials().sum());
+        text.gauge(
+                "latchkey_subscriptions_withheld",
+                "Client port subscriptions that receive no values, because they lack a permission or the cluster has lost their keys.",
+                loop.dependencies().deliveries().withheld().get());
     }
 
     private static void writeAccounts(MetricsReport text, List<MemoryAccount> accounts) {

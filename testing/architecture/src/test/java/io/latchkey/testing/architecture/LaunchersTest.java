@@ -40,8 +40,8 @@ class LaunchersTest {
     void launchers_assign_only_prefixed_variables() throws IOException {
         assertThat(assigned("bin/latchkey.cmd", "set \"?(\\w+)=")).allMatch(name -> name.startsWith("_LATCHKEY_"));
         assertThat(assigned("bin/latchkey", "(?m)(?:^|[ ;])(\\w+)="))
-                .allMatch(name ->
-                        name.matches("lk_.*|_LATCHKEY_.*|LATCHKEY_PROGRAM|LC_ALL|disable")); // "disable" is a shellcheck directive
+                .allMatch(name -> name.matches(
+                        "lk_.*|_LATCHKEY_.*|LATCHKEY_PROGRAM|LC_ALL|disable")); // "disable" is a shellcheck directive
     }
 
     private static List<String> assigned(String launcher, String assignment) throws IOException {

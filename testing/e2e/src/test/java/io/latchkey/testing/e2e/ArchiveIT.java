@@ -126,7 +126,10 @@ class ArchiveIT {
     /** Each of these subsystems takes about as long to initialize as the JVM takes to start. */
     private static void assertLoadsLittle(String command) throws InterruptedException, IOException {
         Path log = dir.resolve("classes.log");
-        run("sh", "-c", "LATCHKEY_COMMAND_JAVA_OPTS=-Xlog:class+load:file=%s '%s' %s".formatted(log, program(), command));
+        run(
+                "sh",
+                "-c",
+                "LATCHKEY_COMMAND_JAVA_OPTS=-Xlog:class+load:file=%s '%s' %s".formatted(log, program(), command));
         List<String> loaded = Files.readAllLines(log);
         assertThat(loaded)
                 .noneMatch(line -> line.contains("databind.deser.BeanDeserializerFactory"))

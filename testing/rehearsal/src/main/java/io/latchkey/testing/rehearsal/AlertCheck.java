@@ -80,9 +80,12 @@ final class AlertCheck {
                 .map(job -> Map.<String, Object>of("labels", "{job='" + job + "'}", "value", 1))
                 .toList();
         Map<String, Object> query = Map.of(
-                "expr", expected.query(),
-                "eval_time", expected.replay().length().toSeconds() + "s",
-                "exp_samples", samples);
+                "expr",
+                expected.query(),
+                "eval_time",
+                expected.replay().length().toSeconds() + "s",
+                "exp_samples",
+                samples);
         Map<String, Object> test = Map.of(
                 "interval", Replay.INTERVAL.toSeconds() + "s",
                 "input_series", expected.replay().inputSeries(),

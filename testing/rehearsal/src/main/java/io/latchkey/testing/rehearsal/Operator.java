@@ -68,7 +68,8 @@ final class Operator {
         setRules(READ_RULE, LOCK_RULES);
         cluster.run("latchkey put orders/pool.timeout 30s && latchkey put status/created true && mkdir backups");
         cluster.run(
-                "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >" + Scraper.TOKEN_FILE);
+                "latchkey roles set metrics 'read server' && latchkey tokens create metrics --role metrics --expires 90d >"
+                        + Scraper.TOKEN_FILE);
         put();
         cluster.run("latchkey tokens create orders --role orders --expires 90d >" + Application.TOKEN_FILE);
         for (Application application : fleet.applications) {
@@ -274,8 +275,8 @@ final class Operator {
     /** Fills the disk beyond the server's threshold, and then completely, which may stop the server. */
     private void fillDisk(int id, Monitoring monitoring) throws IOException, InterruptedException {
         cluster.run("cd server-" + id + "/disk && fallocate -l $(($(stat -fc '%a * %S' .) - 100000000)) filler");
-        String writable = "curl -s --cacert ca.crt --oauth2-bearer \"$(cat " + Scraper.TOKEN_FILE + ")\" " + cluster.url(id)
-                + "/metrics | grep -q '^latchkey_read_only 0'";
+        String writable = "curl -s --cacert ca.crt --oauth2-bearer \"$(cat " + Scraper.TOKEN_FILE + ")\" "
+                + cluster.url(id) + "/metrics | grep -q '^latchkey_read_only 0'";
         cluster.until("! " + writable);
         verifyDuringMishap();
         monitoring.beforeRepair();
@@ -311,8 +312,10 @@ final class Operator {
         cluster.launch(lost);
         fleet.awaitLoss(start);
         fleet.awaitStale(start, UNAVAILABLE);
-        String onSurvivor = " --api %s --token-file server-%d/disk/data/admin.key".formatted(cluster.url(survivor), survivor);
-        cluster.until("latchkey status" + onSurvivor + " 2>&1 | grep 'server " + survivor + ", which has the only copy'");
+        String onSurvivor =
+                " --api %s --token-file server-%d/disk/data/admin.key".formatted(cluster.url(survivor), survivor);
+        cluster.until(
+                "latchkey status" + onSurvivor + " 2>&1 | grep 'server " + survivor + ", which has the only copy'");
         monitoring.beforeRepair();
         cluster.run("latchkey backup survivor.backup --without-leader" + onSurvivor);
         for (int id : lost) {

@@ -125,16 +125,16 @@ public final class RehearsalCommand implements Callable<Integer> {
             Operator operator = new Operator(cluster, fleet, invariants, transcript, latest, random);
             operator.setUp();
             try (Scraper scraper = new Scraper(cluster, transcript)) {
-            for (Operation operation : operations.isEmpty() ? Operation.plan(random) : operations) {
-                if (invariants.recovery.verdict() == Verdict.INVALID) {
-                    problems.add("stopped before " + operation + ", because an application has not recovered");
-                    break;
+                for (Operation operation : operations.isEmpty() ? Operation.plan(random) : operations) {
+                    if (invariants.recovery.verdict() == Verdict.INVALID) {
+                        problems.add("stopped before " + operation + ", because an application has not recovered");
+                        break;
+                    }
+                    System.out.printf("%12s %s%n", History.format(transcript.now()), operation);
+                    transcript.note("=== " + operation);
+                    operator.perform(operation, scraper);
                 }
-                System.out.printf("%12s %s%n", History.format(transcript.now()), operation);
-                transcript.note("=== " + operation);
-                operator.perform(operation, scraper);
             }
-}
         } catch (IOException e) {
             problems.add(String.valueOf(e.getMessage()));
         }

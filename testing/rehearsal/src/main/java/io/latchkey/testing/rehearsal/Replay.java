@@ -44,7 +44,8 @@ record Replay(List<Scrape> scrapes, Scrape steady, Instant origin) {
             scrapes.forEach(scrape -> names.addAll(metrics(scrape, id).keySet()));
             for (String name : names) {
                 for (String job : List.of(STATIC, DISCOVERED)) {
-                    input.add(series(name, job, id, scrape -> metrics(scrape, id).get(name)));
+                    input.add(
+                            series(name, job, id, scrape -> metrics(scrape, id).get(name)));
                 }
             }
         }
@@ -66,8 +67,10 @@ record Replay(List<Scrape> scrapes, Scrape steady, Instant origin) {
         String metric = name.replaceFirst("\\{.*", "");
         String ownLabels = metric.equals(name) ? "}" : "," + name.substring(metric.length() + 1);
         return Map.of(
-                "series", metric + "{job='" + job + "',instance='" + id + "'" + ownLabels,
-                "values", values(metric, sample));
+                "series",
+                metric + "{job='" + job + "',instance='" + id + "'" + ownLabels,
+                "values",
+                values(metric, sample));
     }
 
     private String values(String metric, Function<Scrape, @Nullable Double> sample) {
