@@ -323,9 +323,8 @@ final class Operator {
         }
         erase(List.of(survivor));
         cluster.run("sed -i \"s|^bootstrap: {|&backupFile: '$PWD/survivor.backup', |\" server-*/latchkey.yaml");
-        long restored = transcript.now();
         cluster.start(SERVERS);
-        fleet.awaitValues(restored, values(lastSize));
+        cluster.run("latchkey get orders/pool.max-size | grep -x " + lastSize);
         // Otherwise a later start-empty would restore this backup.
         cluster.run("sed -i \"s|backupFile: '[^']*', ||\" server-*/latchkey.yaml");
     }
