@@ -54,7 +54,7 @@ async function open(page, path) {
 
 for (const [query, expected] of [
   ["how do I restore backups", "run/backup.html"],
-  ["client.jaasFile", "run/server-configuration.html"],
+  ["client.jaasFile", "reference/zookeeper-settings.html"],
   ["如何从Apollo迁移配置", "migrate/from-apollo.zh.html"],
   ["multi datacenter", "faq.html"],
   ["备份恢复", "run/backup.html"],
