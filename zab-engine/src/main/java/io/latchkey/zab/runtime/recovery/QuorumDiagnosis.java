@@ -82,7 +82,8 @@ public final class QuorumDiagnosis {
                 .orElse(survivors.get(0));
         return cause + "Keep the disk of server " + newest + ", which has the "
                 + (survivors.size() == 1 ? "only" : "newest") + (unreachable.isEmpty() ? "" : " reachable")
-                + " copy. Reattach the original disks if they exist. Otherwise back up server " + newest + "; use " + BACK_UP + ". Then " + RESTORE;
+                + " copy. Reattach the original disks if they exist. Otherwise back up server " + newest + "; use "
+                + BACK_UP + ". Then " + RESTORE;
     }
 
     private boolean hasLostVote(@Nullable Member member) {
