@@ -1,4 +1,7 @@
-# Number of servers: 1, 3, 5 or 7. 'helm upgrade' changes the membership accordingly. Do not use 'kubectl scale'.
+# Set to false to omit a subchart.
+enabled: true
+
+# Number of servers: 1, 3, 5 or 7. The membership changes accordingly.
 replicas: 3
 
 image:
@@ -9,6 +12,7 @@ image:
   # For example: [{name: registry-credentials}]
   pullSecrets: []
 
+# 'helm template' and Argo CD cannot reuse generated Secrets, so they require existing ones for auth and tls.
 auth:
   # Name of the first administrator. It has no effect once a user exists.
   adminUser: admin
@@ -38,18 +42,44 @@ resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {memory: 1Gi}
 
-# These values cannot change after the installation.
+# To change the size later, follow 'Enlarging volumes' in the Kubernetes guide.
 persistence:
   size: 10Gi
   # Choose a class with low fsync latency. Defaults to the cluster's default class.
   storageClass: ""
+
+backup:
+  enabled: false
+  # Cron schedule. The alert LatchkeyNoBackup expects at least one backup per day.
+  schedule: "15 2 * * *"
+  # Number of backups to retain.
+  keep: 14
+  # Claim for the files. By default, the chart creates NAME-backups with this size and class, and keeps it on uninstall.
+  existingClaim: ""
+  size: 10Gi
+  storageClass: ""
+
+restore:
+  # If all volumes are empty, wait for a backup at /tmp/restore.backup in every pod instead of starting an empty cluster.
+  # It has no effect on a cluster with data.
+  enabled: false
+
+# The Service for applications. The certificate must cover any external name.
+service:
+  type: ClusterIP
+  annotations: {}
 
 # With 'required', each server needs its own node. With 'preferred', servers share a node if necessary.
 antiAffinity: preferred
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
+# For the servers' pods.
+podLabels: {}
 podAnnotations: {}
+# For the reconciler, the backup workloads, and their pods.
+jobLabels: {}
+jobAnnotations: {}
 # On OpenShift, set the three IDs to null.
 podSecurityContext:
   runAsNonRoot: true
@@ -59,6 +89,8 @@ podSecurityContext:
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: {type: RuntimeDefault}
 
+# Environment variables of the servers, for example: [{name: TZ, value: Asia/Shanghai}]
+extraEnv: []
 # For files that the settings refer to, such as an OIDC client secret.
 extraVolumes: []
 extraVolumeMounts: []
@@ -70,6 +102,7 @@ ingress:
   className: ""
   # Secret with the certificate for the host. Defaults to the controller's certificate.
   tlsSecret: ""
+  # Add your controller's annotation for TLS to the backend. Other controllers ignore the default.
   annotations:
     nginx.ingress.kubernetes.io/backend-protocol: HTTPS
 

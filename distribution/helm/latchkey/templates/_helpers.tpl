@@ -1,3 +1,13 @@
+{{/* Empty if the chart is disabled. 'helm upgrade --reuse-values' omits values that the installed chart lacked. */}}
+{{- define "latchkey.enabled" -}}
+{{- if ne (toString .Values.enabled) "false" }}true{{ end -}}
+{{- end }}
+
+{{/* Pairs the StatefulSet with the reconciler of the same rendering, whichever is applied first. */}}
+{{- define "latchkey.revision" -}}
+{{ list .Chart.Version .Chart.AppVersion .Values | toJson | sha256sum | trunc 12 }}
+{{- end }}
+
 {{/* Name of the StatefulSet and the client Service, and prefix of all other names. */}}
 {{- define "latchkey.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-latchkey" .Release.Name) (contains "latchkey" .Release.Name) -}}
@@ -12,9 +22,14 @@ app.kubernetes.io/name: latchkey
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{/* The argument is a list of the context and the component's name. */}}
+{{- define "latchkey.componentLabels" -}}
+{{ include "latchkey.releaseLabels" (first .) }}
+app.kubernetes.io/component: {{ last . }}
+{{- end }}
+
 {{- define "latchkey.serverLabels" -}}
-{{ include "latchkey.releaseLabels" . }}
-app.kubernetes.io/component: server
+{{ include "latchkey.componentLabels" (list . "server") }}
 {{- end }}
 
 {{- define "latchkey.labels" -}}
@@ -22,6 +37,25 @@ app.kubernetes.io/component: server
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
+{{- end }}
+
+{{/* Labels and annotations of every workload except the servers. The argument is as for componentLabels. */}}
+{{- define "latchkey.jobMetadata" -}}
+{{- $labels := merge (include "latchkey.componentLabels" . | fromYaml) (include "latchkey.labels" (first .) | fromYaml) -}}
+labels: {{ merge $labels ((first .).Values.jobLabels | default dict) | toJson }}
+{{- with (first .).Values.jobAnnotations }}
+annotations: {{ toJson . }}
+{{- end }}
+{{- end }}
+
+{{/* The files that an administrative command needs. */}}
+{{- define "latchkey.credentialsVolume" -}}
+- name: credentials
+  projected:
+    defaultMode: 0440
+    sources:
+      - secret: {name: {{ include "latchkey.authSecret" . | quote }}, items: [{key: admin-key, path: admin-key}]}
+      - secret: {name: {{ include "latchkey.tlsSecret" . | quote }}, items: [{key: ca.crt, path: ca.crt}]}
 {{- end }}
 
 {{- define "latchkey.authSecret" -}}
@@ -51,7 +85,7 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- toJson $ports -}}
 {{- end }}
 
-{{/* The fields that the servers' pods and the Job's pod share. */}}
+{{/* The fields that all pods share. */}}
 {{- define "latchkey.pod" -}}
 enableServiceLinks: false
 securityContext: {{ toJson .Values.podSecurityContext }}
@@ -88,6 +122,10 @@ securityContext:
   "http" (merge (dict "enabled" true "address" "0.0.0.0" "port" 8080 "healthPort" 8081 "adminKeyFile" "/etc/latchkey/auth/admin-key") $tls)
   "peers" (merge (dict "address" "0.0.0.0" "cluster" (include "latchkey.name" .) "secretFile" "/etc/latchkey/auth/peer-secret" "tlsCa" "/etc/latchkey/tls/ca.crt") $tls)
 -}}
+{{- if (.Values.restore).enabled -}}
+{{- /* The file is deleted with its pod, so that a later loss of the volumes cannot restore an outdated backup. */ -}}
+{{- $_ := set $fixed.bootstrap "backupFile" "/tmp/restore.backup" -}}
+{{- end -}}
 {{- range $section, $settings := $fixed -}}
 {{- range $key, $_ := $settings -}}
 {{- if hasKey (get $.Values.settings $section | default dict) $key -}}

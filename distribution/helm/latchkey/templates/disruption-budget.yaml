@@ -1,7 +1,9 @@
+{{- if include "latchkey.enabled" . -}}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ include "latchkey.name" . }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
@@ -9,3 +11,4 @@ spec:
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{- include "latchkey.serverLabels" . | nindent 6 }}
+{{- end }}

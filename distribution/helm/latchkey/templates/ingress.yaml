@@ -1,9 +1,10 @@
-{{- if .Values.ingress.enabled -}}
+{{- if and (include "latchkey.enabled" .) .Values.ingress.enabled -}}
 {{- $host := required "ingress.host must be set if ingress.enabled is true" .Values.ingress.host -}}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: {{ include "latchkey.name" . }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
   {{- with .Values.ingress.annotations }}
   annotations: {{ toJson . }}

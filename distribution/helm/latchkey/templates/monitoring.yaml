@@ -1,3 +1,4 @@
+{{- if include "latchkey.enabled" . -}}
 {{- $name := include "latchkey.name" . -}}
 {{- if .Values.podMonitor.enabled }}
 ---
@@ -5,6 +6,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ $name }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{ merge (include "latchkey.labels" . | fromYaml) (.Values.podMonitor.labels | default dict) | toJson }}
 spec:
   selector:
@@ -27,6 +29,13 @@ apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
   name: {{ $name }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{ merge (include "latchkey.labels" . | fromYaml) (.Values.alerts.labels | default dict) | toJson }}
-spec: {{- .Files.Get "files/alerts.yaml" | nindent 2 }}
+{{- $rules := .Files.Get "files/alerts.yaml" }}
+{{- if .Values.podMonitor.enabled }}
+{{- /* Otherwise, the metrics of another release would hide that this one is not scraped. */}}
+{{- $rules = replace "absent(latchkey_serving)" (printf "absent(latchkey_serving{job=\"%s/%s\"})" .Release.Namespace $name) $rules }}
+{{- end }}
+spec: {{- $rules | nindent 2 }}
+{{- end }}
 {{- end }}

@@ -1,8 +1,9 @@
-{{- if .Values.networkPolicy.enabled -}}
+{{- if and (include "latchkey.enabled" .) .Values.networkPolicy.enabled -}}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ include "latchkey.name" . }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
 spec:
   podSelector:
@@ -18,7 +19,7 @@ spec:
         - port: {{ $port }}
         {{- end }}
       from:
-        # Includes the Job, and keeps the list from being empty, which would allow every source.
+        # Includes the reconciler and the backups, and keeps the list from being empty, which would allow every source.
         - podSelector:
             matchLabels: {{- include "latchkey.releaseLabels" . | nindent 14 }}
         {{- range .Values.networkPolicy.clients }}

@@ -1,11 +1,29 @@
+{{- if include "latchkey.enabled" . -}}
 {{- /* A generated Secret belongs to the data: an upgrade reuses it, and an uninstallation keeps it with the volumes. */ -}}
 {{- $name := include "latchkey.name" . -}}
+{{- $generated := list }}
+{{- if not .Values.auth.existingSecret }}
+{{- $generated = append $generated (include "latchkey.authSecret" .) }}
+{{- end }}
+{{- if not (or .Values.tls.existingSecret .Values.tls.certManager.issuerRef) }}
+{{- $generated = append $generated (include "latchkey.tlsSecret" .) }}
+{{- end }}
+{{- /* With access to a cluster, even an empty list is an object. */}}
+{{- if and $generated (not (lookup "apps/v1" "StatefulSet" .Release.Namespace "")) }}
+{{- fail (printf `auth.existingSecret and tls.existingSecret must be set when the chart is rendered without access to the cluster, because each rendering would replace the generated Secrets.
+
+- New installation: create the Secrets as in docs/run/kubernetes.md#creating-the-secrets.
+- Installed from an earlier rendering: first detach its Secrets, or pruning deletes them. Then set the values to their names.
+    kubectl -n %s patch secret %s --type merge -p '{"metadata": {"labels": null, "annotations": null}}'
+- Previewing a Helm release: add --dry-run=server.` .Release.Namespace (join " " $generated)) }}
+{{- end }}
 {{- if not .Values.auth.existingSecret }}
 ---
 apiVersion: v1
 kind: Secret
 metadata:
   name: {{ include "latchkey.authSecret" . }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
   annotations: {helm.sh/resource-policy: keep}
 data:
@@ -25,6 +43,7 @@ apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $name }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
 spec:
   secretName: {{ include "latchkey.tlsSecret" . }}
@@ -40,6 +59,7 @@ kind: Secret
 type: kubernetes.io/tls
 metadata:
   name: {{ include "latchkey.tlsSecret" . }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
   annotations: {helm.sh/resource-policy: keep}
 data:
@@ -52,4 +72,5 @@ data:
   tls.crt: {{ b64enc $certificate.Cert }}
   tls.key: {{ b64enc $certificate.Key }}
   {{- end }}
+{{- end }}
 {{- end }}

@@ -1,10 +1,18 @@
+{{- if include "latchkey.enabled" . -}}
 {{- $name := include "latchkey.name" . -}}
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
+  {{- with (.Values.service).annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
+  {{- with (.Values.service).type }}
+  type: {{ . }}
+  {{- end }}
   selector: {{- include "latchkey.serverLabels" . | nindent 4 }}
   ports:
     {{- range $port, $number := include "latchkey.ports" . | fromJson }}
@@ -16,6 +24,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-servers
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
 spec:
   clusterIP: None
@@ -23,3 +32,4 @@ spec:
   selector: {{- include "latchkey.serverLabels" . | nindent 4 }}
   ports:
     - {name: peers, port: 2888, targetPort: peers}
+{{- end }}

@@ -1,3 +1,4 @@
+{{- if include "latchkey.enabled" . -}}
 {{- $name := include "latchkey.name" . -}}
 # Not part of the pod template, so that scaling restarts no server. The cluster stores its own members after the
 # installation, and then uses this list only for discovery.
@@ -5,6 +6,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-peers
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
 data:
   servers: {{ range $id := untilStep 1 (int (add1 .Values.replicas)) 1 }}{{ if gt $id 1 }},{{ end }}{{ $id }}={{ $name }}-{{ $id }}.{{ $name }}-servers:2888{{ end }}
@@ -13,9 +15,12 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "latchkey.labels" . | nindent 4 }}
-  # For upgrade-checks.yaml, because Kubernetes normalizes the size in the claim template.
-  annotations: {latchkey.io/volume-size: {{ quote .Values.persistence.size }}}
+  annotations:
+    latchkey.io/revision: {{ include "latchkey.revision" . | quote }}
+    # For upgrade-checks.yaml, because Kubernetes normalizes the size in the claim template.
+    latchkey.io/volume-size: {{ quote .Values.persistence.size }}
 spec:
   serviceName: {{ $name }}-servers
   replicas: {{ .Values.replicas }}
@@ -23,13 +28,13 @@ spec:
   ordinals: {start: 1}
   # No pod is ready without a quorum, so the pods must start in parallel.
   podManagementPolicy: Parallel
-  # A RollingUpdate of parallel pods restarts the highest pod even while another is down. See reconcile.yaml.
+  # A RollingUpdate of parallel pods restarts the highest pod even while another is down. See reconciler.yaml.
   updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {{- include "latchkey.serverLabels" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "latchkey.serverLabels" . | nindent 8 }}
+      labels: {{ merge (include "latchkey.serverLabels" . | fromYaml) (.Values.podLabels | default dict) | toJson }}
       annotations:
         {{- with .Values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
@@ -38,7 +43,11 @@ spec:
         latchkey.io/settings: | {{- include "latchkey.settings" . | nindent 10 }}
     spec:
       {{- include "latchkey.pod" . | nindent 6 }}
-      automountServiceAccountToken: false
+      # Both are for the preStop hook.
+      serviceAccountName: {{ $name }}-server
+      terminationGracePeriodSeconds: 300
+      # Kubernetes would fill in this alias, and retain it after a rollback to a chart that has no such account.
+      serviceAccount: {{ $name }}-server
       {{- $servers := dict "matchLabels" (include "latchkey.serverLabels" . | fromYaml) }}
       {{- $sameNode := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" $servers }}
       affinity:
@@ -72,6 +81,9 @@ spec:
             - {name: LATCHKEY_API, value: "https://localhost:8080"}
             - {name: LATCHKEY_CA, value: /etc/latchkey/tls/ca.crt}
             - {name: LATCHKEY_TOKEN_FILE, value: /etc/latchkey/auth/admin-key}
+            {{- range .Values.extraEnv }}
+            - {{ toJson . }}
+            {{- end }}
           ports:
             {{- range $port, $number := include "latchkey.ports" . | fromJson }}
             - {name: {{ $port }}, containerPort: {{ $number }}}
@@ -88,14 +100,17 @@ spec:
             httpGet: {path: /livez, port: health}
             timeoutSeconds: 5
             failureThreshold: 6
+            terminationGracePeriodSeconds: 30
           readinessProbe:
             httpGet: {path: /readyz, port: health}
             periodSeconds: 5
             timeoutSeconds: 5
-          # Lets kube-proxy remove the pod from the Service before the server closes its ports.
+          # A server that is scaled away keeps voting until it is no longer a member.
+          # The delay lets kube-proxy remove the pod from the Service before the server closes its ports.
           lifecycle:
             preStop:
-              sleep: {seconds: 3}
+              exec:
+                command: [sh, -c, 'latchkey reconcile {{ $name }} --leave "$LATCHKEY_ID" & sleep 3; wait $!']
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/latchkey}
@@ -140,3 +155,4 @@ spec:
         {{- end }}
         resources:
           requests: {storage: {{ .Values.persistence.size }}}
+{{- end }}

@@ -1,4 +1,5 @@
-{{- /* Rejects changes that the running servers cannot follow. Rendering precedes the hook that removes members. */ -}}
+{{- if include "latchkey.enabled" . -}}
+{{- /* Rejects changes that the running servers cannot follow. Requires access to the cluster. */ -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "latchkey.name" .) }}
 {{- $advice := "To keep the earlier values, add --reset-then-reuse-values" }}
 
@@ -6,7 +7,23 @@
 {{- $size := dig "metadata" "annotations" "latchkey.io/volume-size" $claim.resources.requests.storage . }}
 {{- $class := $claim.storageClassName | default "" }}
 {{- if or (ne (toString $.Values.persistence.size) $size) (ne ($.Values.persistence.storageClass | default "") $class) }}
-{{- fail (printf "persistence must not change after the installation, which used size '%s' and storageClass '%s'. %s" $size $class $advice) }}
+{{- fail (printf "persistence must not change while the StatefulSet exists, which has size '%s' and storageClass '%s'. %s; for a larger size, see docs/run/kubernetes.md#enlarging-volumes" $size $class $advice) }}
+{{- end }}
+
+{{- $replicas := int $.Values.replicas }}
+{{- if lt $replicas (int .spec.replicas) }}
+{{- range $id := untilStep 1 (int (add1 .spec.replicas)) 1 }}
+{{- $pod := lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" (include "latchkey.name" $) $id) }}
+{{- $ready := false }}
+{{- range dig "status" "conditions" list $pod }}
+{{- $ready = or $ready (and (eq .type "Ready") (eq .status "True")) }}
+{{- end }}
+{{- if and (le $id $replicas) (not $ready) }}
+{{- fail (printf "cannot change the number of servers to %d: server %d is down. Repair the cluster with the current number, and retry. If it was installed with the wrong number, uninstall it, which keeps the data, and install it again" $replicas $id) }}
+{{- else if and (gt $id $replicas) $ready (not (contains "--leave" (toJson $pod.spec.containers))) }}
+{{- fail (printf "cannot change the number of servers to %d: the pod of server %d is from an earlier chart. Upgrade with the current number first" $replicas $id) }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{- $secrets := dict
@@ -19,7 +36,8 @@
 {{- $current := lookup "v1" "Secret" $.Release.Namespace .secret.secretName | default dict | dig "data" $wanted.key "" }}
 {{- $next := lookup "v1" "Secret" $.Release.Namespace $wanted.name | default dict | dig "data" $wanted.key "" }}
 {{- if and $current (ne $current $next) }}
-{{- fail (printf "Secret '%s' must have the same %s as '%s', or restarted servers could not rejoin the others. %s; to change it, uninstall the chart and install it again, which keeps the volumes" $wanted.name $wanted.key .secret.secretName $advice) }}
+{{- fail (printf "Secret '%s' must have the same %s as '%s', or restarted servers could not rejoin the others. %s; to change the CA, see docs/run/kubernetes.md#rotating-the-ca; to change the peer secret, uninstall the chart and install it again, which keeps the volumes" $wanted.name $wanted.key .secret.secretName $advice) }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

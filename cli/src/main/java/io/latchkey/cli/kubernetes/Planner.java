@@ -26,12 +26,37 @@ record Planner(int replicas) {
         return obstacle(cluster, remaining).orElseGet(() -> new Step.SetMembers(cluster.version(), remaining));
     }
 
+    /** Returns whether a stopping server is being scaled away, rather than restarted or stopped with all others. */
+    boolean isSurplus(int serverId) {
+        return replicas > 0 && serverId > replicas;
+    }
+
+    /**
+     * Returns the next step for a surplus server. Its pod stops in any case, so a majority of the remaining servers
+     * is sufficient.
+     *
+     * @param cluster null if that server does not respond, in which case it is not part of a quorum
+     */
+    Step leave(int serverId, @Nullable Membership cluster) {
+        if (cluster == null || (!cluster.changing() && !cluster.members().contains(serverId))) {
+            return new Step.Done();
+        }
+        List<Integer> remaining = List.copyOf(cluster.members().headSet(replicas + 1));
+        if (remaining.stream().filter(cluster.healthy()::contains).count() <= remaining.size() / 2) {
+            return new Step.Wait("the remaining servers " + remaining + " would have no quorum");
+        }
+        return obstacle(cluster, List.of()).orElseGet(() -> new Step.SetMembers(cluster.version(), remaining));
+    }
+
     /**
      * Returns the next step after the StatefulSet has changed.
      *
      * @param cluster null if no server responds
      */
     Step next(List<Pod> pods, @Nullable Membership cluster) {
+        if (replicas == 0) {
+            return new Step.Wait("the StatefulSet has no replicas");
+        }
         // These pods are not part of a quorum, and the new template may be what they need to start.
         for (Pod pod : pods) {
             if (pod.outdated()

@@ -4,6 +4,10 @@ import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.server.settings.IoErrorMessages;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,24 +21,26 @@ import picocli.CommandLine.Parameters;
         name = "reconcile",
         description = {
             "Update a Kubernetes StatefulSet without losing the quorum.",
-            "The Helm chart runs this command as a Job. It makes servers 1 to N the members, and replaces outdated pods"
+            "The Helm chart runs this command. It makes servers 1 to N the members, and replaces outdated pods"
                     + " one at a time, the leader last. While any server is down, it waits indefinitely."
         },
         footer = {
-            "  latchkey reconcile latchkey --replicas 3 --prepare  before the StatefulSet changes",
-            "  latchkey reconcile latchkey --replicas 3            after it has changed"
+            "  latchkey reconcile latchkey --watch /tmp/ready      in a Deployment",
+            "  latchkey reconcile latchkey --leave 5               before server 5 stops"
         })
 public final class ReconcileCommand extends AdminCommand {
     private static final String MEMBERS = "/cluster/members";
     private static final int PEER_PORT = 2888;
     private static final int SERVER_ID_MAX = 254;
     private static final Duration PREPARE_TIMEOUT = Duration.ofSeconds(60);
+    private static final int IDLE_POLL_SECONDS = 5;
+    private static final String UP_TO_DATE = "all servers are members and up to date";
 
     @Parameters(paramLabel = "STATEFULSET", description = "Name of the StatefulSet, in the namespace of this pod.")
     private String name = "";
 
-    @Option(names = "--replicas", paramLabel = "N", required = true, description = "Number of servers.")
-    private int replicas;
+    @Option(names = "--replicas", paramLabel = "N", description = "Number of servers. Default: the StatefulSet's replicas.")
+    private @Nullable Integer replicas;
 
     @Option(
             names = "--prepare",
@@ -43,17 +49,53 @@ public final class ReconcileCommand extends AdminCommand {
                             + " within 60 seconds.")
     private boolean prepare;
 
+    @Option(
+            names = "--leave",
+            paramLabel = "ID",
+            description = "For a preStop hook: if ID is above N, remove the members above N as soon as the others"
+                    + " have a quorum. Otherwise, do nothing.")
+    private @Nullable Integer leaving;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "FILE",
+            description = "Run until stopped. FILE exists while all servers are up to date, for a readiness probe.")
+    private @Nullable Path readyFile;
+
+    @Option(
+            names = "--revision",
+            paramLabel = "TEXT",
+            description = "Act only while the StatefulSet's annotation latchkey.io/revision has this value.")
+    private @Nullable String revision;
+
     private String lastProgress = "";
     private String connectionError = "";
+    private long caModifiedMillis;
 
     @Override
     protected CommandResult execute() throws InterruptedException {
-        if (replicas < 1 || replicas > SERVER_ID_MAX) {
+        if (replicas != null && (replicas < 1 || replicas > SERVER_ID_MAX)) {
             throw usageError("--replicas must be from 1 to " + SERVER_ID_MAX + ", but is " + replicas);
+        } else if (prepare && replicas == null) {
+            throw usageError("--prepare requires --replicas");
+        } else if ((prepare ? 1 : 0) + (leaving == null ? 0 : 1) + (readyFile == null ? 0 : 1) > 1) {
+            throw usageError("--prepare, --leave and --watch cannot be combined");
         } else if (!name.matches("[a-z0-9]([-a-z0-9]*[a-z0-9])?")) {
             throw usageError("invalid StatefulSet name '" + name + "'; it must be a DNS label");
         }
         StatefulSetClient set = new StatefulSetClient(context().environment(), name);
+        if (readyFile != null) {
+            watch(set, readyFile);
+        } else if (leaving == null) {
+            runUntilDone(set);
+            report(prepare ? "the StatefulSet can be updated" : UP_TO_DATE);
+        } else if (planner(set.read()).isSurplus(leaving)) { // Not retried, so that it cannot delay a restart.
+            runUntilDone(set);
+        }
+        return CommandResult.NONE;
+    }
+
+    private void runUntilDone(StatefulSetClient set) throws InterruptedException {
         long start = System.nanoTime();
         for (Step step = advance(set); !(step instanceof Step.Done); step = advance(set)) {
             if (step instanceof Step.Wait wait) {
@@ -67,31 +109,75 @@ public final class ReconcileCommand extends AdminCommand {
             }
             TimeUnit.SECONDS.sleep(1);
         }
-        report(prepare ? "the StatefulSet can be updated" : "all servers are members and up to date");
-        return CommandResult.NONE;
+    }
+
+    private void watch(StatefulSetClient set, Path file) throws InterruptedException {
+        while (true) {
+            Step step = advance(set);
+            boolean done = step instanceof Step.Done;
+            if (done) {
+                report(UP_TO_DATE);
+            } else if (step instanceof Step.Wait wait) {
+                report("waiting: " + wait.reason() + connectionError);
+            }
+            setReady(file, done);
+            TimeUnit.SECONDS.sleep(done ? IDLE_POLL_SECONDS : 1);
+        }
+    }
+
+    private static void setReady(Path file, boolean ready) {
+        try {
+            if (!ready) {
+                Files.deleteIfExists(file);
+            } else if (!Files.exists(file)) {
+                Files.createFile(file);
+            }
+        } catch (IOException e) {
+            throw new CliException("cannot update " + file + ": " + IoErrorMessages.describe(e));
+        }
     }
 
     /** Observes the cluster and performs one step. */
     private Step advance(StatefulSetClient set) throws InterruptedException {
-        Planner planner = new Planner(replicas);
         try {
-            if (prepare && set.replicas() == replicas) {
-                return new Step.Done(); // Requires no server, because the update may be the fix for an outage.
-            }
-            Step step = prepare ? planner.prepare(membership()) : planner.next(set.pods(replicas), membership());
+            connectionError = "";
+            Step step = plan(set);
             perform(step, set);
             return step;
         } catch (CliException e) {
-            if (e.exitCode() != ExitCode.UNAVAILABLE && e.exitCode() != ExitCode.CONFLICT) {
+            // A watch also outlasts a missing StatefulSet or Role, because tools apply resources in any order.
+            if (readyFile == null && e.exitCode() != ExitCode.UNAVAILABLE && e.exitCode() != ExitCode.CONFLICT) {
                 throw e;
             }
             return new Step.Wait(String.valueOf(e.getMessage()));
         }
     }
 
+    private Step plan(StatefulSetClient set) throws InterruptedException {
+        StatefulSet desired = set.read();
+        Planner planner = planner(desired);
+        if (revision != null && !revision.equals(desired.revision())) {
+            return new Step.Wait("the StatefulSet has revision '" + desired.revision()
+                    + "', but this reconciler handles '" + revision + "'");
+        } else if (leaving != null) {
+            return planner.isSurplus(leaving) ? planner.leave(leaving, membership()) : new Step.Done();
+        } else if (prepare) {
+            // An unchanged number requires no server, because the update may be the fix for an outage.
+            return desired.replicas() == planner.replicas() ? new Step.Done() : planner.prepare(membership());
+        }
+        List<Pod> pods = set.pods(desired, planner.replicas());
+        Step step = planner.next(pods, membership());
+        // The servers can take seconds to respond, and a pod from a newer template would look outdated.
+        return set.read().equals(desired) ? step : new Step.Wait("the StatefulSet has changed");
+    }
+
+    private Planner planner(StatefulSet desired) {
+        return new Planner(replicas == null ? desired.replicas() : replicas);
+    }
+
     private @Nullable Membership membership() throws InterruptedException {
         try {
-            connectionError = "";
+            reloadChangedCa();
             return Membership.parse(queryNode(MEMBERS));
         } catch (CliException e) {
             if (e.exitCode() != ExitCode.UNAVAILABLE) {
@@ -99,6 +185,15 @@ public final class ReconcileCommand extends AdminCommand {
             }
             connectionError = " (" + e.getMessage() + ")";
             return null;
+        }
+    }
+
+    private void reloadChangedCa() {
+        Path ca = api().signIn().authority();
+        long modifiedMillis = ca == null ? 0 : ca.toFile().lastModified();
+        if (modifiedMillis != caModifiedMillis) {
+            caModifiedMillis = modifiedMillis;
+            discardClient();
         }
     }
 

@@ -27,7 +27,7 @@ import java.util.Map;
  */
 final class StatefulSetClient {
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final HttpClient http;
     private final String api;
@@ -50,16 +50,23 @@ final class StatefulSetClient {
         return name + "-" + ordinal;
     }
 
-    /** Returns the requested number of pods. */
-    int replicas() throws InterruptedException {
-        return statefulSet().at("/spec/replicas").asInt();
+    StatefulSet read() throws InterruptedException {
+        JsonNode set = send(request("/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + name));
+        if (set.isMissingNode()) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND, "StatefulSet '" + name + "' not found in namespace '" + namespace + "'");
+        }
+        boolean processed = set.at("/status/observedGeneration").asLong()
+                >= set.at("/metadata/generation").asLong();
+        return new StatefulSet(
+                set.at("/spec/replicas").asInt(),
+                set.at("/metadata/annotations").path("latchkey.io/revision").asText(),
+                processed ? set.at("/status/updateRevision").asText() : "");
     }
 
     /** Returns the pods with the ordinals 1 to {@code replicas}, except those that are missing or terminating. */
-    List<Pod> pods(int replicas) throws InterruptedException {
-        JsonNode set = statefulSet();
-        if (set.at("/status/observedGeneration").asLong()
-                < set.at("/metadata/generation").asLong()) {
+    List<Pod> pods(StatefulSet set, int replicas) throws InterruptedException {
+        if (set.templateRevision().isEmpty()) {
             throw new CliException(ExitCode.UNAVAILABLE, "Kubernetes has not processed the StatefulSet yet");
         }
         List<Pod> pods = new ArrayList<>();
@@ -72,7 +79,7 @@ final class StatefulSetClient {
                         .anyMatch(condition -> condition.path("type").asText().equals("Ready")
                                 && condition.path("status").asText().equals("True"));
                 boolean outdated =
-                        !metadata.at("/labels/controller-revision-hash").equals(set.at("/status/updateRevision"));
+                        !metadata.at("/labels/controller-revision-hash").asText().equals(set.templateRevision());
                 pods.add(new Pod(ordinal, metadata.path("uid").asText(), ready, outdated));
             }
         }
@@ -87,15 +94,6 @@ final class StatefulSetClient {
         send(request(podPath(pod.serverId()) + "/eviction")
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(eviction.toString())));
-    }
-
-    private JsonNode statefulSet() throws InterruptedException {
-        JsonNode set = send(request("/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + name));
-        if (set.isMissingNode()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND, "StatefulSet '" + name + "' not found in namespace '" + namespace + "'");
-        }
-        return set;
     }
 
     private String podPath(int ordinal) {

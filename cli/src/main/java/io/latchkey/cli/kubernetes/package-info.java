@@ -1,4 +1,4 @@
-/** The command that the Helm chart runs as a Job to restart servers and change the membership. */
+/** The command that the Helm chart runs to restart servers and change the membership. */
 @NullMarked
 package io.latchkey.cli.kubernetes;
 

@@ -37,4 +37,9 @@ public abstract class ApiCommand extends PrintingCommand {
         }
         return client;
     }
+
+    /** Makes the next request use a new client, which reads the TLS files again. */
+    protected final void discardClient() {
+        client = null;
+    }
 }

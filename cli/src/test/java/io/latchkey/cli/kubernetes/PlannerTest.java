@@ -99,6 +99,25 @@ class PlannerTest {
     }
 
     @Test
+    void a_surplus_server_keeps_voting_until_the_remaining_servers_have_a_quorum_without_it() {
+        assertThat(THREE.leave(5, cluster(ONE_TO_FIVE, Set.of(3, 4, 5), 3))).isInstanceOf(Step.Wait.class);
+        assertThat(THREE.leave(5, cluster(ONE_TO_FIVE, Set.of(2, 3, 4, 5), 3)))
+                .isEqualTo(new Step.SetMembers(7, List.of(1, 2, 3)));
+        assertThat(THREE.leave(5, new Membership(8, true, new TreeSet<>(ONE_TO_THREE), ONE_TO_FIVE, 3)))
+                .isInstanceOf(Step.Wait.class);
+        assertThat(THREE.leave(5, healthy(3))).isEqualTo(new Step.Done());
+        assertThat(THREE.leave(5, null)).isEqualTo(new Step.Done());
+    }
+
+    @Test
+    void restarting_a_server_or_stopping_all_of_them_removes_no_member() {
+        assertThat(THREE.isSurplus(4)).isTrue();
+        assertThat(THREE.isSurplus(3)).isFalse();
+        assertThat(new Planner(0).isSurplus(3)).isFalse();
+        assertThat(new Planner(0).next(List.of(), healthy(1))).isInstanceOf(Step.Wait.class);
+    }
+
+    @Test
     void the_initial_members_are_stored_before_the_peer_list_changes() {
         Membership initial = new Membership(0, false, new TreeSet<>(ONE_TO_THREE), ONE_TO_THREE, 1);
         Step store = new Step.SetMembers(0, List.of(1, 2, 3));

@@ -12,15 +12,11 @@ import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +31,10 @@ class HelmChartTest {
     private static final Path CHART = Repository.DISTRIBUTION.resolve("helm/latchkey");
     private static final Path KUSTOMIZE = Repository.DISTRIBUTION.resolve("kubernetes");
     private static final String KUBERNETES_VERSION = "--kube-version=1.31.0";
+    private static final String SECRETS = "--set=auth.existingSecret=auth,tls.existingSecret=tls";
     private static final String ALL_OPTIONS = "ingress.enabled=true,ingress.host=latchkey.example,alerts.enabled=true,"
             + "networkPolicy.enabled=true,podMonitor.enabled=true,podMonitor.tokenSecret=metrics,antiAffinity=required,"
+            + "backup.enabled=true,restore.enabled=true,tls.existingSecret=,"
             + "tls.certManager.issuerRef.name=ca,plaintextClients=true,settings.http.adapters={nacos}";
 
     @TempDir
@@ -53,7 +51,7 @@ class HelmChartTest {
     }
 
     private String template(int exitCode, String release, String values) throws Exception {
-        return run(exitCode, "helm", "template", release, CHART.toString(), KUBERNETES_VERSION, "--set=" + values);
+        return run(exitCode, "helm", "template", release, CHART.toString(), KUBERNETES_VERSION, SECRETS, "--set=" + values);
     }
 
     private Manifests render(String values) throws Exception {
@@ -79,7 +77,7 @@ class HelmChartTest {
     @Test
     void the_chart_passes_lint_with_and_without_its_options() throws Exception {
         for (String values : List.of("replicas=3", ALL_OPTIONS)) {
-            assertThat(run(0, "helm", "lint", "--strict", CHART.toString(), KUBERNETES_VERSION, "--set=" + values))
+            assertThat(run(0, "helm", "lint", "--strict", CHART.toString(), KUBERNETES_VERSION, SECRETS, "--set=" + values))
                     .contains("0 chart(s) failed");
         }
     }
@@ -115,7 +113,6 @@ class HelmChartTest {
                 "/spec/podManagementPolicy",
                 "/spec/volumeClaimTemplates/0/metadata/name",
                 "/spec/volumeClaimTemplates/0/spec",
-                pod + "automountServiceAccountToken",
                 pod + "enableServiceLinks",
                 pod + "securityContext",
                 pod + "containers/0/securityContext",
@@ -160,23 +157,63 @@ class HelmChartTest {
     @Test
     void the_chart_has_the_bundled_alerts() throws Exception {
         String alerts = Files.readString(Repository.DISTRIBUTION.resolve("monitoring/alerts.yaml"));
-        assertThat(at(render(ALL_OPTIONS).one("PrometheusRule"), "/spec"))
+        assertThat(at(render("alerts.enabled=true").one("PrometheusRule"), "/spec"))
                 .as("copy distribution/monitoring/alerts.yaml to distribution/helm/latchkey/files")
                 .isEqualTo(Manifests.parse(alerts).objects().get(0));
+        assertThat(template(0, "latchkey", ALL_OPTIONS)).contains("absent(latchkey_serving{job=\"default/latchkey\"})");
     }
 
     @Test
-    void cert_manager_certificate_has_the_same_dns_names_as_the_generated_one() throws Exception {
-        String pem = (String) at(render("auth.existingSecret=mine").one("Secret"), "/data/tls.crt");
-        X509Certificate generated = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(
-                        new ByteArrayInputStream(Base64.getDecoder().decode(pem)));
+    void the_requested_certificate_covers_the_service_and_the_peers() throws Exception {
         JsonObject requested = render(ALL_OPTIONS).one("Certificate").getJsonObject("spec");
-        assertThat(requested.getJsonArray("dnsNames"))
-                .contains("latchkey.default", "*.latchkey-servers")
-                .containsExactlyElementsOf(generated.getSubjectAlternativeNames().stream()
-                        .map(name -> name.get(1))
-                        .toList());
+        assertThat(requested.getJsonArray("dnsNames")).contains("latchkey.default", "*.latchkey-servers");
+    }
+
+    @Test
+    void a_rendering_is_reproducible_and_needs_no_helm_features() throws Exception {
+        String rendering = template(0, "latchkey", ALL_OPTIONS);
+        assertThat(rendering).isEqualTo(template(0, "latchkey", ALL_OPTIONS)).doesNotContain("helm.sh/hook");
+        Files.writeString(dir.resolve("all.yaml"), rendering);
+        Files.writeString(dir.resolve("kustomization.yaml"), "resources: [all.yaml]");
+        assertThat(Manifests.parse(run(0, "kubectl", "kustomize", dir.toString())).objects())
+                .isNotEmpty()
+                .allSatisfy(object -> {
+                    assertThat(object.getString("kind")).isNotIn("Job", "Secret");
+                    assertThat(at(object, "/metadata/namespace")).isEqualTo("default");
+                });
+    }
+
+    @Test
+    void a_parent_chart_can_enable_and_disable_the_chart() throws Exception {
+        Path parent = dir.resolve("shop");
+        run(0, "helm", "package", CHART.toString(), "--destination=" + parent.resolve("charts"));
+        Files.writeString(parent.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        String enabled = "--set=latchkey.enabled=true,latchkey.auth.existingSecret=a,latchkey.tls.existingSecret=b";
+        assertThat(run(0, "helm", "template", "shop", parent.toString(), KUBERNETES_VERSION, enabled))
+                .contains("name: shop-latchkey-reconciler");
+        assertThat(run(0, "helm", "template", "shop", parent.toString(), KUBERNETES_VERSION, "--set=latchkey.enabled=false"))
+                .isBlank();
+    }
+
+    @Test
+    void custom_metadata_variables_and_the_service_type_reach_their_resources() throws Exception {
+        Manifests chart = render("backup.enabled=true,podLabels.team=a,jobLabels.team=b,jobAnnotations.mesh=none,"
+                + "extraEnv[0].name=TZ,extraEnv[0].value=UTC,service.type=NodePort");
+        assertThat(chart.podLabels().getString("team")).isEqualTo("a");
+        assertThat(chart.environment(1)).containsEntry("TZ", "UTC");
+        assertThat(at(chart.one("Service"), "/spec/type")).isEqualTo("NodePort");
+        assertThat(otherWorkloads(chart)).hasSize(3).allSatisfy(workload -> {
+            for (String metadata : List.of("/metadata", "/spec/template/metadata")) {
+                assertThat(at(workload, metadata + "/labels/team")).isEqualTo("b");
+                assertThat(at(workload, metadata + "/annotations/mesh")).isEqualTo("none");
+            }
+        });
+    }
+
+    private static List<JsonObject> otherWorkloads(Manifests chart) {
+        List<JsonObject> workloads = new ArrayList<>(chart.all("Deployment"));
+        workloads.add(chart.one("CronJob").getJsonObject("spec").getJsonObject("jobTemplate"));
+        return workloads;
     }
 
     @Test
@@ -194,18 +231,20 @@ class HelmChartTest {
     }
 
     @Test
-    void the_jobs_run_valid_commands_and_are_not_selected_as_servers() throws Exception {
-        Manifests chart = Manifests.parse(template(0, "orders", ""));
+    void the_other_workloads_run_valid_commands_as_restricted_pods_that_are_not_selected_as_servers() throws Exception {
+        Manifests chart = Manifests.parse(template(0, "orders", "backup.enabled=true"));
         ProcessContext context =
                 new ProcessContext(Map.of(), "", dir, InputStream.nullInputStream(), List::of, end -> {});
-        assertThat(chart.all("Job")).hasSize(2).allSatisfy(job -> {
-            Manifests template = new Manifests(List.of(job.copy().put("kind", "StatefulSet")));
-            String[] args = template.container().getJsonArray("args").stream().toArray(String[]::new);
-            assertThat(LatchkeyCommand.commandLine(context, args)
-                            .parseArgs(args)
-                            .subcommand()
-                            .matchedPositionalValue(0, ""))
-                    .isEqualTo("orders-latchkey");
+        assertThat(otherWorkloads(chart)).allSatisfy(workload -> {
+            Manifests template = new Manifests(List.of(workload.copy().put("kind", "StatefulSet")));
+            if (!template.container().containsKey("command")) {
+                String[] args = template.container().getJsonArray("args").stream().toArray(String[]::new);
+                assertThat(LatchkeyCommand.commandLine(context, args).parseArgs(args).subcommand().matchedOptionValue("--api", List.<String>of()))
+                        .contains("https://orders-latchkey:8080");
+            }
+            for (String pointer : List.of("/securityContext", "/containers/0/securityContext")) {
+                assertThat(at(template.pod(), pointer)).isEqualTo(at(chart.pod(), pointer));
+            }
             assertThat(template.podLabels()
                             .getMap()
                             .entrySet()
@@ -221,8 +260,11 @@ class HelmChartTest {
             latchkey | settings.client.port=2181                               | settings.client.port must not be set
             latchkey | ingress.enabled=true                                    | ingress.host must be set
             latchkey | podMonitor.enabled=true                                 | podMonitor.tokenSecret must be set
-            latchkey | tls.certManager.issuerRef.kind=Issuer                   | issuerRef.name must be set
+            latchkey | tls.existingSecret=,tls.certManager.issuerRef.kind=A    | issuerRef.name must be set
             latchkey | tls.existingSecret=a,tls.certManager.issuerRef.name=b   | must not both be set
+            latchkey | auth.existingSecret=                                    | patch secret latchkey-auth --type
+            latchkey | tls.existingSecret=                                     | patch secret latchkey-tls --type
+            latchkey | backup.keep=0                                           | keep
             a.b      | replicas=3                                              | choose another release name
             """)
     void invalid_values_are_rejected(String release, String values, String message) throws Exception {

@@ -57,7 +57,7 @@ class DocumentationCommandsIT {
                 .filter(
                         page -> page.toString()
                                 .matches(
-                                        ".*/(use|run|migrate)/(?!install|kubernetes|deployment|python|node|.*tutorial|rollout-p)[a-z-]+\\.md"))
+                                        ".*/(use|run|migrate)/(?!install|kubernetes|kustomize|deployment|python|node|.*tutorial|rollout-p)[a-z-]+\\.md"))
                 .toList();
     }
 
