@@ -39,7 +39,10 @@ public final class ReconcileCommand extends AdminCommand {
     @Parameters(paramLabel = "STATEFULSET", description = "Name of the StatefulSet, in the namespace of this pod.")
     private String name = "";
 
-    @Option(names = "--replicas", paramLabel = "N", description = "Number of servers. Default: the StatefulSet's replicas.")
+    @Option(
+            names = "--replicas",
+            paramLabel = "N",
+            description = "Number of servers. Default: the StatefulSet's replicas.")
     private @Nullable Integer replicas;
 
     @Option(

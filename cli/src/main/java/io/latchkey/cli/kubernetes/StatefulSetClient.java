@@ -78,8 +78,9 @@ final class StatefulSetClient {
                         .valueStream()
                         .anyMatch(condition -> condition.path("type").asText().equals("Ready")
                                 && condition.path("status").asText().equals("True"));
-                boolean outdated =
-                        !metadata.at("/labels/controller-revision-hash").asText().equals(set.templateRevision());
+                boolean outdated = !metadata.at("/labels/controller-revision-hash")
+                        .asText()
+                        .equals(set.templateRevision());
                 pods.add(new Pod(ordinal, metadata.path("uid").asText(), ready, outdated));
             }
         }

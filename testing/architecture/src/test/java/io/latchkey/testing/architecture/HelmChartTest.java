@@ -51,7 +51,15 @@ class HelmChartTest {
     }
 
     private String template(int exitCode, String release, String values) throws Exception {
-        return run(exitCode, "helm", "template", release, CHART.toString(), KUBERNETES_VERSION, SECRETS, "--set=" + values);
+        return run(
+                exitCode,
+                "helm",
+                "template",
+                release,
+                CHART.toString(),
+                KUBERNETES_VERSION,
+                SECRETS,
+                "--set=" + values);
     }
 
     private Manifests render(String values) throws Exception {
@@ -77,7 +85,15 @@ class HelmChartTest {
     @Test
     void the_chart_passes_lint_with_and_without_its_options() throws Exception {
         for (String values : List.of("replicas=3", ALL_OPTIONS)) {
-            assertThat(run(0, "helm", "lint", "--strict", CHART.toString(), KUBERNETES_VERSION, SECRETS, "--set=" + values))
+            assertThat(run(
+                            0,
+                            "helm",
+                            "lint",
+                            "--strict",
+                            CHART.toString(),
+                            KUBERNETES_VERSION,
+                            SECRETS,
+                            "--set=" + values))
                     .contains("0 chart(s) failed");
         }
     }
@@ -175,7 +191,8 @@ class HelmChartTest {
         assertThat(rendering).isEqualTo(template(0, "latchkey", ALL_OPTIONS)).doesNotContain("helm.sh/hook");
         Files.writeString(dir.resolve("all.yaml"), rendering);
         Files.writeString(dir.resolve("kustomization.yaml"), "resources: [all.yaml]");
-        assertThat(Manifests.parse(run(0, "kubectl", "kustomize", dir.toString())).objects())
+        assertThat(Manifests.parse(run(0, "kubectl", "kustomize", dir.toString()))
+                        .objects())
                 .isNotEmpty()
                 .allSatisfy(object -> {
                     assertThat(object.getString("kind")).isNotIn("Job", "Secret");
@@ -191,7 +208,14 @@ class HelmChartTest {
         String enabled = "--set=latchkey.enabled=true,latchkey.auth.existingSecret=a,latchkey.tls.existingSecret=b";
         assertThat(run(0, "helm", "template", "shop", parent.toString(), KUBERNETES_VERSION, enabled))
                 .contains("name: shop-latchkey-reconciler");
-        assertThat(run(0, "helm", "template", "shop", parent.toString(), KUBERNETES_VERSION, "--set=latchkey.enabled=false"))
+        assertThat(run(
+                        0,
+                        "helm",
+                        "template",
+                        "shop",
+                        parent.toString(),
+                        KUBERNETES_VERSION,
+                        "--set=latchkey.enabled=false"))
                 .isBlank();
     }
 
@@ -238,8 +262,12 @@ class HelmChartTest {
         assertThat(otherWorkloads(chart)).allSatisfy(workload -> {
             Manifests template = new Manifests(List.of(workload.copy().put("kind", "StatefulSet")));
             if (!template.container().containsKey("command")) {
-                String[] args = template.container().getJsonArray("args").stream().toArray(String[]::new);
-                assertThat(LatchkeyCommand.commandLine(context, args).parseArgs(args).subcommand().matchedOptionValue("--api", List.<String>of()))
+                String[] args =
+                        template.container().getJsonArray("args").stream().toArray(String[]::new);
+                assertThat(LatchkeyCommand.commandLine(context, args)
+                                .parseArgs(args)
+                                .subcommand()
+                                .matchedOptionValue("--api", List.<String>of()))
                         .contains("https://orders-latchkey:8080");
             }
             for (String pointer : List.of("/securityContext", "/containers/0/securityContext")) {
