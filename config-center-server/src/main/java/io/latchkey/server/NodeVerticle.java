@@ -310,8 +310,7 @@ public final class NodeVerticle extends VerticleBase {
                 tree -> features.unsupportedReason(Feature.USERS, members.of(tree)));
         engineFailure.future().onSuccess(created::abort);
         // Unless a snapshot contains a user, a server that restarts without a quorum cannot open its ports, which
-        // operators
-        // need for its status and a backup.
+        // operators need for its status and a backup.
         return view.onThisLoop(created.run())
                 .onSuccess(ignored -> engine.requestSnapshot())
                 .map(engine);

@@ -45,20 +45,19 @@ final class PeerDialers {
      * @param members the member IDs, including this server if it is one
      * @param addresses the stored member addresses
      * @param linked tests whether a link to a server exists
-     * @return the servers that have moved or are no longer members
+     * @return the servers that have moved or are no longer members, with their former addresses
      */
-    Set<Integer> onMembershipChanged(Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
+    Map<Integer, PeerAddress> onMembershipChanged(Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
         SortedMap<Integer, List<PeerAddress>> before = known;
         this.members = members;
         this.addresses = addresses;
         introduced.keySet().retainAll(members);
         known = known();
         reconcile(linked);
-        Set<Integer> gone = new TreeSet<>();
+        Map<Integer, PeerAddress> gone = new TreeMap<>();
         before.forEach((peer, then) -> {
-            List<PeerAddress> now = known.get(peer);
-            if (now == null || !now.get(0).isCompatibleWith(then.get(0))) {
-                gone.add(peer);
+            if (!isAt(peer, then.get(0))) {
+                gone.put(peer, then.get(0));
             }
         });
         return gone;
@@ -87,6 +86,11 @@ final class PeerDialers {
             known = known();
             reconcile(linked);
         }
+    }
+
+    boolean isAt(int peer, PeerAddress address) {
+        List<PeerAddress> now = known.get(peer);
+        return now != null && now.get(0).isCompatibleWith(address);
     }
 
     boolean knows(int peer) {

@@ -177,13 +177,15 @@ public final class VertxPeerTransport implements PeerTransport {
             }
         });
         Set<Integer> members = Set.copyOf(addressById.keySet());
-        loop.runOnContext(ignored -> {
-            for (int peer : dialers.onMembershipChanged(members, addresses, links::isUp)) {
-                long number = links.numberOf(peer);
-                vertx.setTimer(
-                        config.timing().linger(),
-                        fired -> links.reset(
-                                peer, number, "the server was removed from the cluster or changed its address"));
+        loop.runOnContext(ignored -> dialers.onMembershipChanged(members, addresses, links::isUp).forEach(this::closeLater));
+    }
+
+    private void closeLater(int peer, PeerAddress former) {
+        long number = links.numberOf(peer);
+        vertx.setTimer(config.timing().linger(), fired -> {
+            // A server that catches up replays old memberships, so the peer may be a member again.
+            if (!dialers.isAt(peer, former)) {
+                links.reset(peer, number, "the server was removed from the cluster or changed its address");
             }
         });
     }

@@ -137,6 +137,20 @@ class ChangingPeersTest extends PeerSocketTestBase {
     }
 
     @Test
+    void link_survives_the_replay_of_a_membership_without_its_server() throws Exception {
+        RecordingListener three = new RecordingListener();
+        VertxPeerTransport third = start(config(3, TRUST, 1, 2, 3), three);
+        start(config(1, TRUST, 1), new RecordingListener());
+        three.expect("up 1");
+        start(config(2, TRUST, 2), new RecordingListener());
+        three.expect("up 2");
+        third.peersChanged(addressStrings(2, 3));
+        third.peersChanged(addressStrings(1, 3));
+        // The link to server 1 would have been closed first.
+        three.expect("down 2");
+    }
+
+    @Test
     void existing_link_survives_the_addition_of_another_server() throws Exception {
         RecordingListener one = new RecordingListener();
         RecordingListener two = new RecordingListener();
