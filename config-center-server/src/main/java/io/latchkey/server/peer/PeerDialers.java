@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,8 @@ final class PeerDialers {
      * @param linked tests whether a link to a server exists
      * @return the servers that have moved or are no longer members, with their former addresses
      */
-    Map<Integer, PeerAddress> onMembershipChanged(Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
+    Map<Integer, PeerAddress> onMembershipChanged(
+            Set<Integer> members, Map<Integer, PeerAddress> addresses, IntPredicate linked) {
         SortedMap<Integer, List<PeerAddress>> before = known;
         this.members = members;
         this.addresses = addresses;

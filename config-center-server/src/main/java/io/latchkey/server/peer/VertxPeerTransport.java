@@ -177,7 +177,8 @@ public final class VertxPeerTransport implements PeerTransport {
             }
         });
         Set<Integer> members = Set.copyOf(addressById.keySet());
-        loop.runOnContext(ignored -> dialers.onMembershipChanged(members, addresses, links::isUp).forEach(this::closeLater));
+        loop.runOnContext(ignored ->
+                dialers.onMembershipChanged(members, addresses, links::isUp).forEach(this::closeLater));
     }
 
     private void closeLater(int peer, PeerAddress former) {
