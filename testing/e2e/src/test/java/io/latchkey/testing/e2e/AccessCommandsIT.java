@@ -136,11 +136,11 @@ class AccessCommandsIT {
     @Test
     @Tag("access-09")
     @Tag("access-46")
-    void backup_requires_administer_permission_and_can_be_restored() throws IOException {
+    void backup_requires_its_permission_and_can_be_restored() throws IOException {
         Path file = dir.resolve("a.backup");
         assertThat(run(withServer("backup", file, "--token-file", token("viewer"))))
                 .startsWith("1 ")
-                .contains("(viewer) allows: administer");
+                .contains("(viewer) allows: backup server");
         assertThat(file).doesNotExist();
         assertThat(runAsAnn("backup", file)).startsWith("0 ").contains("as of transaction 0x");
         assertThat(Files.getPosixFilePermissions(file))

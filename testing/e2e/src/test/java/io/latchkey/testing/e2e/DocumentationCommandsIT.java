@@ -41,7 +41,7 @@ class DocumentationCommandsIT {
     private static final String DATE = "#!/bin/sh\necho 2026-12-24T16:00:00Z\n";
 
     private static final List<String> PROGRAMS = List.of(
-            "latchkey latchkey-bench latchkey-faults latchkey-rehearsal latchkey-sim test lint mvn java npm pip curl openssl git age gpg sudo docker kubectl head"
+            "latchkey latchkey-bench latchkey-faults latchkey-rehearsal latchkey-sim test lint mvn java npm pip curl openssl git age gpg sudo docker kubectl helm head cksum sleep"
                     .split(" "));
 
     @TempDir
