@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Prepares a cluster through its HTTP API, with the admin key. */
-record AdminApi(String httpUrl) {
+record AdminApi(String httpUrl, HttpClient client) {
     private static final String KEY = "of-servers-that-live-for-a-run";
 
     /** The server flags that this class requires. */
@@ -21,6 +21,10 @@ record AdminApi(String httpUrl) {
 
     private static final long READY_WITHIN_NANOS = 60_000_000_000L;
     private static final long POLL_MS = 50;
+
+    AdminApi(String httpUrl) {
+        this(httpUrl, HttpClient.newHttpClient());
+    }
 
     /**
      * Enables authorization by creating a user. This tool's ZooKeeper clients do not authenticate, so they get the
@@ -31,9 +35,9 @@ record AdminApi(String httpUrl) {
         send("PUT", "access/roles/anonymous", "{\"rules\": [\"read path:/\", \"write path:/\"]}");
     }
 
-    /** Returns an access token that may write one namespace. */
+    /** Returns an access token that may write one namespace, and acquire the locks under its name. */
     String createToken(String namespace) throws IOException, InterruptedException {
-        send("PUT", "access/roles/bench", "{\"rules\": [\"write " + namespace + "/\"]}");
+        send("PUT", "access/roles/bench", "{\"rules\": [\"write " + namespace + "/\", \"lock " + namespace + "/\"]}");
         String created = send("POST", "access/tokens", "{\"name\": \"bench\", \"roles\": [\"bench\"]}");
         return new JsonObject(created).getString("token");
     }
@@ -44,7 +48,6 @@ record AdminApi(String httpUrl) {
                 .headers("Authorization", "Bearer " + KEY, "Content-Type", "application/json")
                 .method(method, BodyPublishers.ofString(json))
                 .build();
-        HttpClient client = HttpClient.newHttpClient();
         long deadline = System.nanoTime() + READY_WITHIN_NANOS;
         HttpResponse<String> response = client.send(request, BodyHandlers.ofString());
         while (response.statusCode() == HttpURLConnection.HTTP_CONFLICT && System.nanoTime() < deadline) {

@@ -39,9 +39,11 @@ import picocli.CommandLine.ParameterException;
             PublishCommand.class,
             PushCommand.class,
             RecipesCommand.class,
+            ReconnectCommand.class,
             RecoveryCommand.class,
             RedissonCommand.class,
             RestartCommand.class,
+            SecuredCommand.class,
             SessionsCommand.class,
             SnapshotCommand.class,
             TailCommand.class
@@ -80,10 +82,11 @@ import picocli.CommandLine.ParameterException;
             "  latchkey-bench nacos ~/nacos --nodes 3                 # configuration push, against Nacos",
             "  latchkey-bench redisson                                # locks, against Redisson on Redis",
             "  latchkey-bench recipes                                 # locks, against Curator on ZooKeeper",
+            "  latchkey-bench secured                                 # with TLS and an access token",
             "  latchkey-bench failover --kills 20                     # write outage after a leader failure",
             "  latchkey-bench jmh                                     # the JMH benchmarks: codec, tree, journal",
             "",
-            "Exit codes: 0 success, 1 a server, build or connection failed, 2 usage error, 3 regression (compare)."
+            "Exit codes: 0 success, 1 a server, build or connection failed, 2 usage error, 3 regression (compare, reconnect)."
         })
 public final class BenchMain implements Callable<Integer> {
     private static final double WARM_UP_SECONDS = 15;
@@ -374,7 +377,7 @@ public final class BenchMain implements Callable<Integer> {
                     machine: %s, %d cores, %s %s
                     java: %s %s
                     disk: %s, appending %d B and syncing takes %.0f us (p50), %.0f us (p99)
-                    JVM options, unless the benchmark states otherwise: %s
+                    JVM options: Latchkey's launcher and LATCHKEY_JAVA_OPTS; ZooKeeper: %s
                     """.formatted(
                             processor(),
                             Runtime.getRuntime().availableProcessors(),
@@ -386,7 +389,7 @@ public final class BenchMain implements Callable<Integer> {
                             BLOCK_BYTES,
                             syncs.getValueAtPercentile(50) / 1e3,
                             syncs.getValueAtPercentile(99) / 1e3,
-                            String.join(" ", ServerProcessLauncher.COMMON_JVM_OPTIONS));
+                            String.join(" ", ServerProcessLauncher.ZOOKEEPER_JVM_OPTIONS));
         }
 
         private static Histogram syncNanos(Path dir) throws IOException {

@@ -62,7 +62,7 @@ final class CliStartupCommand extends MeasuringCommand {
 
     @Override
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        try (BenchEnsemble server = launcher.startShipped("A", 1)) {
+        try (BenchEnsemble server = launcher.startLatchkey("A", 1, List.of("--http-enabled", "true"))) {
             Map<String, String> environment = Map.of(
                     "LATCHKEY_SERVER", server.connectString(),
                     "LATCHKEY_API", ZooServers.httpUrl(server.processes().get(0)),

@@ -114,7 +114,7 @@ final class ColdStartCommand extends MeasuringCommand {
     }
 
     private static Starter latchkey(ServerProcessLauncher launcher) {
-        return () -> launcher.startReady(SERVERS, List.of());
+        return () -> launcher.startLatchkey("cold", SERVERS, List.of());
     }
 
     /** The load generator's own compilation would otherwise slow down the first cluster only. */

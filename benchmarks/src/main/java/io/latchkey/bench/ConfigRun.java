@@ -117,24 +117,34 @@ final class ConfigRun implements AutoCloseable {
          * in which clients acknowledge or resubscribe.
          */
         Slice push() throws IOException, InterruptedException {
+            double cpuBefore = servers.cpuSeconds();
+            Interval latency = deliver();
+            long nanos = latency.toNanos() - latency.fromNanos();
+            TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE_NANOS_MIN, nanos));
+            return Slice.ofOne(nanos, servers.cpuSeconds() - cpuBefore);
+        }
+
+        /** Publishes the next value as soon as every subscriber has the previous one. */
+        SliceRunner closedLoop() {
+            BlockingLoad load = new BlockingLoad(List.of(this::deliver));
+            return (warmUp, measured) -> load.run(warmUp, measured, servers::cpuSeconds);
+        }
+
+        private Interval deliver() throws IOException, InterruptedException {
             Set<Integer> missing = ConcurrentHashMap.newKeySet();
             IntStream.range(0, subscribers).forEach(missing::add);
             Delivery next = new Delivery(nextValue(), missing, new CompletableFuture<>());
             delivery = next;
-            double cpuBefore = servers.cpuSeconds();
             long start = System.nanoTime();
-            long nanos;
             try {
                 publisher.publish(PUSHED_KEY, next.value());
-                nanos = next.completedAtNanos().get(DELIVERY_TIMEOUT_SECONDS, TimeUnit.SECONDS) - start;
+                return new Interval(start, next.completedAtNanos().get(DELIVERY_TIMEOUT_SECONDS, TimeUnit.SECONDS));
             } catch (InterruptedException e) {
                 throw e;
             } catch (Exception e) {
                 throw new IOException(
                         servers.name() + ": " + missing.size() + " subscribers did not receive a value: " + e, e);
             }
-            TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE_NANOS_MIN, nanos));
-            return Slice.ofOne(nanos, servers.cpuSeconds() - cpuBefore);
         }
     }
 

@@ -1,5 +1,9 @@
 package io.latchkey.bench;
 
+import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.KeeperException;
+import java.nio.charset.StandardCharsets;
 import com.alibaba.nacos.api.NacosFactory;
 import com.alibaba.nacos.api.PropertyKeyConst;
 import com.alibaba.nacos.api.config.ConfigService;
@@ -20,7 +24,7 @@ import java.util.logging.Logger;
 
 /** A configuration client with a dedicated connection, as one application instance has. */
 interface ConfigUser extends ConfigSubscriber {
-    Factory LATCHKEY = LatchkeyUser::new;
+    Factory LATCHKEY = servers -> new LatchkeyUser(ConfigClient.connect(servers.connectString()));
     Factory NACOS = NacosUser::new;
 
     /** Creates clients of one library. */
@@ -37,8 +41,8 @@ interface ConfigUser extends ConfigSubscriber {
 
         private final ConfigClient client;
 
-        LatchkeyUser(BenchEnsemble servers) {
-            client = ConfigClient.connect(servers.connectString());
+        LatchkeyUser(ConfigClient client) {
+            this.client = client;
         }
 
         @Override
@@ -50,6 +54,35 @@ interface ConfigUser extends ConfigSubscriber {
         public void subscribe(String key, Consumer<String> listener) throws InterruptedException {
             ConfigView view = client.view(NAMESPACE).ready(READY_TIMEOUT);
             view.onChange(change -> view.get(key).ifPresent(listener));
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+
+    /** Uses Curator, with one znode per key and no history. */
+    record CuratorUser(CuratorFramework client) implements ConfigUser {
+        @Override
+        public void publish(String key, String value) throws Exception {
+            byte[] data = value.getBytes(StandardCharsets.UTF_8);
+            try {
+                client.setData().forPath(path(key), data);
+            } catch (KeeperException.NoNodeException first) {
+                client.create().creatingParentsIfNeeded().forPath(path(key), data);
+            }
+        }
+
+        @Override
+        public void subscribe(String key, Consumer<String> listener) {
+            CuratorCache cache = CuratorCache.build(client, path(key), CuratorCache.Options.SINGLE_NODE_CACHE);
+            cache.listenable().addListener((type, before, after) -> listener.accept(new String(after.getData(), StandardCharsets.UTF_8)));
+            cache.start();
+        }
+
+        private static String path(String key) {
+            return "/config/" + NAMESPACE + "/" + key;
         }
 
         @Override

@@ -90,12 +90,9 @@ final class FailoverCommand extends MeasuringCommand {
         }
     }
 
-    /** Latchkey gets its class archive, as in production, because a server's first failover loads many classes. */
     private static BenchEnsemble start(String kind, ServerProcessLauncher launcher)
             throws IOException, InterruptedException {
-        return kind.equals("latchkey")
-                ? launcher.startReady(SERVERS, List.of(), List.of(), BenchEnsemble.Timing.LATCHKEY_DEFAULT)
-                : launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.LATCHKEY_DEFAULT);
+        return launcher.start(kind, "A", SERVERS, BenchEnsemble.Timing.LATCHKEY_DEFAULT);
     }
 
     private static void print(String kind, String fault, @Nullable List<Failover.Outage> outages) {

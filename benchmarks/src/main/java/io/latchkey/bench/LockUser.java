@@ -47,7 +47,11 @@ interface LockUser extends AutoCloseable {
         private @Nullable LockLease lease;
 
         LatchkeyUser(BenchEnsemble servers, String name) {
-            client = LockClient.connect(servers.connectString());
+            this(LockClient.connect(servers.connectString()), name);
+        }
+
+        LatchkeyUser(LockClient client, String name) {
+            this.client = client;
             lock = client.lock(name);
         }
 
@@ -85,10 +89,13 @@ interface LockUser extends AutoCloseable {
         private final InterProcessMutex mutex;
 
         CuratorUser(BenchEnsemble servers, String name) throws InterruptedException {
-            client = CuratorFrameworkFactory.newClient(
-                    servers.connectString(), new ExponentialBackoffRetry(RETRY_MS, RETRIES));
+            this(CuratorFrameworkFactory.newClient(servers.connectString(), new ExponentialBackoffRetry(RETRY_MS, RETRIES)), name);
             client.start();
             client.blockUntilConnected();
+        }
+
+        CuratorUser(CuratorFramework client, String name) {
+            this.client = client;
             mutex = new InterProcessMutex(client, "/locks/" + name);
         }
 

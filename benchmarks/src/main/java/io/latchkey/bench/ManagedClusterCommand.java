@@ -50,7 +50,7 @@ abstract class ManagedClusterCommand extends MeasuringCommand {
     @Override
     final void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         System.err.println("starting servers in " + launcher.dir() + " ...");
-        try (BenchEnsemble ensemble = launcher.startReady(nodes, flags())) {
+        try (BenchEnsemble ensemble = launcher.startLatchkey("A", nodes, flags())) {
             populate(ensemble);
             awaitSnapshots(ensemble);
             measure(ensemble);

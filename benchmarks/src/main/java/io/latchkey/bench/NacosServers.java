@@ -45,7 +45,7 @@ record NacosServers(Path java, Path distribution) implements ServerKind {
         for (int port = FIRST_PORT; port <= LAST_PORT && ports.size() < nodes; port += PORT_STEP) {
             int main = port;
             if (isFree(main + CONSOLE_OFFSET) && PORT_OFFSETS.stream().allMatch(offset -> isFree(main + offset))) {
-                ports.add(new Ports(main, 0, 0, main + CONSOLE_OFFSET));
+                ports.add(new Ports(main, 0, 0, main + CONSOLE_OFFSET, 0));
             }
         }
         if (ports.size() < nodes) {

@@ -43,23 +43,26 @@ final class PublishCommand extends MeasuringCommand {
     private int restSeconds;
 
     @Mixin
+    private final VariantOptions variant = new VariantOptions();
+
+    @Mixin
     private final RoundOptions options = new RoundOptions();
 
     @Override
     void checkOptions() {
         options.check(this);
+        variant.check(this);
         check(restSeconds >= 0, "--rest must not be negative, but is " + restSeconds);
     }
 
     @Override
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        // An installation's first start creates the class archive, which is not measured.
-        launcher.startShipped("first-start", 1).close();
-        try (BenchEnsemble servers = launcher.startShipped("A", SERVERS, AdminApi.FLAGS)) {
-            ServerProcess leader = servers.awaitLeader();
+        ServerProcessLauncher other = variant.launcher(this, launcher);
+        try (BenchEnsemble others = other == null ? null : other.startLatchkey("B", SERVERS, AdminApi.FLAGS);
+                BenchEnsemble servers = launcher.startLatchkey("A", SERVERS, AdminApi.FLAGS)) {
             TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
             double idle = largestResidentMib(servers);
-            compare(servers, servers.processes().get(servers.processes().get(0) == leader ? 1 : 0));
+            compare(servers, others);
             System.out.printf(
                     Locale.ROOT,
                     "%nResident memory of the largest server: %.0f MiB after the start, %.0f MiB after the load%n",
@@ -73,19 +76,30 @@ final class PublishCommand extends MeasuringCommand {
         }
     }
 
-    private void compare(BenchEnsemble servers, ServerProcess follower) throws IOException, InterruptedException {
-        String url = ZooServers.httpUrl(follower);
-        try (LoadGenerator writes = ZkLoadGenerator.open(List.of(follower.address), workload());
-                LoadGenerator publishes = HttpPublishes.open(url, workload(), secure(new AdminApi(url)))) {
+    /** @param variant the servers whose publishes are the baseline, or null to compare with znode writes */
+    private void compare(BenchEnsemble servers, @Nullable BenchEnsemble variant) throws IOException, InterruptedException {
+        BenchEnsemble baselineServers = variant == null ? servers : variant;
+        try (LoadGenerator baseline = variant == null ? ZkLoadGenerator.open(List.of(follower(servers).address), workload()) : publishes(variant);
+                LoadGenerator publishes = publishes(servers)) {
             List<SliceRunner> loads = List.of(
-                    (warmUp, measured) -> writes.run(warmUp, measured, servers::cpuSeconds),
+                    (warmUp, measured) -> baseline.run(warmUp, measured, baselineServers::cpuSeconds),
                     (warmUp, measured) -> publishes.run(warmUp, measured, servers::cpuSeconds));
             List<MeasurementSeries> both = options.alternate(loads, options.warmUpSeconds(), SLICE_SECONDS);
             System.out.println("| workload | ops/s | p50 us | p99 us | server CPU us/op | **CPU ratio** |");
             System.out.println("| --- | ---: | ---: | ---: | ---: | :---: |");
-            print("znode writes", both.get(0), both.get(0));
+            print(variant == null ? "znode writes" : "publishes on the variant", both.get(0), both.get(0));
             print("publishes over HTTP", both.get(1), both.get(0));
+            System.out.println("\nThroughput relative to the first row: " + both.get(1).speedRatio(both.get(0)));
         }
+    }
+
+    private LoadGenerator publishes(BenchEnsemble servers) throws IOException, InterruptedException {
+        String url = ZooServers.httpUrl(follower(servers));
+        return HttpPublishes.open(url, workload(), secure(new AdminApi(url)));
+    }
+
+    private static ServerProcess follower(BenchEnsemble servers) throws IOException, InterruptedException {
+        return servers.processes().get(servers.processes().get(0) == servers.awaitLeader() ? 1 : 0);
     }
 
     private static DataWorkload workload() {

@@ -36,7 +36,7 @@ final class PushCommand extends MeasuringCommand {
     @Override
     void measure(ServerProcessLauncher launcher) throws Exception {
         ConfigUser.NacosUser.configureProcess(launcher.dir());
-        try (BenchEnsemble servers = launcher.startReady(SERVERS, ADAPTERS)) {
+        try (BenchEnsemble servers = launcher.startLatchkey("A", SERVERS, ADAPTERS)) {
             String httpUrl = ZooServers.httpUrl(servers.processes().get(0));
             System.out.println("| subscriber | median ms | worst ms |");
             System.out.println("| --- | ---: | ---: |");

@@ -59,16 +59,6 @@ final class RestartCommand extends ServersCommand {
         return SERVERS;
     }
 
-    /** Latchkey starts through its script, because the class archive is part of its startup time. */
-    @Override
-    BenchEnsemble start(String kind, ServerProcessLauncher launcher) throws IOException, InterruptedException {
-        if (!kind.equals("latchkey")) {
-            return super.start(kind, launcher);
-        }
-        launcher.startShipped("first-start", 1).close();
-        return launcher.startShipped(kind, SERVERS);
-    }
-
     @Override
     void measure(String kind, BenchEnsemble servers, ServerProcessLauncher launcher)
             throws IOException, InterruptedException {

@@ -18,18 +18,18 @@ interface ServerKind {
      * @param peers the peer port
      * @param elections a second peer port, for kinds that need one
      */
-    record Ports(int clients, int peers, int elections, int http) {}
+    record Ports(int clients, int peers, int elections, int http, int tls) {}
 
     /** Returns unused ports for each server. */
     default List<Ports> freePorts(int nodes) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
-            while (sockets.size() < 4 * nodes) { // Keep all open at the same time, so that no port is returned twice.
+            while (sockets.size() < 5 * nodes) { // Keep all open at the same time, so that no port is returned twice.
                 sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
             Iterator<Integer> free =
                     sockets.stream().map(ServerSocket::getLocalPort).iterator();
-            return Stream.generate(() -> new Ports(free.next(), free.next(), free.next(), free.next()))
+            return Stream.generate(() -> new Ports(free.next(), free.next(), free.next(), free.next(), free.next()))
                     .limit(nodes)
                     .toList();
         } finally {

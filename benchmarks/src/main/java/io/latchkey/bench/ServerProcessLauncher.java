@@ -1,5 +1,6 @@
 package io.latchkey.bench;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,23 +9,21 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Starts server processes under equal conditions. Latchkey and ZooKeeper use the same JVM, heap, garbage collector and
- * zoo.cfg, and all servers fsync before acknowledging, as they do by default.
+ * Starts server processes. Latchkey starts through its launcher, with the options that it ships with. ZooKeeper gets the
+ * same JVM and zoo.cfg, and all servers fsync before acknowledging, as they do by default.
  *
  * @param javaHome the JVM that runs the servers
  * @param classPath the class path of Apache ZooKeeper and its dependencies
  * @param jar Latchkey's executable jar
- * @param jvmOptions Latchkey's JVM options file, applied to both kinds and ignored if missing
+ * @param jvmOptions Latchkey's JVM options file, which locates its launcher
  * @param etcd the etcd executable; a plain name is resolved on the PATH
  * @param dir the parent of the servers' directories
+ * @param javaOptions additional JVM options
  */
-record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir) {
-    /** The heap and garbage collector of every server, overriding the options file. */
-    static final List<String> COMMON_JVM_OPTIONS =
+record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir, List<String> javaOptions) {
+    /** ZooKeeper's default maximum heap, fixed and on huge pages, which favors it. */
+    static final List<String> ZOOKEEPER_JVM_OPTIONS =
             List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:+UseTransparentHugePages");
-
-    /** The options that tune the JIT compiler for Latchkey's code, and would be unfair to ZooKeeper. */
-    private static final Pattern COMPILER_TUNING = Pattern.compile("-XX:(Tier\\d|FreqInlineSize).*");
 
     private static final String LATCHKEY = "latchkey";
     /** Latchkey with its HTTP port, which is required to create users. */
@@ -39,15 +38,28 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
     static final String ETCD = "etcd";
     static final String REDIS = "redis";
 
+    ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir) {
+        this(javaHome, classPath, jar, jvmOptions, etcd, dir, List.of());
+    }
+
+    /** Returns a copy for another JDK. */
+    ServerProcessLauncher on(Path jdk) {
+        return new ServerProcessLauncher(jdk, classPath, jar, jvmOptions, etcd, dir, javaOptions);
+    }
+
+    ServerProcessLauncher withJavaOptions(List<String> options) {
+        return new ServerProcessLauncher(javaHome, classPath, jar, jvmOptions, etcd, dir, options);
+    }
+
     /** Returns a copy for another build of Latchkey. */
     ServerProcessLauncher with(Build other) {
-        return new ServerProcessLauncher(javaHome, classPath, other.jar(), other.jvmOptions(), etcd, dir);
+        return new ServerProcessLauncher(javaHome, classPath, other.jar(), other.jvmOptions(), etcd, dir, javaOptions);
     }
 
     /** Returns a copy that keeps its files in a subdirectory. */
     ServerProcessLauncher in(String subdirectory) throws IOException {
         Path own = Files.createDirectories(dir.resolve(subdirectory));
-        return new ServerProcessLauncher(javaHome, classPath, jar, jvmOptions, etcd, own);
+        return new ServerProcessLauncher(javaHome, classPath, jar, jvmOptions, etcd, own, javaOptions);
     }
 
     Path java() {
@@ -96,9 +108,7 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         if (kind.equals(REDIS)) {
             return start(kind, RedisServers.FSYNC_ALWAYS, side, nodes);
         }
-        List<String> command = kind.equals(ZOOKEEPER)
-                ? withoutCompilerTuning().jvm("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain")
-                : jvm(server(flagsOf(kind)).toArray(String[]::new));
+        List<String> command = kind.equals(ZOOKEEPER) ? zooKeeper() : latchkey(flagsOf(kind));
         BenchEnsemble servers = start(kind, new ZooServers(command, timing), side, nodes);
         if (!kind.equals(WITH_USERS)) {
             return servers;
@@ -120,106 +130,43 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
         };
     }
 
-    /** Returns a copy whose servers use the JVM's default compiler settings. */
-    ServerProcessLauncher withoutCompilerTuning() throws IOException {
-        if (!Files.isReadable(jvmOptions)) {
-            return this;
-        }
-        List<String> kept = Files.readAllLines(jvmOptions).stream()
-                .filter(COMPILER_TUNING.asMatchPredicate().negate())
-                .toList();
-        Path options = Files.write(dir.resolve("untuned.options"), kept);
-        return new ServerProcessLauncher(javaHome, classPath, jar, options, etcd, dir);
-    }
-
     /** Starts servers of any kind in the subdirectory {@code side}. */
     BenchEnsemble start(String name, ServerKind kind, String side, int nodes) throws IOException, InterruptedException {
         return BenchEnsemble.start(name, kind, nodes, Files.createDirectories(dir.resolve(side)));
     }
 
-    /** Starts Latchkey as users do: through its script, with its own JVM options and with the HTTP port. */
-    BenchEnsemble startShipped(String side, int nodes) throws IOException, InterruptedException {
-        return startShipped(side, nodes, List.of("--http-enabled", "true"));
+    /** @param flags the server's command-line flags */
+    BenchEnsemble startLatchkey(String side, int nodes, List<String> flags) throws IOException, InterruptedException {
+        return start(LATCHKEY, new ZooServers(latchkey(flags), BenchEnsemble.Timing.ZOOKEEPER_DEFAULT), side, nodes);
     }
 
-    BenchEnsemble startShipped(String side, int nodes, List<String> flags) throws IOException, InterruptedException {
-        checkedJar();
-        List<String> line = new ArrayList<>(List.of(script().toString(), "server"));
-        line.addAll(flags);
-        line.add("--config");
-        return start(LATCHKEY, new ZooServers(line, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT), side, nodes);
-    }
-
-    /**
-     * Starts Latchkey like {@code bin/latchkey server}, with a class data sharing archive from an earlier run.
-     *
-     * @param flags the server's command-line flags
-     */
-    BenchEnsemble startReady(int nodes, List<String> flags) throws IOException, InterruptedException {
-        return startReady(nodes, List.of(), flags);
-    }
-
-    /** @param javaOptions JVM options that override the common ones */
-    BenchEnsemble startReady(int nodes, List<String> javaOptions, List<String> flags)
-            throws IOException, InterruptedException {
-        return startReady(nodes, javaOptions, flags, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT);
-    }
-
-    BenchEnsemble startReady(int nodes, List<String> javaOptions, List<String> flags, BenchEnsemble.Timing timing)
-            throws IOException, InterruptedException {
-        Path archive = dir.resolve("classes.jsa");
-        if (Files.notExists(archive)) {
-            createArchive(archive);
-        }
-        List<String> line = jvm("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
-        line.addAll(javaOptions);
-        line.addAll(server(flags));
-        return start(LATCHKEY, new ZooServers(line, timing), "ready", nodes);
-    }
-
-    /**
-     * Creates the archive with a server that exits as soon as it is serving, because its parent process does not exist.
-     */
-    private void createArchive(Path archive) throws IOException, InterruptedException {
-        List<String> line =
-                jvm("-XX:ArchiveClassesAtExit=" + archive, "-jar", checkedJar().toString(), "server");
-        line.addAll(List.of("--data-dir", dir.resolve("archive-data").toString(), "--rehearse"));
-        line.addAll(List.of("--client-port", "0", "--http-port", "0", "--end-with", "" + Integer.MAX_VALUE));
-        new ProcessBuilder(line)
-                .redirectErrorStream(true)
-                .redirectOutput(dir.resolve("archive.log").toFile())
-                .start()
-                .waitFor();
-        if (Files.notExists(archive)) {
-            throw new IOException("no classes were archived; see " + dir.resolve("archive.log"));
-        }
-    }
-
-    private Path checkedJar() throws IOException {
+    /** Returns Latchkey's command line up to the configuration file, after creating the class archive if necessary. */
+    List<String> latchkey(List<String> flags) throws IOException, InterruptedException {
         if (!Files.isReadable(jar)) {
             throw new IOException("cannot start Latchkey: " + jar + " is missing; build it with"
                     + " mvn -Dquick -DskipTests package");
         }
-        return jar;
-    }
-
-    /** Returns the arguments after the JVM options, except for the configuration file. */
-    private List<String> server(List<String> flags) throws IOException {
-        List<String> line = new ArrayList<>(List.of("-jar", checkedJar().toString(), "server"));
+        String options = System.getenv().getOrDefault("LATCHKEY_JAVA_OPTS", "") + " " + String.join(" ", javaOptions);
+        List<String> line = new ArrayList<>(
+                List.of("env", "JAVA_HOME=" + javaHome, "LATCHKEY_JAVA_OPTS=" + options, script().toString(), "server"));
+        // Otherwise all servers would create the archive concurrently. A failure recurs when they start.
+        new ProcessBuilder(Stream.concat(line.stream(), Stream.of("--help")).toList())
+                .directory(dir.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
         line.addAll(flags);
         line.add("--config");
         return line;
     }
 
-    /** @param more options to append to the common ones */
-    private List<String> jvm(String... more) {
-        List<String> line = new ArrayList<>();
-        line.add(java().toString());
-        if (Files.isReadable(jvmOptions)) {
-            line.add("@" + jvmOptions.toAbsolutePath()); // Servers have their own working directories.
-        }
-        line.addAll(COMMON_JVM_OPTIONS);
-        line.addAll(List.of(more));
+    /** Returns ZooKeeper's command line up to the configuration file. */
+    List<String> zooKeeper() {
+        List<String> line = new ArrayList<>(List.of(java().toString()));
+        line.addAll(ZOOKEEPER_JVM_OPTIONS);
+        line.addAll(javaOptions);
+        line.addAll(List.of("-cp", classPath, "org.apache.zookeeper.server.quorum.QuorumPeerMain"));
         return line;
     }
 }

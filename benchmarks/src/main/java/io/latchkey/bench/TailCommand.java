@@ -127,12 +127,8 @@ final class TailCommand extends ServersCommand {
 
     /** Enables pause logging on the servers. */
     @Override
-    ServerProcessLauncher configureLauncher(ServerProcessLauncher usual) throws IOException {
-        Path options = usual.dir().resolve("jvm.options");
-        String log = "-Xlog:safepoint:file=" + usual.dir() + "/%p.pauses:timenanos\n";
-        Files.writeString(options, Files.readString(usual.jvmOptions()) + "\n" + log);
-        return new ServerProcessLauncher(
-                usual.javaHome(), usual.classPath(), usual.jar(), options, usual.etcd(), usual.dir());
+    ServerProcessLauncher configureLauncher(ServerProcessLauncher usual) {
+        return usual.withJavaOptions(List.of("-Xlog:safepoint:file=" + usual.dir() + "/%p.pauses:timenanos"));
     }
 
     @Override

@@ -215,13 +215,11 @@ class ManagedServersTest {
     }
 
     @Test
-    void zookeeper_gets_the_shipped_options_without_the_compiler_tuning() throws IOException {
-        Path shipped = Path.of("../distribution/conf/jvm.options");
-        ServerProcessLauncher tuned = launcher.with(new Build(launcher.jar(), shipped));
-        assertThat(Files.readString(shipped)).contains("-XX:Tier3", "-XX:FreqInlineSize");
-        assertThat(Files.readString(tuned.withoutCompilerTuning().jvmOptions()))
-                .contains("-XX:MaxGCPauseMillis")
-                .doesNotContain("-XX:Tier", "-XX:FreqInlineSize");
+    void curator_receives_pushes_from_zookeeper_over_tls() throws Exception {
+        try (Deployment cluster = Deployment.zooKeeperWithTls(launcher);
+                ConfigRun run = new ConfigRun(servers -> new ConfigUser.CuratorUser(cluster.connectCurator(servers.processes())), cluster.servers())) {
+            assertThat(run.pusher(2).run(0, 2).slices()).hasSize(2);
+        }
     }
 
     private static String address() {

@@ -1,0 +1,121 @@
+package io.latchkey.bench;
+
+import java.util.ArrayList;
+import io.latchkey.client.ClientOptions;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.ExponentialBackoffRetry;
+import java.net.http.HttpClient;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
+import io.latchkey.client.internal.session.SslContextFactory;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/**
+ * Three servers with default timeouts, and what their clients need to connect. With TLS, the plaintext client port
+ * serves only this tool's status requests.
+ *
+ * @param ca the CA certificate, or null without TLS
+ * @param token an access token that is limited to the benchmark's keys and locks, or null without users
+ */
+record Deployment(BenchEnsemble servers, @Nullable Path ca, @Nullable String token) implements AutoCloseable {
+    private static final int SERVERS = 3;
+    private static final int RETRY_MS = 100;
+    private static final int RETRIES = 10;
+
+    static Deployment openLatchkey(ServerProcessLauncher launcher) throws IOException, InterruptedException {
+        ZooServers kind = new ZooServers(launcher.latchkey(AdminApi.FLAGS), BenchEnsemble.Timing.LATCHKEY_DEFAULT);
+        return new Deployment(launcher.start("latchkey", kind, "open", SERVERS), null, null);
+    }
+
+    /** Starts Latchkey with TLS on every port, required authentication and the audit log. */
+    static Deployment securedLatchkey(ServerProcessLauncher launcher, String name)
+            throws IOException, InterruptedException {
+        Certificates tls = Certificates.create(launcher.dir().resolve(name));
+        List<String> flags = new ArrayList<>(AdminApi.FLAGS);
+        flags.addAll(List.of("--client-sign-in-required", "true", "--peers-tls-ca", tls.ca().toString()));
+        for (String port : List.of("client", "http", "peers")) {
+            flags.addAll(List.of("--" + port + "-tls-certificate", tls.server().toString()));
+        }
+        ZooServers kind = new ZooServers(launcher.latchkey(flags), BenchEnsemble.Timing.LATCHKEY_DEFAULT, true);
+        BenchEnsemble servers = launcher.start(name, kind, name, SERVERS);
+        HttpClient https = HttpClient.newBuilder().sslContext(SslContextFactory.trusting(tls.ca())).build();
+        AdminApi api = new AdminApi(ZooServers.httpUrl(servers.awaitLeader()), https);
+        api.createFirstUser();
+        return new Deployment(servers, tls.ca(), api.createToken(ConfigSubscriber.NAMESPACE));
+    }
+
+    static Deployment openZooKeeper(ServerProcessLauncher launcher) throws IOException, InterruptedException {
+        return new Deployment(launcher.start("zookeeper", "open", SERVERS), null, null);
+    }
+
+    /** Starts ZooKeeper with TLS for clients and peers, but without authentication. */
+    static Deployment zooKeeperWithTls(ServerProcessLauncher launcher) throws IOException, InterruptedException {
+        String name = "zookeeper-tls";
+        Certificates tls = Certificates.create(launcher.dir().resolve(name));
+        List<String> command = launcher.withJavaOptions(List.of(
+                        "-Dzookeeper.serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
+                        "-Dzookeeper.ssl.keyStore.location=" + tls.server(),
+                        "-Dzookeeper.ssl.trustStore.location=" + tls.ca(),
+                        "-Dzookeeper.ssl.quorum.keyStore.location=" + tls.server(),
+                        "-Dzookeeper.ssl.quorum.trustStore.location=" + tls.ca()))
+                .zooKeeper();
+        ZooServers kind = new ZooServers(command, BenchEnsemble.Timing.ZOOKEEPER_DEFAULT, true);
+        return new Deployment(launcher.start(name, kind, name, SERVERS), tls.ca(), null);
+    }
+
+    boolean isZooKeeper() {
+        return servers.name().startsWith("zookeeper");
+    }
+
+    InetSocketAddress address(ServerProcess server) throws IOException {
+        return ca == null
+                ? server.address
+                : new InetSocketAddress(server.address.getAddress(), ZooServers.tlsPort(server));
+    }
+
+    private String connectString(List<ServerProcess> targets) throws IOException {
+        List<String> addresses = new ArrayList<>();
+        for (ServerProcess server : targets) {
+            addresses.add("127.0.0.1:" + address(server).getPort());
+        }
+        return String.join(",", addresses);
+    }
+
+    /** Returns default options with a new TLS context, because separate applications share no TLS sessions. */
+    ClientOptions.Builder clientOptions(List<ServerProcess> targets) throws IOException {
+        ClientOptions.Builder options = ClientOptions.builder(connectString(targets)).environment(Map.of());
+        return ca == null || token == null ? options : options.tls(ca).token(token);
+    }
+
+    CuratorFramework connectCurator(List<ServerProcess> targets) throws IOException, InterruptedException {
+        ZKClientConfig config = new ZKClientConfig();
+        if (ca != null) {
+            config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+            config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
+            config.setProperty("zookeeper.ssl.trustStore.location", ca.toString());
+        }
+        CuratorFramework client = CuratorFrameworkFactory.builder()
+                .connectString(connectString(targets))
+                .retryPolicy(new ExponentialBackoffRetry(RETRY_MS, RETRIES))
+                .zkClientConfig(config)
+                .ensembleTracker(false)
+                .build();
+        client.start();
+        if (!client.blockUntilConnected(1, TimeUnit.MINUTES)) {
+            client.close();
+            throw new IOException("Curator cannot connect to " + servers.name());
+        }
+        return client;
+    }
+
+    @Override
+    public void close() {
+        servers.close();
+    }
+}

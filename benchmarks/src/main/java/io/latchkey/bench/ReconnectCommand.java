@@ -1,0 +1,113 @@
+package io.latchkey.bench;
+
+import java.util.ArrayList;
+import picocli.CommandLine.Command;
+import io.latchkey.client.ConnectionState;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.LockLease;
+import io.latchkey.client.session.NetworkLoop;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import java.util.concurrent.TimeUnit;
+import io.vertx.core.Vertx;
+/** Measures how the clients of a failed server move to the other servers of a secured cluster. */
+@Command(
+        name = "reconnect",
+        usageHelpWidth = 110,
+        description = {
+            "Kills the leader of three secured servers while it serves all clients, and measures the time until the last",
+            "one has reconnected. Each client has default settings, its own TLS connection and a lock. Requires openssl.",
+            "",
+            "Exits with code 3 if a lock is lost, or if there is more than the one election that replaces the leader.",
+            ""
+        })
+final class ReconnectCommand extends MeasuringCommand {
+    private static final long POLL_MS = 50;
+    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(40);
+
+    /** Exceeds the default session timeout. */
+    private static final int SETTLE_SECONDS = 12;
+
+    @Option(
+            names = "--clients",
+            split = ",",
+            defaultValue = "500,5000",
+            paramLabel = "N",
+            description = "Numbers of clients, each measured on a new cluster. Default: ${DEFAULT-VALUE}.")
+    private List<Integer> counts = List.of();
+
+    @Option(names = "--commit", paramLabel = "COMMIT", description = "Run servers of this Git revision or built checkout.")
+    private @Nullable String revision;
+
+    private boolean harmed;
+
+    @Override
+    void checkOptions() {
+        check(counts.stream().allMatch(count -> count > 0), "--clients must be positive, but is " + counts);
+    }
+
+    @Override
+    void measure(ServerProcessLauncher usual) throws IOException, InterruptedException {
+        ServerProcessLauncher launcher = revision == null ? usual : usual.with(build(revision));
+        System.out.println("| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | lost locks | elections |");
+        System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
+        for (int i = 0; i < counts.size(); i++) {
+            // A thread per client would spend this machine's cores on context switches.
+            Vertx vertx = Vertx.vertx();
+            try (Deployment cluster = Deployment.securedLatchkey(launcher, "run-" + i)) {
+                measure(cluster, NetworkLoop.on(vertx), counts.get(i));
+            } finally {
+                vertx.close().await();
+            }
+        }
+    }
+
+    private void measure(Deployment cluster, NetworkLoop loop, int count) throws IOException, InterruptedException {
+        List<ServerProcess> survivors = new ArrayList<>(cluster.servers().processes());
+        List<LockClient> clients = new ArrayList<>();
+        List<LockLease> leases = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            LockClient client = LockClient.connect(cluster.clientOptions(survivors).loop(loop).build());
+            clients.add(client);
+            leases.add(client.lock("bench/" + i).acquire());
+        }
+        ServerProcess leader = cluster.servers().awaitLeader();
+        survivors.remove(leader);
+        long epoch = leader.zxid() >> Integer.SIZE;
+        double serverCpu = -survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
+        double clientCpu = -ownCpuSeconds();
+        System.err.println("killing the leader ...");
+        long start = System.nanoTime();
+        leader.kill();
+        leader.awaitExit();
+        long disconnected;
+        do {
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            disconnected = clients.stream().filter(client -> client.state() != ConnectionState.CONNECTED).count();
+        } while (disconnected > 0 && System.nanoTime() - start < GIVE_UP_NANOS);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        serverCpu += survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
+        clientCpu += ownCpuSeconds();
+        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+        long lost = leases.stream().filter(lease -> !lease.isValid()).count();
+        clients.forEach(LockClient::close);
+        long elections = (cluster.servers().awaitLeader().zxid() >> Integer.SIZE) - epoch;
+        harmed |= lost > 0 || elections > 1;
+        System.out.printf(
+                Locale.ROOT,
+                "| %,d | %.1f | %.2f | %.2f | %,d | %,d | %d |%n",
+                count, seconds, serverCpu * 1e3 / count, clientCpu * 1e3 / count, disconnected, lost, elections);
+    }
+
+    private static double ownCpuSeconds() {
+        return ProcessHandle.current().info().totalCpuDuration().map(time -> time.toMillis() / 1e3).orElse(Double.NaN);
+    }
+
+    @Override
+    int exitCode() {
+        return harmed ? CompareCommand.REGRESSION : 0;
+    }
+}
