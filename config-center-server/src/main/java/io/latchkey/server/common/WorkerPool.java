@@ -29,6 +29,8 @@ public enum WorkerPool {
     HEAP("latchkey-heap", 1),
     /** Comparing, splitting and joining properties. One thread bounds the memory for their expansion. */
     PREVIEWS("latchkey-previews", 1),
+    /** Computing the TLS handshakes of clients. */
+    TLS("latchkey-tls", Math.min(8, Runtime.getRuntime().availableProcessors())),
     /** Validating values against user-supplied schemas. */
     VALIDATION("latchkey-validation", 2);
 
@@ -38,6 +40,10 @@ public enum WorkerPool {
     WorkerPool(String threadName, int threads) {
         this.threadName = threadName;
         this.threads = threads;
+    }
+
+    public int threads() {
+        return threads;
     }
 
     /** Keeps the threads of all pools alive between tasks, until the calling verticle is undeployed. */

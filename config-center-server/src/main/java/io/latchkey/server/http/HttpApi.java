@@ -272,7 +272,7 @@ public final class HttpApi {
                     .setPerMessageWebSocketCompressionSupported(false)
                     .setDecompressionSupported(false);
             HttpServer created = vertx.createHttpServer(
-                            config.applyTo(options, "the HTTP client", "the client must use an https:// URL"))
+                            config.applyTo(vertx, options, "the HTTP client", "the client must use an https:// URL"))
                     .exceptionHandler(HttpVerticle::onConnectionFailure)
                     .connectionHandler(Http2Flusher::install)
                     .requestHandler(new ApiRouter(vertx, shared, loop, events, others).handler());

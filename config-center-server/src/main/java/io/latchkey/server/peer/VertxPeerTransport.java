@@ -1,5 +1,6 @@
 package io.latchkey.server.peer;
 
+import io.latchkey.server.security.tls.InboundHandshakes;
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.security.tls.HandshakeFailureLog;
@@ -258,7 +259,7 @@ public final class VertxPeerTransport implements PeerTransport {
         NetServerOptions options = new NetServerOptions();
         options.setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
         if (tls != null) {
-            tls.configureServer(options, new HandshakeFailureLog("the peer", this::explain))
+            tls.configureServer(options, new InboundHandshakes(new HandshakeFailureLog("the peer", this::explain), null))
                     .setSslHandshakeTimeout(config.timing().handshake())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }

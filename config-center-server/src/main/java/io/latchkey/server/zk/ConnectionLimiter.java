@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionLimiter {
     private static final long SECOND_NANOS = 1_000_000_000L;
 
+    /** The number of connections without a session that indicates a mass reconnect. */
+    static final int SURGE_CONNECTIONS = 64;
+
     private final int clientsMax;
     private final int perAddressMax;
     private final int halfOpenMax;
@@ -95,6 +98,11 @@ final class ConnectionLimiter {
                     + " (client.maxPerAddress, maxClientCnxns). Raise the limit, or check that host for a connection leak";
         }
         return null;
+    }
+
+    /** Returns whether many clients are connecting concurrently, as after the failure of another server. */
+    boolean isSurging() {
+        return halfOpen.get() >= SURGE_CONNECTIONS;
     }
 
     /** Returns the number of rejected connections. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.zk;
 
+import io.latchkey.server.security.tls.HandshakeQueue;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsDetectionHandler;
 import io.netty.channel.ChannelFutureListener;
@@ -40,10 +41,11 @@ final class TlsHandshake {
     static void begin(
             ChannelHandlerContext ctx,
             ServerTls tls,
+            HandshakeQueue queue,
             int timeoutMs,
             Consumer<@Nullable ClientCertificate> done,
             Consumer<Throwable> failed) {
-        SslHandler handler = new SslHandler(tls.engine());
+        SslHandler handler = new SslHandler(tls.engine(), task -> queue.execute(ctx.channel(), task));
         handler.setHandshakeTimeoutMillis(timeoutMs);
         TlsDetectionHandler first = new TlsDetectionHandler(true, (from, text) -> text ? NO_HTTP : new byte[0]);
         ctx.pipeline().addBefore(ctx.name(), "first-byte", first);

@@ -295,7 +295,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         if (request.prefersLeader() && !server.leading()) {
-            if (server.inBroadcast()) {
+            if (server.inBroadcast() && request.sessionId() != 0 && loop.server.admission.isSurging()) {
+                open(request); // A second handshake, in the leader's backlog, could cost the client its session.
+            } else if (server.inBroadcast()) {
                 redirectToLeader(request);
             } else {
                 state = State.OPENING;

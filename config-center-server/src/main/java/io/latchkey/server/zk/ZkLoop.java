@@ -1,5 +1,6 @@
 package io.latchkey.server.zk;
 
+import io.latchkey.server.security.tls.HandshakeQueue;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
@@ -83,7 +84,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     private final LongObjectMap<ZkConnection> bySession = new LongObjectHashMap<>();
     private final Set<ZkConnection> written = new LinkedHashSet<>();
-    private final Deque<ZkConnection> waitingForCapacity = new ArrayDeque<>();
+    private final Set<ZkConnection> waitingForCapacity = new LinkedHashSet<>();
     /** The connections whose membership change is committed but has not fully taken effect. */
     private final Set<ZkConnection> waitingForMembers = new LinkedHashSet<>();
 
@@ -248,6 +249,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         TlsHandshake.begin(
                 context(socket),
                 tls,
+                HandshakeQueue.of(vertx),
                 server.config.limits().handshakeTimeoutMs(),
                 certificate -> begin(socket, address, certificate),
                 failure -> {
@@ -409,9 +411,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     void waitForCapacity(ZkConnection connection) {
-        if (!waitingForCapacity.contains(connection)) {
-            waitingForCapacity.add(connection);
-        }
+        waitingForCapacity.add(connection);
         view().setEager(true);
     }
 
@@ -511,11 +511,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     private void retryWaiting() {
-        for (int left = waitingForCapacity.size(); left > 0; left--) {
-            ZkConnection connection = waitingForCapacity.poll();
-            if (connection != null) {
-                connection.processor.order.retry();
-            }
+        for (int left = waitingForCapacity.size(); left > 0 && !waitingForCapacity.isEmpty(); left--) {
+            ZkConnection connection = waitingForCapacity.iterator().next();
+            waitingForCapacity.remove(connection);
+            connection.processor.order.retry();
         }
     }
 

@@ -1,5 +1,8 @@
 package io.latchkey.server.http.support;
 
+import io.vertx.core.Vertx;
+import io.latchkey.server.security.tls.InboundHandshakes;
+import io.latchkey.server.security.tls.HandshakeQueue;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.tls.HandshakeFailureLog;
 import io.latchkey.server.security.tls.ServerTls;
@@ -73,14 +76,14 @@ public record HttpConfig(
      * @param client the kind of client, for the log of failed TLS handshakes
      * @param ifNoTls the advice for a client that does not use TLS
      */
-    public HttpServerOptions applyTo(HttpServerOptions options, String client, String ifNoTls) {
+    public HttpServerOptions applyTo(Vertx vertx, HttpServerOptions options, String client, String ifNoTls) {
         options.setTcpNoDelay(true).setIdleTimeout(limits.idleTimeoutMs()).setIdleTimeoutUnit(TimeUnit.MILLISECONDS);
         if (tls != null) {
             HandshakeFailureLog failures = new HandshakeFailureLog(
                     client,
                     failure -> TlsErrorFormatter.describe(
                             failure, "; " + ifNoTls, "; the client must trust http.tlsCertificate"));
-            tls.configureServer(options, failures)
+            tls.configureServer(options, new InboundHandshakes(failures, HandshakeQueue.of(vertx)))
                     .setUseAlpn(true)
                     .setSslHandshakeTimeout(limits.handshakeTimeoutMs())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);

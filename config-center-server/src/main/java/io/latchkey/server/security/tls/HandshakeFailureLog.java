@@ -1,5 +1,6 @@
 package io.latchkey.server.security.tls;
 
+import io.netty.channel.Channel;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
@@ -31,23 +32,17 @@ public final class HandshakeFailureLog {
         this.reason = reason;
     }
 
-    /** Returns the TLS handler for one accepted connection. */
-    SslHandler newHandler(SSLEngine engine, boolean startTls, Executor tasks) {
-        return new SslHandler(engine, startTls, tasks) {
-            @Override
-            public void handlerAdded(ChannelHandlerContext ctx) throws Exception {
-                // A closed channel may no longer know its peer.
-                String address = ctx.channel().remoteAddress() instanceof InetSocketAddress remote
-                        ? remote.getAddress().getHostAddress()
-                        : "an unknown address";
-                var unused = handshakeFuture().addListener(done -> {
-                    if (done.cause() instanceof SSLException) { // Otherwise the client disconnected, as probes do.
-                        report(address, done.cause());
-                    }
-                });
-                super.handlerAdded(ctx);
+    /** Logs the handshake of an accepted connection if it fails. */
+    void watch(Channel connection, SslHandler handler) {
+        // A closed channel may no longer know its peer.
+        String address = connection.remoteAddress() instanceof InetSocketAddress remote
+                ? remote.getAddress().getHostAddress()
+                : "an unknown address";
+        var unused = handler.handshakeFuture().addListener(done -> {
+            if (done.cause() instanceof SSLException) { // Otherwise the client disconnected, as probes do.
+                report(address, done.cause());
             }
-        };
+        });
     }
 
     private void report(String address, Throwable failure) {

@@ -22,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  */
 final class RenewingEngineOptions extends JdkSSLEngineOptions {
     private final Supplier<Object> generation;
-    private final @Nullable HandshakeFailureLog failures;
+    private final @Nullable InboundHandshakes inbound;
 
     /**
      * @param generation returns a different object after each change; must be thread-safe
-     * @param failures the log of a listening port, or null
+     * @param inbound the handshakes of a listening port, or null
      */
-    RenewingEngineOptions(Supplier<Object> generation, @Nullable HandshakeFailureLog failures) {
-        this.failures = failures;
+    RenewingEngineOptions(Supplier<Object> generation, @Nullable InboundHandshakes inbound) {
+        this.inbound = inbound;
         this.generation = generation;
     }
 
     @Override
     public JdkSSLEngineOptions copy() {
-        return new RenewingEngineOptions(generation, failures).setUseWorkerThread(getUseWorkerThread());
+        return new RenewingEngineOptions(generation, inbound).setUseWorkerThread(getUseWorkerThread());
     }
 
     @Override
@@ -43,7 +43,7 @@ final class RenewingEngineOptions extends JdkSSLEngineOptions {
         return new DefaultSslContextFactory(SslProvider.JDK, false) {
             @Override
             public SslContext create() throws SSLException {
-                return new RenewingContext(generation, super::create, failures);
+                return new RenewingContext(generation, super::create, inbound);
             }
         };
     }
@@ -58,12 +58,12 @@ final class RenewingEngineOptions extends JdkSSLEngineOptions {
 
         private final Supplier<Object> generation;
         private final ContextSource source;
-        private final @Nullable HandshakeFailureLog failures;
+        private final @Nullable InboundHandshakes inbound;
         private volatile Current current;
 
-        RenewingContext(Supplier<Object> generation, ContextSource source, @Nullable HandshakeFailureLog failures)
+        RenewingContext(Supplier<Object> generation, ContextSource source, @Nullable InboundHandshakes inbound)
                 throws SSLException {
-            this.failures = failures;
+            this.inbound = inbound;
             this.generation = generation;
             this.source = source;
             this.current = new Current(generation.get(), source.create());
@@ -105,9 +105,9 @@ final class RenewingEngineOptions extends JdkSSLEngineOptions {
         }
 
         private SslHandler handler(SSLEngine engine, boolean startTls, Executor tasks) {
-            return failures == null
+            return inbound == null
                     ? new SslHandler(engine, startTls, tasks)
-                    : failures.newHandler(engine, startTls, tasks);
+                    : inbound.newHandler(engine, startTls, tasks);
         }
 
         @Override

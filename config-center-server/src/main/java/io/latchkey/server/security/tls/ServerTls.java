@@ -264,17 +264,17 @@ public final class ServerTls {
     }
 
     /** Enables TLS on a listener. */
-    public <T extends NetServerOptions> T configureServer(T options, @Nullable HandshakeFailureLog failures) {
+    public <T extends NetServerOptions> T configureServer(T options, @Nullable InboundHandshakes inbound) {
         options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(keys)).setClientAuth(config.clientAuth());
         Stream.of(suites).forEach(options::addEnabledCipherSuite);
         if (trust != null) {
             options.setTrustOptions(TrustOptions.wrap(trust));
         }
-        options.setSslEngineOptions(engineOptions(failures));
+        options.setSslEngineOptions(engineOptions(inbound));
         return options;
     }
 
-    private RenewingEngineOptions engineOptions(@Nullable HandshakeFailureLog failures) {
-        return new RenewingEngineOptions(() -> context, failures);
+    private RenewingEngineOptions engineOptions(@Nullable InboundHandshakes inbound) {
+        return new RenewingEngineOptions(() -> context, inbound);
     }
 }

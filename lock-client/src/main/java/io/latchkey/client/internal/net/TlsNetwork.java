@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.net;
 
+import java.util.Arrays;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.client.internal.net.Network.Connection;
 import java.net.InetAddress;
@@ -22,8 +23,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds TLS to the connections of another network, with hostname verification. */
 public final class TlsNetwork implements Network {
+    private static final int TIMEOUT_FACTOR_MAX = 4;
+
     private final Network plain;
     private final SSLContext context;
+
+    /**
+     * Grows while handshakes time out. One slow server may be frozen, but several are busy with the clients of a failed
+     * server, and every new attempt adds to their work.
+     */
+    private int timeoutFactor = 1;
 
     public TlsNetwork(Network plain, SSLContext context) {
         this.plain = plain;
@@ -39,7 +48,7 @@ public final class TlsNetwork implements Network {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
         ConnectAttempt attempt = new ConnectAttempt(connected, failed);
-        plain.connect(address, timeoutMillis, opened -> attempt.begin(opened, engine, timeoutMillis), attempt::fail);
+        plain.connect(address, timeoutMillis, opened -> attempt.begin(opened, engine, timeoutFactor * timeoutMillis), attempt::fail);
     }
 
     /** One connection attempt, whose timeout includes the handshake. */
@@ -57,6 +66,7 @@ public final class TlsNetwork implements Network {
             TlsConnection secure = TlsConnection.begin(opened, engine, this::succeed, this::fail);
             Runnable unused = schedule(timeoutMillis, false, () -> {
                 if (!finished) {
+                    timeoutFactor = Math.min(TIMEOUT_FACTOR_MAX, 2 * timeoutFactor);
                     secure.close();
                     fail("TLS handshake timed out after " + timeoutMillis
                             + " ms; check that TLS is enabled on this port");
@@ -66,6 +76,7 @@ public final class TlsNetwork implements Network {
 
         private void succeed(Connection secure) {
             finished = true;
+            timeoutFactor = 1;
             connected.accept(secure);
         }
 
@@ -128,7 +139,9 @@ public final class TlsNetwork implements Network {
         /** Received bytes that are not decrypted yet. Less than one record between reads. */
         private ByteBuffer encrypted = NOTHING;
 
-        private ByteBuffer decrypted;
+        /** The engine's output in either direction, which is copied before any callback runs. */
+        private ByteBuffer output = NOTHING;
+
         private @Nullable Consumer<Connection> connected;
         private @Nullable Consumer<byte[]> reader;
         private Consumer<String> broken = reason -> {};
@@ -140,7 +153,6 @@ public final class TlsNetwork implements Network {
             this.engine = engine;
             this.connected = connected;
             this.failed = failed;
-            decrypted = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
         }
 
         /** Performs the handshake, then calls exactly one of the callbacks. */
@@ -158,8 +170,9 @@ public final class TlsNetwork implements Network {
         }
 
         private void onBytes(byte[] bytes) {
-            ByteBuffer all = ByteBuffer.allocate(encrypted.remaining() + bytes.length);
-            encrypted = all.put(encrypted).put(bytes).flip();
+            encrypted = encrypted.hasRemaining()
+                    ? ByteBuffer.allocate(encrypted.remaining() + bytes.length).put(encrypted).put(bytes).flip()
+                    : ByteBuffer.wrap(bytes);
             try {
                 advance();
             } catch (SSLException e) {
@@ -185,7 +198,7 @@ public final class TlsNetwork implements Network {
                 } else if (status == HandshakeStatus.NEED_WRAP) {
                     wrap(NOTHING);
                 } else {
-                    moved = unwrap();
+                    moved = encrypted.hasRemaining() && unwrap();
                 }
                 notifyConnected();
             }
@@ -202,17 +215,13 @@ public final class TlsNetwork implements Network {
 
         /** Returns false if more data is needed. */
         private boolean unwrap() throws SSLException {
-            SSLEngineResult result = engine.unwrap(encrypted, decrypted);
+            SSLEngineResult result = engine.unwrap(encrypted, output.clear());
             if (result.getStatus() == Status.BUFFER_OVERFLOW) {
-                decrypted = ByteBuffer.allocate(
-                        Math.max(2 * decrypted.capacity(), engine.getSession().getApplicationBufferSize()));
+                growOutput();
                 return true;
             }
             if (result.bytesProduced() > 0) {
-                byte[] bytes = new byte[decrypted.flip().remaining()];
-                decrypted.get(bytes);
-                decrypted.clear();
-                deliver(bytes);
+                deliver(copyOutput());
             }
             if (result.getStatus() == Status.CLOSED) {
                 fail("closed by the server");
@@ -249,13 +258,20 @@ public final class TlsNetwork implements Network {
         }
 
         private void wrap(ByteBuffer from) throws SSLException {
-            ByteBuffer to = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-            engine.wrap(from, to);
-            if (to.flip().hasRemaining()) {
-                byte[] bytes = new byte[to.remaining()];
-                to.get(bytes);
-                plain.write(bytes);
+            while (engine.wrap(from, output.clear()).getStatus() == Status.BUFFER_OVERFLOW) {
+                growOutput();
             }
+            if (output.position() > 0) {
+                plain.write(copyOutput());
+            }
+        }
+
+        private void growOutput() {
+            output = ByteBuffer.allocate(Math.max(2 * output.capacity(), engine.getSession().getPacketBufferSize()));
+        }
+
+        private byte[] copyOutput() {
+            return Arrays.copyOf(output.array(), output.position());
         }
 
         private void fail(String reason) {
