@@ -3,6 +3,7 @@ package io.latchkey.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.latchkey.server.common.WorkerPool;
 import io.vertx.core.Vertx;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the heap in proportion to what the server holds. G1 has no soft limit: it grows under any sustained load, and
  * shrinks only in a concurrent cycle, which it postpones until the grown heap is full. This class requests that cycle
- * earlier. One thread at a time.
+ * earlier, but not under sustained load, where a small heap costs throughput. One thread at a time.
  */
 final class HeapTrimmer {
     private static final Logger log = LoggerFactory.getLogger(HeapTrimmer.class);
@@ -29,12 +30,21 @@ final class HeapTrimmer {
     private static final long INTERVAL_MS = 2_000;
     private static final int CHECKS_BEFORE_RETRY = 30;
 
+    /** Sustained load starts with this many consecutive checks that find a new collection, and ends with as many that find none. */
+    private static final int CHECKS_BEFORE_SWITCH = 4;
+
     /** Limits the requested cycles to 5% of the time. */
     private static final int INTERVAL_PER_CYCLE_TIME = 20;
 
     /** The heap of a JVM. */
     interface Heap {
         long committedBytes();
+
+        /** Returns the number of collections since the JVM started. */
+        long collections();
+
+        /** Lets collections enlarge the heap generously and never shrink it, or restores the configured sizing. */
+        void favorThroughput(boolean favor);
 
         /** Returns the size below which {@link #collect} cannot shrink the heap. */
         long minimumBytes();
@@ -55,6 +65,9 @@ final class HeapTrimmer {
     private long toleratedBytes;
 
     private long checksSinceAttempt;
+    private long collectionsSeen;
+    private boolean underLoad;
+    private int contraryChecks;
 
     /** The time until the next check, which is indefinite while one runs. Confined to the event loop. */
     private long waitMs;
@@ -88,12 +101,13 @@ final class HeapTrimmer {
 
     /** Collects if the heap is too large, and returns the milliseconds until the next call. */
     long trim(long heldBytes) {
+        updateLoad();
         long before = heap.committedBytes();
         long target = BASE_BYTES + HEAP_PER_BYTE_HELD * heldBytes;
         if (++checksSinceAttempt >= CHECKS_BEFORE_RETRY) {
             toleratedBytes = 0;
         }
-        if (before <= target + toleratedBytes || before <= heap.minimumBytes()) {
+        if (underLoad || before <= target + toleratedBytes || before <= heap.minimumBytes()) {
             return INTERVAL_MS;
         }
         checksSinceAttempt = 0;
@@ -101,61 +115,21 @@ final class HeapTrimmer {
         if (heap.committedBytes() > Math.max(target + target / 2, heap.minimumBytes())) {
             cycleMs += heap.compact() + heap.collect();
         }
+        collectionsSeen = heap.collections();
         long after = heap.committedBytes();
         toleratedBytes = after < before ? 0 : after - target + NOISE_BYTES;
         return Math.max(INTERVAL_MS, INTERVAL_PER_CYCLE_TIME * cycleMs);
     }
 
-    static final class ProcessHeap implements Heap {
-        private static final int GARBAGE_BYTES = 16 << 10;
-
-        /** Volatile, so that the compiler cannot remove the allocations. */
-        private volatile byte[] garbage = new byte[0];
-
-        @Override
-        public long committedBytes() {
-            return Runtime.getRuntime().totalMemory();
-        }
-
-        /** With other options than the shipped ones, a requested collection could pause the server for seconds. */
-        @Override
-        public long minimumBytes() {
-            try {
-                HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-                return jvm != null && isSet(jvm, "UseG1GC") && isSet(jvm, "ExplicitGCInvokesConcurrent")
-                        ? Long.parseLong(jvm.getVMOption("MinHeapSize").getValue())
-                        : Long.MAX_VALUE;
-            } catch (IllegalArgumentException notHotSpot) {
-                return Long.MAX_VALUE;
-            }
-        }
-
-        private static boolean isSet(HotSpotDiagnosticMXBean jvm, String option) {
-            return Boolean.parseBoolean(jvm.getVMOption(option).getValue());
-        }
-
-        @Override
-        public long collect() {
-            return millisOf(System::gc);
-        }
-
-        /**
-         * G1 compacts in short pauses only as part of young collections. An idle server runs none, and allocating is the
-         * only way to request one.
-         */
-        @Override
-        public long compact() {
-            return millisOf(() -> {
-                for (long left = 2 * committedBytes(); left > 0; left -= garbage.length) {
-                    garbage = new byte[GARBAGE_BYTES];
-                }
-            });
-        }
-
-        private static long millisOf(Runnable action) {
-            long startNanos = System.nanoTime();
-            action.run();
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    private void updateLoad() {
+        long collections = heap.collections();
+        boolean collected = collections != collectionsSeen;
+        collectionsSeen = collections;
+        contraryChecks = collected == underLoad ? 0 : contraryChecks + 1;
+        if (contraryChecks == CHECKS_BEFORE_SWITCH) {
+            contraryChecks = 0;
+            underLoad = collected;
+            heap.favorThroughput(underLoad);
         }
     }
 }

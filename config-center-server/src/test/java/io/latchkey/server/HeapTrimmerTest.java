@@ -20,6 +20,28 @@ class HeapTrimmerTest {
     }
 
     @Test
+    void heap_grows_under_sustained_load_and_is_collected_after_it() {
+        for (int i = 0; i < 4; i++) {
+            assertThat(heap.favorsThroughput).isFalse();
+            heap.collectionsForLoad++;
+            trimmer.trim(200 * MIB);
+        }
+        heap.committed = 900 * MIB;
+        for (int i = 0; i < 100; i++) {
+            heap.collectionsForLoad += i % 3 == 0 ? 1 : 0;
+            trimmer.trim(200 * MIB);
+        }
+        assertThat(heap.favorsThroughput).isTrue();
+        assertThat(heap.collections).isZero();
+
+        for (int i = 0; i < 4; i++) {
+            trimmer.trim(200 * MIB);
+        }
+        assertThat(heap.favorsThroughput).isFalse();
+        assertThat(heap.collections).isOne();
+    }
+
+    @Test
     void heap_at_its_configured_minimum_is_not_collected() {
         heap.minimum = heap.committed;
 
@@ -66,7 +88,7 @@ class HeapTrimmerTest {
 
     @Test
     void jvm_that_would_pause_for_a_full_collection_is_never_trimmed() {
-        assertThat(new HeapTrimmer.ProcessHeap().minimumBytes()).isEqualTo(Long.MAX_VALUE);
+        assertThat(new ProcessHeap().minimumBytes()).isEqualTo(Long.MAX_VALUE);
     }
 
     private static final class FakeHeap implements HeapTrimmer.Heap {
@@ -74,7 +96,19 @@ class HeapTrimmerTest {
         long minimum;
         long cycleMs;
         int collections;
+        int collectionsForLoad;
         int compactions;
+        boolean favorsThroughput;
+
+        @Override
+        public void favorThroughput(boolean favor) {
+            favorsThroughput = favor;
+        }
+
+        @Override
+        public long collections() {
+            return (long) collections + collectionsForLoad;
+        }
 
         @Override
         public long committedBytes() {
