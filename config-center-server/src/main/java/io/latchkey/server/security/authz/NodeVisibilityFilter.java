@@ -23,6 +23,8 @@ public final class NodeVisibilityFilter {
     public static Collection<String> filterVisible(ReadScope scope, String path, Collection<String> names) {
         if (isSubtreeVisible(scope, path)) {
             return names;
+        } else if (scope.of(path) == Visibility.NOTHING) {
+            return List.of(); // A visible child would make the path at least a visible ancestor.
         }
         List<String> seen = new ArrayList<>();
         for (String name : names) {

@@ -77,7 +77,7 @@ public record RequestAttribution(String principal, String entryPoint, RequestOri
 
     /** Returns the name that a client claims for ACLs, which need not be a user. */
     private static String claimedName(Caller caller, String principal) {
-        String name = find(caller, "digest", "").replaceFirst(":.*", "");
+        String name = find(caller, "digest", "").split(":", 2)[0];
         return name.isEmpty() || name.equals(principal) ? "" : "digest " + name;
     }
 

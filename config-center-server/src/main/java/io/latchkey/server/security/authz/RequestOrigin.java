@@ -1,5 +1,6 @@
 package io.latchkey.server.security.authz;
 
+import java.util.regex.Pattern;
 /**
  * The origin of a request.
  *
@@ -9,6 +10,7 @@ package io.latchkey.server.security.authz;
  */
 public record RequestOrigin(String address, String channel, String clientInfo) {
     private static final int CLIENT_INFO_MAX = 150;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cntrl}\\p{Cf}\\u2028\\u2029]");
 
     /** @param route the route as it appears in the API description */
     public static String httpChannel(String route, Authentication authentication) {
@@ -20,7 +22,7 @@ public record RequestOrigin(String address, String channel, String clientInfo) {
 
     /** Returns the self-description, sanitized and truncated. */
     public String sanitizedClientInfo() {
-        String clean = clientInfo.replaceAll("[\\p{Cntrl}\\p{Cf}\\u2028\\u2029]", " ");
+        String clean = UNPRINTABLE.matcher(clientInfo).replaceAll(" ");
         return clean.length() <= CLIENT_INFO_MAX ? clean : clean.substring(0, CLIENT_INFO_MAX - 3) + "...";
     }
 }
