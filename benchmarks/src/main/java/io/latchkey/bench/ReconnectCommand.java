@@ -11,6 +11,12 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.session.NetworkLoop;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import io.vertx.core.Vertx;
 /** Measures how the clients of a failed server move to the other servers of a secured cluster. */
@@ -25,6 +31,7 @@ import io.vertx.core.Vertx;
             ""
         })
 final class ReconnectCommand extends MeasuringCommand {
+    private static final int CONCURRENT_STARTS = 4;
     private static final long POLL_MS = 50;
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(40);
 
@@ -42,38 +49,41 @@ final class ReconnectCommand extends MeasuringCommand {
     @Option(names = "--commit", paramLabel = "COMMIT", description = "Run servers of this Git revision or built checkout.")
     private @Nullable String revision;
 
+    @Option(names = "--idle", defaultValue = "70", paramLabel = "S", description = "Seconds between the last client's start and the failure, in which clients open their standby connections. Default: ${DEFAULT-VALUE}.")
+    private int idleSeconds;
+
     private boolean harmed;
 
     @Override
     void checkOptions() {
         check(counts.stream().allMatch(count -> count > 0), "--clients must be positive, but is " + counts);
+check(idleSeconds >= 0, "--idle must not be negative, but is " + idleSeconds);
     }
 
     @Override
-    void measure(ServerProcessLauncher usual) throws IOException, InterruptedException {
+    void measure(ServerProcessLauncher usual) throws IOException, InterruptedException, ExecutionException {
         ServerProcessLauncher launcher = revision == null ? usual : usual.with(build(revision));
         System.out.println("| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | lost locks | elections |");
         System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
         for (int i = 0; i < counts.size(); i++) {
             // A thread per client would spend this machine's cores on context switches.
             Vertx vertx = Vertx.vertx();
+Vertx second = Vertx.vertx();
             try (Deployment cluster = Deployment.securedLatchkey(launcher, "run-" + i)) {
-                measure(cluster, NetworkLoop.on(vertx), counts.get(i));
+                measure(cluster, List.of(NetworkLoop.on(vertx), NetworkLoop.on(second)), counts.get(i));
             } finally {
                 vertx.close().await();
+second.close().await();
             }
         }
     }
 
-    private void measure(Deployment cluster, NetworkLoop loop, int count) throws IOException, InterruptedException {
+    private void measure(Deployment cluster, List<NetworkLoop> loops, int count) throws IOException, InterruptedException, ExecutionException {
         List<ServerProcess> survivors = new ArrayList<>(cluster.servers().processes());
-        List<LockClient> clients = new ArrayList<>();
-        List<LockLease> leases = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            LockClient client = LockClient.connect(cluster.clientOptions(survivors).loop(loop).build());
-            clients.add(client);
-            leases.add(client.lock("bench/" + i).acquire());
-        }
+        List<LockClient> clients = new CopyOnWriteArrayList<>();
+        List<LockLease> leases = start(cluster, loops, count, clients);
+System.err.println("all " + count + " clients hold their locks ...");
+        TimeUnit.SECONDS.sleep(idleSeconds);
         ServerProcess leader = cluster.servers().awaitLeader();
         survivors.remove(leader);
         long epoch = leader.zxid() >> Integer.SIZE;
@@ -93,13 +103,37 @@ final class ReconnectCommand extends MeasuringCommand {
         clientCpu += ownCpuSeconds();
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
         long lost = leases.stream().filter(lease -> !lease.isValid()).count();
-        clients.forEach(LockClient::close);
+        clients.parallelStream().forEach(LockClient::close);
         long elections = (cluster.servers().awaitLeader().zxid() >> Integer.SIZE) - epoch;
         harmed |= lost > 0 || elections > 1;
         System.out.printf(
                 Locale.ROOT,
                 "| %,d | %.1f | %.2f | %.2f | %,d | %,d | %d |%n",
                 count, seconds, serverCpu * 1e3 / count, clientCpu * 1e3 / count, disconnected, lost, elections);
+    }
+
+    /** Adds the clients to the list, and returns their leases. */
+    private static List<LockLease> start(Deployment cluster, List<NetworkLoop> loops, int count, List<LockClient> clients) throws InterruptedException, ExecutionException {
+        List<Callable<LockLease>> starts = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            NetworkLoop loop = loops.get(i % loops.size());
+            String name = "bench/" + i;
+            starts.add(() -> {
+                LockClient client = LockClient.connect(cluster.clientOptions(cluster.servers().processes()).loop(loop).build());
+                clients.add(client);
+                return client.lock(name).acquire();
+            });
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_STARTS);
+        try {
+            List<LockLease> leases = new ArrayList<>();
+            for (Future<LockLease> started : threads.invokeAll(starts)) {
+                leases.add(started.get());
+            }
+            return leases;
+        } finally {
+            threads.shutdown();
+        }
     }
 
     private static double ownCpuSeconds() {
