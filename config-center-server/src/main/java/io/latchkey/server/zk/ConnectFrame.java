@@ -13,7 +13,7 @@ import io.latchkey.zab.tree.Session;
  *     includes it only then
  * @param acceptsReadOnly whether the client accepts a read-only server
  * @param extension the requested version of the Latchkey protocol extension, or 0 for none
- * @param prefersLeader whether the client knows several servers and prefers the leader
+ * @param flags the request flags of {@link ProtocolExtension}
  */
 record ConnectFrame(
         long lastZxidSeen,
@@ -23,7 +23,7 @@ record ConnectFrame(
         boolean hasReadOnlyFlag,
         boolean acceptsReadOnly,
         int extension,
-        boolean prefersLeader) {
+        int flags) {
     static final int PASSWORD_BYTES = SessionIds.PASSWORD_BYTES;
 
     private static final int FLAGS_VERSION = 2;
@@ -41,7 +41,7 @@ record ConnectFrame(
         boolean hasReadOnlyFlag = in.remaining() > 0;
         boolean acceptsReadOnly = hasReadOnlyFlag && in.bool();
         int extension = extension(in);
-        boolean prefersLeader = extension >= FLAGS_VERSION && (in.int32() & ProtocolExtension.SEEKS_LEADER) != 0;
+        int flags = extension >= FLAGS_VERSION ? in.int32() : 0;
         return new ConnectFrame(
                 lastZxidSeen,
                 timeoutMs,
@@ -50,7 +50,16 @@ record ConnectFrame(
                 hasReadOnlyFlag,
                 acceptsReadOnly,
                 extension,
-                prefersLeader);
+                flags);
+    }
+
+    /** Returns whether the client knows several servers and prefers the leader. */
+    boolean prefersLeader() {
+        return (flags & ProtocolExtension.SEEKS_LEADER) != 0;
+    }
+
+    boolean seeksStandby() {
+        return (flags & ProtocolExtension.SEEKS_STANDBY) != 0;
     }
 
     /** Reads the extension version. Trailing bytes are ignored, because later versions may add fields. */
@@ -70,13 +79,22 @@ record ConnectFrame(
         writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
     }
 
+    /** Accepts the session, and recommends a standby connection to another server. */
+    void acceptAndRecommendStandby(JuteWriter out, Session session, int serverId, int connections) {
+        writeResponse(out, session.id(), session.password(), session.timeoutMs(), false, ProtocolExtension.STANDBY, serverId, connections);
+    }
+
+    void acceptAsStandby(JuteWriter out, int serverId, int connections) {
+        writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.STANDBY, serverId, connections);
+    }
+
     /** Accepts the session on a read-only server. */
     void acceptReadOnly(JuteWriter out, Session session) {
         writeResponse(out, session.id(), session.password(), session.timeoutMs(), true, 0);
     }
 
     private void writeResponse(
-            JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, boolean readOnly, int flags) {
+            JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, boolean readOnly, int... flagsAndFields) {
         int start = out.begin();
         out.int32(PROTOCOL_VERSION);
         out.int32(itsTimeoutMs);
@@ -90,7 +108,9 @@ record ConnectFrame(
             out.int32(extension);
         }
         if (extension >= FLAGS_VERSION) {
-            out.int32(flags);
+            for (int field : flagsAndFields) {
+out.int32(field);
+}
         }
         out.end(start);
     }

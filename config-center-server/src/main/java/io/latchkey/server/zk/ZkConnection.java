@@ -37,6 +37,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         NEW,
         /** The client has sent a four-letter word, whose response is being computed on other threads. */
         FOUR_LETTER_WORD,
+        /** The client will resume its session here if its current server fails. */
+        STANDBY,
         OPENING,
         OPEN,
         /** The client has been notified that its session is revoked, and may confirm the loss. */
@@ -186,7 +188,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     boolean canProcessInput() {
-        return (state == State.NEW || state == State.REVOKED || (state == State.OPEN && processor.order.canAccept()))
+        return (state == State.NEW || state == State.STANDBY || state == State.REVOKED || (state == State.OPEN && processor.order.canAccept()))
                 && replies.isWritable();
     }
 
@@ -208,7 +210,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             ConnectFrame request = ConnectFrame.decode(reader);
             sessionRequested = true;
             loop.onHalfOpenEnded();
-            handshake(request);
+            onConnectRequest(request);
             return true;
         }
         if (!frames.next(reader)) {
@@ -217,6 +219,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         memory.onFrameComplete();
         if (state == State.REVOKED) {
             onFrameAfterRevocation(reader);
+        } else if (state == State.STANDBY) {
+            onConnectRequest(ConnectFrame.decode(reader));
         } else {
             processor.onFrame(reader);
         }
@@ -258,6 +262,26 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     // Sessions.
+
+    private void onConnectRequest(ConnectFrame request) {
+        if (!request.seeksStandby()) {
+            if (state == State.STANDBY) {
+                loop.setDeadline(this);
+            }
+            handshake(request);
+        } else if (StandbyPolicy.accepts(loop, address, request.sessionId())) {
+            loop.setDeadline(this, StandbyPolicy.TIMEOUT_MS);
+            state = State.STANDBY;
+            request.acceptAsStandby(replies.writer(), loop.server.config.serverId(), loop.server.admission.connections());
+            replies.sent(0);
+        } else {
+            close("this server does not accept the standby connection");
+        }
+    }
+
+    boolean isStandby() {
+        return state == State.STANDBY;
+    }
 
     private void handshake(ConnectFrame request) {
         if (!loop.view().state().serving()
@@ -435,7 +459,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         processor.begin(session, request.extension());
         stats.opened(session.id(), session.timeoutMs());
         loop.opened(this);
-        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
+        if (StandbyPolicy.isRecommended(loop, channel)) {
+            request.acceptAndRecommendStandby(replies.writer(), session, loop.server.config.serverId(), loop.server.admission.connections());
+        } else {
+            request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
+        }
         replies.sent(session.attachment());
         loop.scheduleTurnEnd(this);
         processor.auth.bindCertificate();

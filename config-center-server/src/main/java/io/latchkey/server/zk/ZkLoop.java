@@ -159,6 +159,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     /** See {@link ZkServer#drain}. */
     Future<Void> drain() {
         draining = true;
+        connections().stream().filter(ZkConnection::isStandby).forEach(standby -> standby.close("this server is shutting down"));
         List.copyOf(bySession.values()).forEach(ZkConnection::endTurn);
         return bySession.isEmpty() ? Future.succeededFuture() : drained.future();
     }
@@ -322,8 +323,12 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         quietLog.warn(kind, reason);
     }
 
-    private void setDeadline(ZkConnection connection) {
-        connection.setDeadlineTicks(ticks + 1 + server.config.limits().handshakeTimeoutMs() / sweepMs);
+    void setDeadline(ZkConnection connection) {
+        setDeadline(connection, server.config.limits().handshakeTimeoutMs());
+    }
+
+    void setDeadline(ZkConnection connection, int timeoutMs) {
+        connection.setDeadlineTicks(ticks + 1 + timeoutMs / sweepMs);
         openingOrClosing.add(connection);
     }
 
@@ -460,7 +465,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     @Override
     public void onLost() {
         for (ZkConnection connection : connections()) {
+            if (!connection.isStandby()) {
             connection.close("this server lost its leader, or this event loop missed transactions");
+}
         }
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.session;
 
+import org.jspecify.annotations.Nullable;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.ProtocolExtension;
@@ -12,9 +13,12 @@ import io.latchkey.protocol.ProtocolExtension;
  * @param password the credential for resuming the session on another connection
  * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
  * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
+ * @param standby present if the server recommends or accepts a standby connection
  */
-record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags) {
+record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags, @Nullable ServerLoad standby) {
     private static final int PASSWORD_BYTES = 16;
+
+    record ServerLoad(int serverId, int connections) {}
 
     static HandshakeReply read(FieldReader in) {
         in.readInt(); // Protocol version.
@@ -23,8 +27,9 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         byte[] password = in.readBuffer();
         int extension = readExtension(in);
         int flags = in.remaining() >= Integer.BYTES ? in.readInt() : 0;
+        ServerLoad standby = (flags & ProtocolExtension.STANDBY) == 0 ? null : new ServerLoad(in.readInt(), in.readInt());
         return new HandshakeReply(
-                timeoutMillis, sessionId, password == null ? new byte[0] : password, extension, flags);
+                timeoutMillis, sessionId, password == null ? new byte[0] : password, extension, flags, standby);
     }
 
     private static int readExtension(FieldReader in) {
@@ -48,6 +53,16 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
             long sessionId,
             byte[] password,
             RequestedFeatures offer) {
+        int flags = offer == RequestedFeatures.LEADER ? ProtocolExtension.SEEKS_LEADER : 0;
+        write(out, lastZxid, timeoutMillis, sessionId, password, offer != RequestedFeatures.STOCK, flags);
+    }
+
+    /** Omits the password, so that a server without standby connections rejects the request and leaves the session alone. */
+    static void writeStandbyRequest(FieldWriter out, long sessionId) {
+        write(out, 0, 0, sessionId, new byte[0], true, ProtocolExtension.SEEKS_STANDBY);
+    }
+
+    private static void write(FieldWriter out, long lastZxid, int timeoutMillis, long sessionId, byte[] password, boolean extended, int flags) {
         int frame = out.beginFrame();
         out.writeInt(0);
         out.writeLong(lastZxid);
@@ -55,10 +70,10 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         out.writeLong(sessionId);
         out.writeBuffer(sessionId == 0 ? new byte[PASSWORD_BYTES] : password);
         out.writeBool(false);
-        if (offer != RequestedFeatures.STOCK) {
+        if (extended) {
             out.writeInt(ProtocolExtension.MAGIC);
             out.writeInt(ProtocolExtension.VERSION);
-            out.writeInt(offer == RequestedFeatures.LEADER ? ProtocolExtension.SEEKS_LEADER : 0);
+            out.writeInt(flags);
         }
         out.endFrame(frame);
     }

@@ -74,6 +74,10 @@ public final class ZkSession {
     private volatile String lastError = NO_RESPONSE;
     private @Nullable ServerSession sessionToClose;
     private @Nullable ServerConnection link;
+    private @Nullable StandbyConnection standby;
+
+    /** Whether {@link #link} was the standby connection, and is not ready for requests yet. */
+    private boolean promoting;
     /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
     private long lastCheckNanos;
     /** Authentication failures since the last successful connection. */
@@ -343,6 +347,9 @@ public final class ZkSession {
         watches.clear();
         entries.clear();
         dialer.stop();
+        if (standby != null) {
+            standby.close();
+        }
         if (housekeeping != null) {
             housekeeping.cancel();
         }
@@ -352,8 +359,16 @@ public final class ZkSession {
     // Connecting.
 
     void dial() {
-        if (state != ConnectionState.CLOSED) {
+        if (state == ConnectionState.CLOSED) {
+            return;
+        }
+        Connection ready = standby == null ? null : standby.promote();
+        standby = null;
+        promoting = ready != null;
+        if (ready == null) {
             dialer.dial(this::onConnected, this::onUnreachable);
+        } else {
+            onConnected(ready);
         }
     }
 
@@ -385,7 +400,7 @@ public final class ZkSession {
             return config.offer();
         }
         boolean hasTime = wanted == null || wanted.remainingNanos() > wanted.timeoutMillis() * 1_000_000L / 2;
-        return hasTime && dialer.mayAcceptRedirect() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
+        return hasTime && !promoting && dialer.mayAcceptRedirect() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
     }
 
     private void onHandshake(ServerConnection link, HandshakeReply reply) {
@@ -414,6 +429,7 @@ public final class ZkSession {
             if (rotation != null) {
                 rotation.onNewSession();
             }
+            startStandby(opened, reply);
             authenticate(link, opened);
         } else if (reply.isRejected()) {
             sessionToClose = null;
@@ -423,7 +439,15 @@ public final class ZkSession {
             dial();
         } else if (checkAlive()) {
             current.acknowledged(link.handshakeNanos());
+            startStandby(current, reply);
             authenticate(link, current);
+        }
+    }
+
+    private void startStandby(ServerSession current, HandshakeReply reply) {
+        if (reply.standby() != null) {
+            standby = new StandbyConnection(loop, config, dialer, current, reply.standby());
+            standby.start();
         }
     }
 
@@ -487,6 +511,7 @@ public final class ZkSession {
 
     private void attached(ServerConnection link, ServerSession current) {
         dialer.onSessionEstablished();
+        promoting = false;
         authFailures = 0;
         log.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
@@ -674,6 +699,15 @@ public final class ZkSession {
 
     // Timeouts.
 
+    /**
+     * A standby server is slow while it resumes thousands of sessions, and a new TLS handshake would be slower still. It
+     * is therefore abandoned only for a last attempt elsewhere.
+     */
+    private boolean isUnresponsive(long silentNanos, long limitNanos) {
+        ServerSession current = serverSession;
+        return promoting && current != null ? current.remainingNanos() < Math.min(silentNanos, limitNanos / 3) : silentNanos > limitNanos;
+    }
+
     private void checkTimeouts() {
         if (state == ConnectionState.CLOSED || !checkAlive()) {
             return;
@@ -684,7 +718,7 @@ public final class ZkSession {
         long partNanos =
                 (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / TIMEOUT_DIVISOR;
         ServerConnection open = link;
-        if (open != null && open.silentNanos(now) > partNanos) {
+        if (open != null && isUnresponsive(open.silentNanos(now), partNanos)) {
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && state == ConnectionState.CONNECTED && open.idleNanos(now) > partNanos) {
             open.sendPing();

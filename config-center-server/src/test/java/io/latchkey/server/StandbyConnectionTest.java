@@ -1,0 +1,72 @@
+package io.latchkey.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.LockClient;
+import io.latchkey.client.testing.FaultProxy;
+import io.latchkey.client.testing.Ports;
+import io.latchkey.server.security.tls.TestCertificate;
+import io.latchkey.server.settings.Settings;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import org.apache.zookeeper.client.FourLetterWordMain;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The failover of a Java client whose server has many clients. */
+@Tag("e2e")
+class StandbyConnectionTest {
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    private <T extends AutoCloseable> T closing(T resource) {
+        open.push(resource);
+        return resource;
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable resource : open) {
+            resource.close();
+        }
+    }
+
+    @Test
+    void client_of_a_crowded_server_keeps_its_lock_although_no_server_accepts_new_connections(@TempDir Path dir) throws Exception {
+        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
+        EmbeddedNodes nodes = closing(EmbeddedNodes.three());
+        int[] ports = {0, Ports.free(), Ports.free(), Ports.free()};
+        for (int id = 1; id <= 3; id++) {
+            nodes.start(id, dir.resolve("data-" + id), Map.of(
+                    Settings.CLIENT_TLS_PORT, Integer.toString(ports[id]),
+                    Settings.CLIENT_TLS_CERTIFICATE.file(), certificate.certificate().toString(),
+                    Settings.CLIENT_TLS_CERTIFICATE.key(), certificate.key().toString(),
+                    Settings.CLIENT_MAX_PER_ADDRESS, "0"));
+        }
+        nodes.awaitAll();
+        int leader = nodes.awaitLeader();
+        int follower = leader % 3 + 1;
+        for (int i = 0; i < 100; i++) {
+            closing(LockClient.connect("127.0.0.1:" + nodes.clientPort(leader)));
+        }
+        FaultProxy toFollower = closing(FaultProxy.forAnyProtocol(ports[follower]));
+        toFollower.refuse();
+        LockClient client = closing(LockClient.connect(ClientOptions.builder("127.0.0.1:" + ports[leader] + "," + toFollower.address())
+                .tls(certificate.certificate())
+                .build()));
+        var lease = client.lock("orders/1").acquire();
+        toFollower.heal();
+        EmbeddedNodes.until("the follower has accepted the standby connection", () -> FourLetterWordMain.send4LetterWord("127.0.0.1", nodes.clientPort(follower), "srvr").contains("Connections: 2"));
+        client.lock("orders/2").acquire().close();
+
+        toFollower.refuse();
+        nodes.stop(leader);
+
+        client.lock("orders/2").acquire().close();
+        assertThat(lease.isValid()).isTrue();
+    }
+}
