@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.SettingsValidator;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.http.support.AdminKey;
 import io.vertx.core.Vertx;

@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;

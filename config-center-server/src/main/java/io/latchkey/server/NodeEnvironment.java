@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
 import io.latchkey.zab.runtime.EngineConfig;

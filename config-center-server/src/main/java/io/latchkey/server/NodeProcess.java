@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.zab.runtime.StateDivergenceException;

@@ -1,5 +1,8 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.ServerConfig;
+import io.latchkey.server.platform.IoUringDiskIo;
+import io.latchkey.server.platform.HeapTrimmer;
 import io.latchkey.server.audit.AuditFile;
 import io.latchkey.server.audit.AuditForwarder;
 import io.latchkey.server.audit.AuditSyslog;

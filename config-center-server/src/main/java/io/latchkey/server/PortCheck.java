@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.Settings;

@@ -1,4 +1,4 @@
-/** Server configuration, and the startup and shutdown order of its components. */
+/** The startup and shutdown order of a server's components. */
 @NullMarked
 package io.latchkey.server;
 

@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.ServerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;

@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.zab.disk.LoadedServer;

@@ -1,5 +1,6 @@
 package io.latchkey.server;
 
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.history.HistoryLimits;

@@ -8,7 +8,7 @@ import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockClient;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.NodeVerticle;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;

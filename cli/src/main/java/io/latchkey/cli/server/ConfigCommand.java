@@ -2,8 +2,8 @@ package io.latchkey.cli.server;
 
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.server.CertificateCheck;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.CertificateCheck;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.EffectiveYaml;
 import io.latchkey.server.settings.ResolvedSettings;

@@ -2,10 +2,10 @@ package io.latchkey.cli.server;
 
 import io.latchkey.cli.LatchkeyCommand;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.server.LogSetup;
+import io.latchkey.server.logging.LogSetup;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.ProcessContext;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.ResolvedSettings;

@@ -3,7 +3,7 @@ package io.latchkey.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.latchkey.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.zk.ZkConfig;

@@ -1,8 +1,8 @@
 package io.latchkey.compat;
 
 import io.latchkey.compat.apollo.ApolloKey;
-import io.latchkey.server.CompatAdapterProvider;
-import io.latchkey.server.SettingsValidator;
+import io.latchkey.server.setup.CompatAdapterProvider;
+import io.latchkey.server.setup.SettingsValidator;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.settings.Settings;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.latchkey.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.EffectiveYaml;

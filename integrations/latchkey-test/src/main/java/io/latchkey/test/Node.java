@@ -4,7 +4,7 @@ import io.latchkey.compat.AdapterSettings;
 import io.latchkey.compat.CompatProtocol;
 import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.NodeVerticle;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;

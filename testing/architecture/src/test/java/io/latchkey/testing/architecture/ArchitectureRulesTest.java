@@ -362,7 +362,7 @@ class ArchitectureRulesTest {
 
     @ArchTest
     static final ArchRule ONLY_SERVER_WIRING_AND_BACKUP_DEPEND_ON_STORAGE = noClasses()
-            .that(IN_SERVER.and(not(resideInAnyPackage("io.latchkey.server", "io.latchkey.server.backup"))))
+            .that(IN_SERVER.and(not(resideInAnyPackage("io.latchkey.server", "io.latchkey.server.platform", "io.latchkey.server.backup"))))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(STORAGE);
@@ -407,7 +407,7 @@ class ArchitectureRulesTest {
             .that()
             .resideInAPackage(SERVER)
             .and()
-            .resideOutsideOfPackages("io.latchkey.server", "io.latchkey.server.settings", "io.latchkey.server.http..")
+            .resideOutsideOfPackages("io.latchkey.server", "io.latchkey.server.setup", "io.latchkey.server.settings", "io.latchkey.server.http..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.latchkey.server.http..", "io.vertx.ext.web..");

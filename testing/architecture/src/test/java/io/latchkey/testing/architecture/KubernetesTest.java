@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Repository;
 import io.latchkey.client.testing.Tools;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;

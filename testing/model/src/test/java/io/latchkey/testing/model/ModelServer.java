@@ -8,7 +8,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.NodeVerticle;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.backup.BackupSource;
 import io.latchkey.server.common.MemoryBudget;

@@ -8,7 +8,7 @@ import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.StockServer;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.NodeVerticle;
-import io.latchkey.server.ServerConfig;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
 import io.vertx.core.Vertx;

@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.setup;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.common.MemoryBudget;

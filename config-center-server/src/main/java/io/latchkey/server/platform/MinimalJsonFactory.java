@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.platform;
 
 import io.vertx.core.json.jackson.JacksonCodec;
 import io.vertx.core.spi.JsonFactory;

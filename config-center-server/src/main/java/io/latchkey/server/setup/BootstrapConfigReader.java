@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.setup;
 
 import io.latchkey.server.security.account.AdminBootstrap;
 import io.latchkey.server.security.authz.PasswordHash;

@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;

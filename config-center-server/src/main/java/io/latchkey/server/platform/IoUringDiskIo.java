@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.platform;
 
 import io.latchkey.zab.storage.AsyncDiskIo;
 import io.latchkey.zab.storage.AsyncFile;

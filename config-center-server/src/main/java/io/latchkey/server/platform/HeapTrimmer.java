@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.platform;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.latchkey.server.common.WorkerPool;
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * shrinks only in a concurrent cycle, which it postpones until the grown heap is full. This class requests that cycle
  * earlier, but not under sustained load, where a small heap costs throughput. One thread at a time.
  */
-final class HeapTrimmer {
+public final class HeapTrimmer {
     private static final Logger log = LoggerFactory.getLogger(HeapTrimmer.class);
 
     /** The heap for a server's code and for the garbage of its requests. */
@@ -81,7 +81,7 @@ final class HeapTrimmer {
      *
      * @param heldBytes the memory for data and clients; called on that context
      */
-    static void start(Vertx vertx, LongSupplier heldBytes) {
+    public static void start(Vertx vertx, LongSupplier heldBytes) {
         HeapTrimmer trimmer = new HeapTrimmer(new ProcessHeap());
         vertx.setPeriodic(INTERVAL_MS, timer -> trimmer.onTick(vertx, heldBytes.getAsLong()));
     }

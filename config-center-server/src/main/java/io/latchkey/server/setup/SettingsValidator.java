@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.setup;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.settings.IoErrorMessages;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param problems collects one line per problem; lines never contain secrets
  */
 public record SettingsValidator(ResolvedSettings settings, List<String> problems) {
-    static final int SECRET_CHARS_MIN = 16;
+    public static final int SECRET_CHARS_MIN = 16;
 
     public <T> T get(Setting<T> setting) {
         return settings.get(setting);

@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.logging;
 
 import ch.qos.logback.classic.ClassicConstants;
 import ch.qos.logback.classic.Level;

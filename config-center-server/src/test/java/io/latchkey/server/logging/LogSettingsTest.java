@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

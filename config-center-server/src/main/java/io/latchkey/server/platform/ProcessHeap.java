@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.platform;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;

@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.latchkey.server;
+package io.latchkey.server.setup;
 
 import io.latchkey.server.http.support.CompatConfig;
 import java.util.ServiceLoader;
