@@ -2,7 +2,6 @@ package io.latchkey.zab.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.zab.core.ProposalSender.SyncPlan;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -35,7 +35,7 @@ class ArchitecturePageTest {
 
     private static final Pattern QUOTED = Pattern.compile("`([^`\n]+)`");
     private static final Pattern PACKAGE = Pattern.compile("(zab|server|client|cli|compat|migration)(\\.[a-z]+)+");
-    private static final Pattern CLASS = Pattern.compile("([A-Z]\\w*[a-z]\\w*)(?:\\.([a-z]\\w*))?");
+    private static final Pattern CLASS = Pattern.compile("([A-Z]\\w*[a-z]\\w*)(?:\\.(\\w+))?");
 
     private record Source(String module, Path file, String text) {
         /** Returns the package name without {@link #BASE}. */
@@ -100,7 +100,7 @@ class ArchitecturePageTest {
             }
         }
         assertThat(missing)
-                .as("docs/inside/architecture.md names them, but there is no such class or method")
+                .as("docs/inside/architecture.md names them, but there is no such top-level class or member")
                 .isEmpty();
     }
 
@@ -108,15 +108,10 @@ class ArchitecturePageTest {
         if (className.equals(ArchitecturePageTest.class.getSimpleName())) {
             return true;
         }
-        Pattern declared = Pattern.compile("(class|record|interface|enum) " + className + "\\b");
-        for (Source source : sources) {
-            String text = source.text();
-            if (text.contains(className)
-                    && declared.matcher(text).find()
-                    && (method == null || text.contains(" " + method + "("))) {
-                return true;
-            }
-        }
-        return false;
+        // A nested class must be qualified, or an unrelated one with the same name would match.
+        Pattern member = Pattern.compile(" " + method + "[( \n]");
+        return sources.stream()
+                .filter(source -> source.file().endsWith(className + ".java"))
+                .anyMatch(source -> method == null || member.matcher(source.text()).find());
     }
 }

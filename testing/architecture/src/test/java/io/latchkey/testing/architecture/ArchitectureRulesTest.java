@@ -1,5 +1,6 @@
 package io.latchkey.testing.architecture;
 
+import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -412,14 +413,26 @@ class ArchitectureRulesTest {
             .dependOnClassesThat()
             .resideInAnyPackage("io.latchkey.server.http..", "io.vertx.ext.web..");
 
-    /** Otherwise seeded schedules could not reproduce a decision. */
+    /**
+     * Otherwise seeded schedules could not reproduce a decision. The rule lists the classes that read or store rollouts,
+     * so that it covers every new class, and fails for a name that no longer exists.
+     */
     @ArchTest
-    static final ArchRule ROLLOUT_DECISIONS_HAVE_NO_CLOCK_OR_IO = noClasses()
-            .that()
-            .haveNameMatching(".*\\.rollout\\.(RolloutPolicy|EvidenceCollector|CrashAnalysis|CanarySelection).*")
-            .should()
-            .dependOnClassesThat()
-            .haveNameMatching("java\\.lang\\.System|java\\.io\\..*|io\\.vertx\\..*|.*\\.(WallClock|DataTree)");
+    static void rollout_decisions_have_no_clock_or_io(JavaClasses all) {
+        String rollout = "io.latchkey.server.rollout";
+        Class<?>[] exempt = Stream.of("Coverage", "RolloutContext", "RolloutDriver", "RolloutEvaluator", "RolloutEvent", "RolloutEvents", "RolloutIndex", "RolloutPlan", "RolloutReach", "RolloutRecords", "RolloutStore", "Roster")
+                .map(name -> all.get(rollout + "." + name).reflect())
+                .toArray(Class<?>[]::new);
+        noClasses()
+                .that()
+                .resideInAPackage(rollout)
+                .and()
+                .doNotBelongToAnyOf(exempt)
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("java\\.lang\\.System|java\\.io\\..*|io\\.vertx\\..*|.*\\.(WallClock|DataTree)")
+                .check(all);
+    }
 
     @ArchTest
     static final ArchRule SETTINGS_DO_NOT_DEPEND_ON_VERTX_OR_NETTY = noClasses()

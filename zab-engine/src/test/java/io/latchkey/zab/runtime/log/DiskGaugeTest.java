@@ -6,7 +6,6 @@ import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.engine.FaultyStorage;
 import io.latchkey.zab.runtime.engine.SingleServer;
-import io.latchkey.zab.runtime.log.LogWriter.DiskGauge;
 import io.latchkey.zab.storage.DiskSpace;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
