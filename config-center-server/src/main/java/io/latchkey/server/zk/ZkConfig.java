@@ -57,38 +57,6 @@ public record ZkConfig(
         settings = Map.copyOf(settings);
     }
 
-    /** Uses the default rules. */
-    public ZkConfig(
-            String address,
-            @Nullable Integer port,
-            int serverId,
-            int tickMs,
-            int minSessionTimeoutMs,
-            int maxSessionTimeoutMs,
-            int maxClientCnxns,
-            int frameBytesMax,
-            @Nullable String superDigest,
-            Set<String> fourLetterWords,
-            int loops,
-            ZkLimits limits,
-            Map<String, String> settings) {
-        this(
-                address,
-                port,
-                serverId,
-                tickMs,
-                minSessionTimeoutMs,
-                maxSessionTimeoutMs,
-                maxClientCnxns,
-                frameBytesMax,
-                superDigest,
-                fourLetterWords,
-                loops,
-                limits,
-                ZkFeatureFlags.DEFAULT,
-                settings);
-    }
-
     public ZkConfig withRules(ZkFeatureFlags others) {
         return new ZkConfig(
                 address,

@@ -25,29 +25,7 @@ public record ZkLimits(
         int handshakeTimeoutMs,
         int clientsMax) {
     public static final ZkLimits DEFAULT =
-            new ZkLimits(1_000, 4L << 20, 16L << 20, 200_000, 2_000_000, 64, 10_000, 10_000);
-
-    /** Creates limits without a maximum number of clients. */
-    public ZkLimits(
-            int queuedRequestsMax,
-            long queuedBytesMax,
-            long unsentBytesMax,
-            int watchesPerConnectionMax,
-            int watchesPerLoopMax,
-            int authIdsMax,
-            int halfOpenMax,
-            int handshakeTimeoutMs) {
-        this(
-                queuedRequestsMax,
-                queuedBytesMax,
-                unsentBytesMax,
-                watchesPerConnectionMax,
-                watchesPerLoopMax,
-                authIdsMax,
-                halfOpenMax,
-                handshakeTimeoutMs,
-                Integer.MAX_VALUE);
-    }
+            new ZkLimits(/* queuedRequestsMax= */ 1_000, /* queuedBytesMax= */ 4L << 20, /* unsentBytesMax= */ 16L << 20, /* watchesPerConnectionMax= */ 200_000, /* watchesPerLoopMax= */ 2_000_000, /* authIdsMax= */ 64, /* halfOpenMax= */ 10_000, /* handshakeTimeoutMs= */ 10_000, /* clientsMax= */ Integer.MAX_VALUE);
 
     public ZkLimits withClientsMax(int clients) {
         return new ZkLimits(

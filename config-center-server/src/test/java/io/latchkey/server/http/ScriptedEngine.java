@@ -195,7 +195,7 @@ final class ScriptedEngine implements ZabServer {
 
     @Override
     public synchronized EngineStatus status() {
-        return new EngineStatus(state, zxid, zxid, 0, 0, 0, List.of(), disk, PastDivergences.NONE);
+        return EngineStatus.unmeasured(state, zxid, List.of(), disk, PastDivergences.NONE, null);
     }
 
     @Override

@@ -21,7 +21,7 @@ class ServerModeTest {
     private static ServerMode of(int server, Role role, LearnerStatus... learners) {
         ServerState state = new ServerState(server, role, Phase.BROADCAST, 1, 1);
         EngineStatus engine =
-                new EngineStatus(state, 0, 0, 0, 0, 0, List.of(learners), DiskStatus.UNKNOWN, PastDivergences.NONE);
+                EngineStatus.unmeasured(state, 0, List.of(learners), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
         return new ServerMode(state, engine, MEMBERS, false);
     }
 

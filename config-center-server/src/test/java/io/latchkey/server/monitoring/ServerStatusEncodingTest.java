@@ -53,7 +53,7 @@ class ServerStatusEncodingTest {
     @Test
     void follower_takes_its_replication_lag_from_the_leaders_status() {
         ServerState state = new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 7, 2);
-        EngineStatus own = new EngineStatus(state, 0, 0, 0, 0, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE);
+        EngineStatus own = EngineStatus.unmeasured(state, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
         ClusterStatus cluster = new ClusterStatus(() -> own);
         assertThat(cluster.lags(own)).isNull();
         assertThat(cluster.lag(own)).isEqualTo(ReplicationLag.NONE);

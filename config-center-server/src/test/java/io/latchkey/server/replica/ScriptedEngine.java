@@ -114,8 +114,7 @@ final class ScriptedEngine implements ZabServer {
 
     @Override
     public EngineStatus status() {
-        return new EngineStatus(
-                state, tree.zxid(), tree.zxid(), 0, 0, 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE);
+        return EngineStatus.unmeasured(state, tree.zxid(), List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
     }
 
     @Override

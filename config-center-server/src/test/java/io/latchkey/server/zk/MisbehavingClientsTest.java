@@ -58,7 +58,7 @@ class MisbehavingClientsTest {
 
     @Test
     void sockets_that_stall_in_the_handshake_are_closed_while_others_are_served() throws IOException {
-        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 1_000, HANDSHAKE_MS);
+        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 1_000, HANDSHAKE_MS, Integer.MAX_VALUE);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 2));
                 RawClient client = RawClient.opened(node.port())) {
             List<RawClient> idle = new ArrayList<>();
@@ -80,7 +80,7 @@ class MisbehavingClientsTest {
 
     @Test
     void sockets_without_a_session_are_bounded() throws IOException {
-        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 20, 60_000);
+        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 20, 60_000, Integer.MAX_VALUE);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 1));
                 RawClient client = RawClient.opened(node.port())) {
             List<RawClient> idle = new ArrayList<>();
@@ -160,7 +160,7 @@ class MisbehavingClientsTest {
 
     @Test
     void client_that_does_not_read_watch_events_is_disconnected() throws IOException {
-        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 1_000, HANDSHAKE_MS);
+        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 1_000, HANDSHAKE_MS, Integer.MAX_VALUE);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 1));
                 RawClient writer = RawClient.opened(node.port());
                 SocketChannel nonReading = nonReadingClient(node.port())) {
@@ -198,7 +198,7 @@ class MisbehavingClientsTest {
 
     @Test
     void watch_limit_rejects_new_watches_and_disconnects_on_set_watches() throws IOException {
-        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 10, 100, 10, 1_000, HANDSHAKE_MS);
+        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 10, 100, 10, 1_000, HANDSHAKE_MS, Integer.MAX_VALUE);
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, limits, 1));
                 RawClient client = RawClient.opened(node.port());
                 RawClient excessive = RawClient.opened(node.port())) {
@@ -281,17 +281,7 @@ class MisbehavingClientsTest {
     /** An engine that accepts only two pending submissions. */
     private static EngineConfig narrowEngine() {
         EngineConfig e = EngineConfig.of(ZabConfig.of(1, QuorumConfig.majorityOf(1)));
-        return new EngineConfig(
-                e.zab(),
-                e.tickMs(),
-                e.sessionBucketTicks(),
-                e.electionGraceTicks(),
-                2,
-                e.pendingBytesMax(),
-                e.snapshotTxns(),
-                e.snapshotBytes(),
-                e.snapshotsKept(),
-                e.containerCheckTicks());
+        return new EngineConfig(e.zab(), e.tickMs(), e.sessionBucketTicks(), e.electionGraceTicks(), 2, e.pendingBytesMax(), e.snapshotTxns(), e.snapshotBytes(), e.snapshotsKept(), e.containerCheckTicks(), EngineConfig.SnapshotRates.DEFAULT);
     }
 
     @Test

@@ -35,7 +35,7 @@ class ReconnectStormTest {
 
     @Test
     void pending_session_requests_do_not_count_toward_the_half_open_limit() throws IOException, InterruptedException {
-        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 2, 60_000);
+        ZkLimits limits = new ZkLimits(1_000, 1 << 20, 1 << 20, 100, 100, 10, 2, 60_000, Integer.MAX_VALUE);
         BlockingQueue<Runnable> submissions = new LinkedBlockingQueue<>();
         try (TestNode node = TestNode.start(
                 TestNode.config(Set.of(), 0, limits, 1), engine -> new DelayingServer(engine, submissions))) {

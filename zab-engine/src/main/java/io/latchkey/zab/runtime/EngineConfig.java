@@ -58,35 +58,9 @@ public record EngineConfig(
         return 2 * Math.max(zab.diffBytesMax(), pendingBytesMax);
     }
 
-    /** Creates a configuration with the default snapshot rates. */
-    public EngineConfig(
-            ZabConfig zab,
-            int tickMs,
-            int sessionBucketTicks,
-            int electionGraceTicks,
-            int pendingMax,
-            long pendingBytesMax,
-            int snapshotTxns,
-            long snapshotBytes,
-            int snapshotsKept,
-            int containerCheckTicks) {
-        this(
-                zab,
-                tickMs,
-                sessionBucketTicks,
-                electionGraceTicks,
-                pendingMax,
-                pendingBytesMax,
-                snapshotTxns,
-                snapshotBytes,
-                snapshotsKept,
-                containerCheckTicks,
-                SnapshotRates.DEFAULT);
-    }
-
     /** Returns defaults: 20 ms ticks, and limits for a machine with a few GB of memory. */
     public static EngineConfig of(ZabConfig zab) {
-        return new EngineConfig(zab, 20, 10, 65, 20_000, 64 * MIB, 100_000, 64 * MIB, 3, 3_000);
+        return new EngineConfig(zab, /* tickMs= */ 20, /* sessionBucketTicks= */ 10, /* electionGraceTicks= */ 65, /* pendingMax= */ 20_000, /* pendingBytesMax= */ 64 * MIB, /* snapshotTxns= */ 100_000, /* snapshotBytes= */ 64 * MIB, /* snapshotsKept= */ 3, /* containerCheckTicks= */ 3_000, SnapshotRates.DEFAULT);
     }
 
     private static void atLeast(long min, long value, String name) {

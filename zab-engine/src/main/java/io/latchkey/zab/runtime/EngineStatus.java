@@ -37,47 +37,9 @@ public record EngineStatus(
         EngineWork work,
         @Nullable String waitsFor,
         @Nullable String trouble) {
-    /** Creates a status without measurements. */
-    public EngineStatus(
-            ServerState state,
-            long lastZxid,
-            long committedZxid,
-            int pending,
-            long journalBytes,
-            long lastSnapshotZxid,
-            List<LearnerStatus> learners,
-            DiskStatus disk,
-            PastDivergences past,
-            @Nullable String waitsFor) {
-        this(
-                state,
-                lastZxid,
-                committedZxid,
-                pending,
-                journalBytes,
-                lastSnapshotZxid,
-                learners,
-                disk,
-                past,
-                Measurements.NONE,
-                Measurements.NONE,
-                EngineWork.none(),
-                waitsFor,
-                null);
-    }
-
-    /** Creates the status of a server that is not waiting for anything. */
-    public EngineStatus(
-            ServerState state,
-            long lastZxid,
-            long committedZxid,
-            int pending,
-            long journalBytes,
-            long lastSnapshotZxid,
-            List<LearnerStatus> learners,
-            DiskStatus disk,
-            PastDivergences past) {
-        this(state, lastZxid, committedZxid, pending, journalBytes, lastSnapshotZxid, learners, disk, past, null);
+    /** Returns the status of an engine that has done no work yet. */
+    public static EngineStatus unmeasured(ServerState state, long zxid, List<LearnerStatus> learners, DiskStatus disk, PastDivergences past, @Nullable String waitsFor) {
+        return new EngineStatus(state, zxid, zxid, 0, 0, 0, learners, disk, past, Measurements.NONE, Measurements.NONE, EngineWork.none(), waitsFor, null);
     }
 
     /**

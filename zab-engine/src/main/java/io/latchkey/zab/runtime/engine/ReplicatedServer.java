@@ -403,17 +403,7 @@ public final class ReplicatedServer implements ZabServer {
             return engine.status();
         }
         StartupExchange peers = exchange;
-        return new EngineStatus(
-                ServerState.isolated(config.zab().self(), 0),
-                Zxid.NONE,
-                Zxid.NONE,
-                0,
-                0,
-                Zxid.NONE,
-                List.of(),
-                DiskStatus.UNKNOWN,
-                environment.past(),
-                peers == null ? null : peers.waitsFor());
+        return EngineStatus.unmeasured(ServerState.isolated(config.zab().self(), 0), Zxid.NONE, List.of(), DiskStatus.UNKNOWN, environment.past(), peers == null ? null : peers.waitsFor());
     }
 
     /**
