@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
@@ -40,14 +41,8 @@ public final class EncryptCommand extends ClientCommand {
         } catch (IllegalArgumentException e) {
             throw new CliException(e.getMessage());
         }
-        String text;
-        try {
-            byte[] input = PlannedChange.read(null, null, context().stdin());
-            text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(input))
-                    .toString();
-        } catch (CharacterCodingException e) {
+        String text = StrictText.utf8(PlannedChange.read(null, null, context().stdin()));
+if (text == null) {
             throw new CliException("the value must be UTF-8 text; encode binary data in Base64 first");
         }
         out().println(cipher.encrypt(text.replaceFirst("\\R\\z", ""))); // Ignore a trailing line break.

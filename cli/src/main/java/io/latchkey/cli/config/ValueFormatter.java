@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import io.latchkey.protocol.StrictText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
@@ -84,15 +85,6 @@ public final class ValueFormatter {
 
     /** Returns a value as text, an empty string if it is absent, or null if it is binary. */
     public static @Nullable String text(byte @Nullable [] value) {
-        try {
-            return value == null
-                    ? ""
-                    : StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(value))
-                            .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
+        return value == null ? "" : StrictText.utf8(value);
     }
 }

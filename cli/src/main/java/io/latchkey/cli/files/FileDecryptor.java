@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigCipher;
@@ -77,11 +78,6 @@ record FileDecryptor(@Nullable ConfigCipher cipher) {
             case 0xfffe -> StandardCharsets.UTF_16LE;
             default -> StandardCharsets.UTF_8;
         };
-        try {
-            var unused = charset.newDecoder().decode(ByteBuffer.wrap(value));
-            return charset;
-        } catch (CharacterCodingException e) {
-            return StandardCharsets.ISO_8859_1;
-        }
+        return StrictText.decode(value, 0, charset) == null ? StandardCharsets.ISO_8859_1 : charset;
     }
 }

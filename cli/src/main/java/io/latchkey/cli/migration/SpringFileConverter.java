@@ -1,5 +1,6 @@
 package io.latchkey.cli.migration;
 
+import io.latchkey.protocol.StrictText;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -61,7 +62,7 @@ final class SpringFileConverter {
 
     private static String decode(ValueFormat format, byte[] content, Consumer<String> notes)
             throws MalformedFileException {
-        String utf8 = SyntaxValidator.utf8(content);
+        String utf8 = StrictText.utf8(content);
         if (utf8 != null) {
             return utf8;
         }

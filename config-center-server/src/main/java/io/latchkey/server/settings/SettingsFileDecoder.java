@@ -1,5 +1,6 @@
 package io.latchkey.server.settings;
 
+import io.latchkey.protocol.StrictText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -24,7 +25,7 @@ final class SettingsFileDecoder {
      */
     static String read(Path file) throws IOException, ConfigException {
         byte[] bytes = Files.readAllBytes(file);
-        String text = decode(bytes, encoding(bytes));
+        String text = StrictText.decode(bytes, 0, encoding(bytes));
         if (text == null) {
             text = commentsInLatin1(file, new String(bytes, StandardCharsets.ISO_8859_1));
         }
@@ -39,14 +40,6 @@ final class SettingsFileDecoder {
         boolean bigEndian = bytes.length > 1 && bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF;
         boolean littleEndian = bytes.length > 1 && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE;
         return bigEndian || littleEndian ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    }
-
-    private static @Nullable String decode(byte[] bytes, Charset encoding) {
-        try {
-            return encoding.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
     }
 
     private static String commentsInLatin1(Path file, String text) throws ConfigException {

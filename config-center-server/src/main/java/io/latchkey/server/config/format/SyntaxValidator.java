@@ -1,5 +1,6 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.protocol.StrictText;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -79,20 +80,8 @@ public final class SyntaxValidator {
 
     /** Decodes UTF-8 and strips a byte-order mark. Returns null if the bytes are not valid UTF-8. */
     public static @Nullable String text(byte[] value) {
-        String text = utf8(value);
+        String text = StrictText.utf8(value);
         return text != null && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-    }
-
-    /** Returns null if the bytes are not valid UTF-8. */
-    public static @Nullable String utf8(byte[] value) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(value))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
     }
 
     private static SyntaxFault notUtf8(byte[] value) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.search;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.format.SyntaxValidator;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ public final class KeySearch {
                         + entry.newest().comment())
                 .toLowerCase(Locale.ROOT);
         String joined = stripSeparators(notified);
-        String value = Objects.requireNonNullElse(SyntaxValidator.utf8(entry.value()), "");
+        String value = Objects.requireNonNullElse(StrictText.utf8(entry.value()), "");
         String lower = value.toLowerCase(Locale.ROOT);
         int first = -1;
         for (String word : terms) {

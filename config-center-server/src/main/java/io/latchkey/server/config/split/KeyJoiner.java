@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import io.latchkey.protocol.StrictText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.latchkey.server.config.format.Property;
@@ -62,7 +63,7 @@ public final class KeyJoiner {
     }
 
     private void addKey(String key, byte[] bytes, String description) throws ConversionException {
-        String value = SyntaxValidator.utf8(bytes);
+        String value = StrictText.utf8(bytes);
         if (value == null) {
             throw new ConversionException("the value of key '" + key + "' is not UTF-8 text" + USE_ARCHIVE);
         }

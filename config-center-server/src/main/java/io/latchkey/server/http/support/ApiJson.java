@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
@@ -40,7 +41,7 @@ public final class ApiJson {
         if (bytes == null) {
             return json.putNull(name);
         }
-        String text = SyntaxValidator.utf8(bytes);
+        String text = StrictText.utf8(bytes);
         return text != null
                 ? json.put(name, text).put("encoding", TEXT)
                 : json.put(name, Base64.getEncoder().encodeToString(bytes)).put("encoding", BINARY);

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.MemoryBudget;
@@ -315,7 +316,7 @@ public final class ApiRequest {
         try {
             // Decode to one character per byte first, because Java would replace invalid UTF-8.
             String bytes = URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
-            return SyntaxValidator.utf8(bytes.getBytes(StandardCharsets.ISO_8859_1));
+            return StrictText.utf8(bytes.getBytes(StandardCharsets.ISO_8859_1));
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -330,7 +331,7 @@ public final class ApiRequest {
     public byte[] value() {
         byte[] value = bytes();
         String type = header("Content-Type");
-        if (type != null && type.toLowerCase(Locale.ROOT).startsWith("text/") && SyntaxValidator.utf8(value) == null) {
+        if (type != null && type.toLowerCase(Locale.ROOT).startsWith("text/") && StrictText.utf8(value) == null) {
             throw ProblemException.badRequest(
                     "the body is not valid UTF-8; send binary values with Content-Type: application/octet-stream");
         }

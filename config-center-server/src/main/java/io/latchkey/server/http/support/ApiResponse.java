@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.server.config.format.SyntaxValidator;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -31,7 +32,7 @@ public record ApiResponse(
 
     /** Returns a key's raw value. */
     public static ApiResponse value(String tag, byte[] value) {
-        String type = SyntaxValidator.utf8(value) == null ? "application/octet-stream" : "text/plain; charset=utf-8";
+        String type = StrictText.utf8(value) == null ? "application/octet-stream" : "text/plain; charset=utf-8";
         return new ApiResponse(200, Map.of("ETag", tag, VARY, "Accept", "Content-Type", type), Buffer.buffer(value));
     }
 

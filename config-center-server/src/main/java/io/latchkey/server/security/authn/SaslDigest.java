@@ -1,5 +1,6 @@
 package io.latchkey.server.security.authn;
 
+import io.latchkey.protocol.StrictText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -109,14 +110,8 @@ public final class SaslDigest {
 
     /** Some clients send UTF-8 without declaring it. */
     private static String decode(byte[] response) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(response))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return new String(response, StandardCharsets.ISO_8859_1);
-        }
+        String text = StrictText.utf8(response);
+return text == null ? new String(response, StandardCharsets.ISO_8859_1) : text;
     }
 
     private String digest(String key, Map<String, String> fields, String what) {

@@ -1,5 +1,6 @@
 package io.latchkey.client.internal.config;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.internal.binding.ScalarConverter;
@@ -131,13 +132,13 @@ final class StoredValue {
 
     private static @Nullable String read(byte[] stored) {
         if (hasByteOrderMark(stored, UTF_8_MARK, 3)) {
-            return read(stored, 3, StandardCharsets.UTF_8);
+            return StrictText.decode(stored, 3, StandardCharsets.UTF_8);
         } else if (hasByteOrderMark(stored, UTF_16_MARK, 2)) {
-            return read(stored, 2, StandardCharsets.UTF_16BE);
+            return StrictText.decode(stored, 2, StandardCharsets.UTF_16BE);
         } else if (hasByteOrderMark(stored, UTF_16_MARK_REVERSED, 2)) {
-            return read(stored, 2, StandardCharsets.UTF_16LE);
+            return StrictText.decode(stored, 2, StandardCharsets.UTF_16LE);
         }
-        return read(stored, 0, StandardCharsets.UTF_8);
+        return StrictText.decode(stored, 0, StandardCharsets.UTF_8);
     }
 
     private static boolean hasByteOrderMark(byte[] stored, int mark, int length) {
@@ -146,16 +147,6 @@ final class StoredValue {
             begin = begin << 8 | (stored[i] & 0xff);
         }
         return stored.length >= length && begin == mark;
-    }
-
-    private static @Nullable String read(byte[] stored, int from, Charset charset) {
-        try {
-            return charset.newDecoder()
-                    .decode(ByteBuffer.wrap(stored, from, stored.length - from))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
     }
 
     boolean hasSameContent(StoredValue other) {
