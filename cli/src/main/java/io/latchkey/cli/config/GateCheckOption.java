@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.ExitCode;
@@ -38,12 +39,6 @@ final class GateCheckOption {
         }
     }
 
-    private static void terminate(Process check) {
-        List<ProcessHandle> descendants = check.descendants().toList();
-        check.destroy();
-        descendants.forEach(ProcessHandle::destroy);
-    }
-
     /** Returns the exit code. The output goes to the notes, so that standard output stays valid JSON. */
     int run(Rollout rollout, Consumer<String> notes) throws InterruptedException {
         ProcessBuilder shell =
@@ -55,7 +50,7 @@ final class GateCheckOption {
         shell.environment().put("ROLLOUT_CANARIES", RolloutReport.canaries(rollout));
         try {
             Process process = shell.start();
-            Thread onSignal = new Thread(() -> terminate(process), "latchkey-check-shutdown");
+            Thread onSignal = new Thread(() -> ProcessTree.terminate(process).join(), "latchkey-check-shutdown");
             Runtime.getRuntime().addShutdownHook(onSignal);
             process.getOutputStream().close();
             try (BufferedReader output = process.inputReader()) {

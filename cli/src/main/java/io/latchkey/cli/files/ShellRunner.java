@@ -1,5 +1,6 @@
 package io.latchkey.cli.files;
 
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.DurationConverter;
 import io.latchkey.zab.platform.Platform;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
  */
 record ShellRunner(Duration atMost, Consumer<String> output) {
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final Duration KILL_GRACE = Duration.ofSeconds(10);
 
     /** Starts a command. The future completes with its exit code. */
     CompletableFuture<Integer> start(String line, Map<String, String> environment) throws IOException {
@@ -31,19 +31,24 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
         CommandJvmOptions.restoreVariables(shell);
         shell.environment().putAll(environment);
         Process process = shell.start();
-        List<ProcessHandle> terminated = new CopyOnWriteArrayList<>();
-        enforceTimeout(process, terminated);
+        if (LONG.compareTo(atMost) < 0) {
+            CompletableFuture.delayedExecutor(LONG.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
+                if (process.isAlive()) {
+                    output.accept("the command is still running; it will be terminated after " + limit());
+                }
+            });
+        }
         return process.onExit()
-                .thenCompose(shellProcess -> killSurvivors(terminated).thenApply(done -> shellProcess.exitValue()));
+                .orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(timeout -> {
+                    output.accept("terminating the command after " + limit() + "; raise --exec-timeout to allow more time");
+                    return ProcessTree.terminate(process).thenCompose(done -> process.onExit());
+                })
+                .thenApply(Process::exitValue);
     }
 
-    /** A descendant that ignores the termination signal outlives its shell, and must not overlap the next command. */
-    private static CompletableFuture<Boolean> killSurvivors(List<ProcessHandle> terminated) {
-        return CompletableFuture.allOf(
-                        terminated.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                .thenApply(exited -> true)
-                .completeOnTimeout(false, KILL_GRACE.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete((exited, failure) -> terminated.forEach(ProcessHandle::destroyForcibly));
+    private String limit() {
+        return DurationConverter.format(atMost.toMillis());
     }
 
     /** Returns the exit code of a command, or empty if it is still running after the timeout. */
@@ -55,33 +60,5 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot wait for the command", e);
         }
-    }
-
-    /** Terminates the process and its descendants after the timeout. */
-    private void enforceTimeout(Process process, List<ProcessHandle> terminated) {
-        String limit = DurationConverter.format(atMost.toMillis());
-        if (LONG.compareTo(atMost) < 0) {
-            after(
-                    LONG,
-                    process,
-                    () -> output.accept("the command is still running; it will be terminated after " + limit));
-        }
-        after(atMost, process, () -> {
-            output.accept("terminating the command after " + limit + "; raise --exec-timeout to allow more time");
-            List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                    .toList();
-            terminated.addAll(all);
-            all.forEach(ProcessHandle::destroy);
-            after(KILL_GRACE, process, () -> all.forEach(ProcessHandle::destroyForcibly));
-        });
-    }
-
-    private static void after(Duration time, Process process, Runnable then) {
-        CompletableFuture.delayedExecutor(time.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(() -> {
-                    if (process.isAlive()) {
-                        then.run();
-                    }
-                });
     }
 }
