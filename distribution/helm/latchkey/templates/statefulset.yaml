@@ -110,7 +110,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                command: [sh, -c, 'latchkey reconcile {{ $name }} --leave "$LATCHKEY_ID" & sleep 3; wait $!']
+                command: [sh, -c, 'latchkey reconcile {{ $name }} --leave "$LATCHKEY_ID" & sleep {{ .Values.stopDelaySeconds | default 3 }}; wait $!']
           resources: {{ toJson .Values.resources }}
           volumeMounts:
             - {name: data, mountPath: /var/lib/latchkey}
