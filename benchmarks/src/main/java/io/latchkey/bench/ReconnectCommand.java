@@ -32,8 +32,8 @@ import io.vertx.core.Vertx;
         })
 final class ReconnectCommand extends MeasuringCommand {
     private static final int CONCURRENT_STARTS = 4;
-    private static final long POLL_MS = 50;
-    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(40);
+    private static final long POLL_MS = 100;
+    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** Exceeds the default session timeout. */
     private static final int SETTLE_SECONDS = 12;

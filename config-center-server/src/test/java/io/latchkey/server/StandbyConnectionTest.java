@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import org.apache.zookeeper.client.FourLetterWordMain;
+import io.latchkey.client.internal.session.ZkSession;
+import io.latchkey.client.testing.LogCapture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,9 +51,6 @@ class StandbyConnectionTest {
         nodes.awaitAll();
         int leader = nodes.awaitLeader();
         int follower = leader % 3 + 1;
-        for (int i = 0; i < 100; i++) {
-            closing(LockClient.connect("127.0.0.1:" + nodes.clientPort(leader)));
-        }
         FaultProxy toFollower = closing(FaultProxy.forAnyProtocol(ports[follower]));
         toFollower.refuse();
         LockClient client = closing(LockClient.connect(ClientOptions.builder("127.0.0.1:" + ports[leader] + "," + toFollower.address())
@@ -60,8 +58,11 @@ class StandbyConnectionTest {
                 .build()));
         var lease = client.lock("orders/1").acquire();
         toFollower.heal();
-        EmbeddedNodes.until("the follower has accepted the standby connection", () -> FourLetterWordMain.send4LetterWord("127.0.0.1", nodes.clientPort(follower), "srvr").contains("Connections: 2"));
-        client.lock("orders/2").acquire().close();
+        LogCapture log = closing(new LogCapture(ZkSession.class));
+        for (int i = 0; i < 100; i++) {
+            closing(LockClient.connect("127.0.0.1:" + nodes.clientPort(leader)));
+        }
+        EmbeddedNodes.until("the standby connection is open", () -> log.messages().stream().anyMatch(line -> line.contains("has a standby connection")));
 
         toFollower.refuse();
         nodes.stop(leader);

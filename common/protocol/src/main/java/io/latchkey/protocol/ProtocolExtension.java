@@ -30,10 +30,7 @@ public final class ProtocolExtension {
     /** Response flag: the client has seen transactions that this server lacks. */
     public static final int BEHIND = 2;
 
-    /**
-     * Response flag: the server recommends a standby connection, or accepts this one as such. Its ID and its number of
-     * connections follow.
-     */
+    /** Response flag: the connection is accepted as a standby. The server's ID follows. */
     public static final int STANDBY = 4;
 
     /** Push flag: the client must discard its values, because a full set follows in this and subsequent frames. */
@@ -60,6 +57,9 @@ public final class ProtocolExtension {
      * responded. Earlier clients ignore unknown types.
      */
     public static final int STOPPING_EVENT = 1_000;
+
+    /** The type of the watch event that recommends a standby connection. The server's ID and its number of connections follow. */
+    public static final int CROWDED_EVENT = 1_001;
 
     private ProtocolExtension() {}
 }

@@ -101,13 +101,13 @@ public final class HeapTrimmer {
 
     /** Collects if the heap is too large, and returns the milliseconds until the next call. */
     long trim(long heldBytes) {
-        updateLoad();
+        boolean busy = updateLoad();
         long before = heap.committedBytes();
         long target = BASE_BYTES + HEAP_PER_BYTE_HELD * heldBytes;
         if (++checksSinceAttempt >= CHECKS_BEFORE_RETRY) {
             toleratedBytes = 0;
         }
-        if (underLoad || before <= target + toleratedBytes || before <= heap.minimumBytes()) {
+        if (busy || before <= target + toleratedBytes || before <= heap.minimumBytes()) {
             return INTERVAL_MS;
         }
         checksSinceAttempt = 0;
@@ -121,7 +121,8 @@ public final class HeapTrimmer {
         return Math.max(INTERVAL_MS, INTERVAL_PER_CYCLE_TIME * cycleMs);
     }
 
-    private void updateLoad() {
+    /** Returns whether the load is sustained, or has just started. */
+    private boolean updateLoad() {
         long collections = heap.collections();
         boolean collected = collections != collectionsSeen;
         collectionsSeen = collections;
@@ -131,5 +132,6 @@ public final class HeapTrimmer {
             underLoad = collected;
             heap.favorThroughput(underLoad);
         }
+        return underLoad || collected;
     }
 }

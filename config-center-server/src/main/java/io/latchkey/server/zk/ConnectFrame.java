@@ -79,13 +79,8 @@ record ConnectFrame(
         writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
     }
 
-    /** Accepts the session, and recommends a standby connection to another server. */
-    void acceptAndRecommendStandby(JuteWriter out, Session session, int serverId, int connections) {
-        writeResponse(out, session.id(), session.password(), session.timeoutMs(), false, ProtocolExtension.STANDBY, serverId, connections);
-    }
-
-    void acceptAsStandby(JuteWriter out, int serverId, int connections) {
-        writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.STANDBY, serverId, connections);
+    void acceptAsStandby(JuteWriter out, int serverId) {
+        writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.STANDBY, serverId);
     }
 
     /** Accepts the session on a read-only server. */

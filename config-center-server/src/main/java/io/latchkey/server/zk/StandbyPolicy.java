@@ -1,31 +1,51 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ProtocolExtension;
-import io.netty.channel.Channel;
-import io.netty.handler.ssl.SslHandler;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Decides which clients keep a standby connection to a second server. When a server with thousands of clients fails, the
  * others cannot compute all TLS handshakes within a session timeout, so those clients perform theirs in advance.
+ * Confined to its event loop.
  */
 final class StandbyPolicy {
     /** One core computes this many handshakes in about a second, even before the JIT compiler has run. */
-    static final int CONNECTIONS_WITHOUT_STANDBY = 100;
+    private static final int CONNECTIONS_WITHOUT_STANDBY = 100;
 
     /** The time after which a standby connection without a renewal is closed. */
     static final int TIMEOUT_MS = 2 * ProtocolExtension.STANDBY_RENEWAL_MS;
 
-    private StandbyPolicy() {}
+    private final ZkLoop loop;
 
-    static boolean isRecommended(ZkLoop loop, Channel channel) {
-        return loop.server.admission.connections() > CONNECTIONS_WITHOUT_STANDBY
-                && channel.pipeline().get(SslHandler.class) != null
-                && loop.server.reconfigurations.membership.of(loop.view().tree()).members().size() > 1;
+    /** The TLS connections of Latchkey clients that have not received the recommendation. */
+    private final Set<ZkConnection> candidates = new LinkedHashSet<>();
+
+    StandbyPolicy(ZkLoop loop) {
+        this.loop = loop;
+    }
+
+    void addCandidate(ZkConnection connection) {
+        candidates.add(connection);
+    }
+
+    void removeCandidate(ZkConnection connection) {
+        candidates.remove(connection);
+    }
+
+    void recommendIfCrowded() {
+        int connections = loop.server.admission.connections();
+        if (connections > CONNECTIONS_WITHOUT_STANDBY && !candidates.isEmpty()
+                && loop.server.reconfigurations.membership.of(loop.view().tree()).members().size() > 1) {
+            List.copyOf(candidates).forEach(connection -> connection.recommendStandby(connections));
+            candidates.clear();
+        }
     }
 
     /** Also decides on each renewal, so that standby connections yield their capacity to sessions. */
-    static boolean accepts(ZkLoop loop, String address, long sessionId) {
-        return !loop.isDraining()
+    boolean accepts(String address, long sessionId) {
+        return !loop.isDraining() && loop.view().state().serving()
                 && loop.view().tree().session(sessionId) != null
                 && loop.server.admission.isAtMostHalfFull(address)
                 && !loop.server.memory.clients.isUnderPressure();

@@ -11,6 +11,7 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -66,6 +67,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private boolean touched;
     private long deadlineTicks;
     private long revokedSessionId;
+
+    /** The unanswered request to resume a session on this former standby connection, or null. */
+    private @Nullable ConnectFrame promotion;
 
     /** @param certificate the client certificate, or null */
     ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ClientCertificate certificate) {
@@ -264,18 +268,39 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     // Sessions.
 
     private void onConnectRequest(ConnectFrame request) {
-        if (!request.seeksStandby()) {
-            if (state == State.STANDBY) {
-                loop.setDeadline(this);
-            }
-            handshake(request);
-        } else if (StandbyPolicy.accepts(loop, address, request.sessionId())) {
-            loop.setDeadline(this, StandbyPolicy.TIMEOUT_MS);
+        if (request.seeksStandby()) {
+            becomeStandby(request);
+            return;
+        }
+        if (state == State.STANDBY) {
+            promotion = request;
+            loop.setDeadline(this);
+        }
+        handshake(request);
+    }
+
+    private void becomeStandby(ConnectFrame request) {
+        if (loop.standbys.accepts(address, request.sessionId())) {
             state = State.STANDBY;
-            request.acceptAsStandby(replies.writer(), loop.server.config.serverId(), loop.server.admission.connections());
+            loop.setDeadline(this, StandbyPolicy.TIMEOUT_MS);
+            request.acceptAsStandby(replies.writer(), loop.server.config.serverId());
             replies.sent(0);
         } else {
             close("this server does not accept the standby connection");
+        }
+    }
+
+    void recommendStandby(int connections) {
+        replies.event(0, RequestProcessor.EVENT_BYTES, out -> out.crowded(loop.server.config.serverId(), connections));
+        loop.scheduleTurnEnd(this);
+    }
+
+    /** See {@link ZkLoop#onLost}. A standby connection has seen no data, and would be expensive to replace. */
+    void onLost() {
+        if (state == State.OPENING && promotion != null) {
+            loop.waitForLeader(this, promotion);
+        } else if (state != State.STANDBY) {
+            close("this server lost its leader, or this event loop missed transactions");
         }
     }
 
@@ -284,6 +309,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void handshake(ConnectFrame request) {
+        if (promotion != null && !loop.view().state().inBroadcast()) {
+            state = State.OPENING;
+            loop.waitForLeader(this, request);
+            return;
+        }
         if (!loop.view().state().serving()
                 && !(request.acceptsReadOnly() && loop.server.config.rules().readOnly())) {
             close("this server is not serving");
@@ -459,11 +489,11 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         processor.begin(session, request.extension());
         stats.opened(session.id(), session.timeoutMs());
         loop.opened(this);
-        if (StandbyPolicy.isRecommended(loop, channel)) {
-            request.acceptAndRecommendStandby(replies.writer(), session, loop.server.config.serverId(), loop.server.admission.connections());
-        } else {
-            request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
+        promotion = null;
+        if (request.extension() > 0 && channel.pipeline().get(SslHandler.class) != null) {
+            loop.standbys.addCandidate(this);
         }
+        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
         replies.sent(session.attachment());
         loop.scheduleTurnEnd(this);
         processor.auth.bindCertificate();

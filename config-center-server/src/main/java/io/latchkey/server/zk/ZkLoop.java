@@ -66,6 +66,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     final WatchTable watches;
     final LoopMemory memory;
     private final AccessStore access = new AccessStore();
+    final StandbyPolicy standbys = new StandbyPolicy(this);
     final LockEntries lockEntries = new LockEntries();
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
     final ReadAuditCache readAuditCache;
@@ -369,6 +370,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     void leaving(ZkConnection connection, boolean hadSession) {
         watches.removeAll(connection.processor);
         lockEntries.removeAll(connection.processor);
+        standbys.removeCandidate(connection);
         connection.processor.leave();
         if (hadSession) {
             bySession.remove(connection.processor.sessionId(), connection);
@@ -464,11 +466,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     @Override
     public void onLost() {
-        for (ZkConnection connection : connections()) {
-            if (!connection.isStandby()) {
-            connection.close("this server lost its leader, or this event loop missed transactions");
-}
-        }
+        connections().forEach(ZkConnection::onLost);
     }
 
     @Override
@@ -558,6 +556,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         memory.sweep(this::connections, sweepMs);
         retryWaiting();
         feeds().heartbeat();
+        standbys.recommendIfCrowded();
         endPendingTurns();
         reportHeartbeats();
         view().catchUp();

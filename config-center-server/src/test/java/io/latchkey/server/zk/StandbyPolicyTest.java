@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.OpCode;
+import io.latchkey.zab.core.Phase;
+import io.latchkey.zab.core.Role;
+import io.latchkey.zab.runtime.ZabServer.ServerState;
+import java.net.SocketTimeoutException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Set;
@@ -20,6 +24,7 @@ class StandbyPolicyTest {
     private static final int PER_ADDRESS_MAX = 4;
 
     private final byte[] password = new byte[16];
+    private OtherRoleServer server;
     private TestNode node;
     private RawClient primary;
     private RawClient standby;
@@ -27,7 +32,10 @@ class StandbyPolicyTest {
 
     @BeforeEach
     void start() throws IOException {
-        node = TestNode.start(TestNode.config(Set.of(), PER_ADDRESS_MAX, ZkLimits.DEFAULT, 1));
+        node = TestNode.start(TestNode.config(Set.of(), PER_ADDRESS_MAX, ZkLimits.DEFAULT, 1), engine -> {
+            server = new OtherRoleServer(engine);
+            return server;
+        });
         primary = new RawClient(node.port());
         ByteBuffer opened = ByteBuffer.wrap(primary.connectExtended(0, 0, password, VERSION, 0));
         session = opened.getLong(SESSION_AT);
@@ -45,7 +53,7 @@ class StandbyPolicyTest {
     private void requestStandby(long id) throws IOException {
         ByteBuffer response = ByteBuffer.wrap(standby.connectExtended(0, id, new byte[0], VERSION, SEEKS_STANDBY));
         assertThat(response.getLong(SESSION_AT)).isZero();
-        assertThat(response.getInt(response.capacity() - 3 * Integer.BYTES)).isEqualTo(STANDBY);
+        assertThat(response.getInt(response.capacity() - 2 * Integer.BYTES)).isEqualTo(STANDBY);
     }
 
     private long resume(byte[] with) throws IOException {
@@ -60,6 +68,19 @@ class StandbyPolicyTest {
 
         assertThat(resume(password)).isEqualTo(session);
         primary.expectClosed();
+    }
+
+    @Test
+    void standby_connection_outlasts_a_long_election() throws IOException {
+        requestStandby(session);
+        server.reportState(new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1, false));
+        primary.expectClosed();
+        standby.socket().setSoTimeout(200);
+        assertThatThrownBy(() -> resume(password)).isInstanceOf(SocketTimeoutException.class);
+        standby.socket().setSoTimeout(0);
+
+        server.reportState(new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 2, 2));
+        assertThat(ByteBuffer.wrap(standby.readFrame()).getLong(SESSION_AT)).isEqualTo(session);
     }
 
     @Test

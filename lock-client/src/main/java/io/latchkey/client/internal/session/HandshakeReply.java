@@ -13,12 +13,10 @@ import io.latchkey.protocol.ProtocolExtension;
  * @param password the credential for resuming the session on another connection
  * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
  * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
- * @param standby present if the server recommends or accepts a standby connection
+ * @param standbyServerId the ID of the server if it accepts a standby connection, otherwise null
  */
-record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags, @Nullable ServerLoad standby) {
+record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags, @Nullable Integer standbyServerId) {
     private static final int PASSWORD_BYTES = 16;
-
-    record ServerLoad(int serverId, int connections) {}
 
     static HandshakeReply read(FieldReader in) {
         in.readInt(); // Protocol version.
@@ -27,9 +25,9 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         byte[] password = in.readBuffer();
         int extension = readExtension(in);
         int flags = in.remaining() >= Integer.BYTES ? in.readInt() : 0;
-        ServerLoad standby = (flags & ProtocolExtension.STANDBY) == 0 ? null : new ServerLoad(in.readInt(), in.readInt());
+        Integer standbyServerId = (flags & ProtocolExtension.STANDBY) == 0 ? null : in.readInt();
         return new HandshakeReply(
-                timeoutMillis, sessionId, password == null ? new byte[0] : password, extension, flags, standby);
+                timeoutMillis, sessionId, password == null ? new byte[0] : password, extension, flags, standbyServerId);
     }
 
     private static int readExtension(FieldReader in) {

@@ -55,6 +55,9 @@ final class ServerConnection {
 
         void onPushed(PushedKeys pushed);
 
+        /** Called when the server recommends a standby connection. */
+        void onCrowded(StandbyConnection.ServerLoad server);
+
         /** Reports whether the server accepted the credentials from {@link #sendAuth}. */
         void onAuthResult(ServerConnection link, boolean known);
 
@@ -287,6 +290,8 @@ final class ServerConnection {
         String path = chroot.toClient(in.readString());
         if (type >= 1 && type <= KINDS.length) {
             listener.onEvent(new WatchEvent(KINDS[type - 1], path, zxid));
+        } else if (type == ProtocolExtension.CROWDED_EVENT) {
+            listener.onCrowded(new StandbyConnection.ServerLoad(in.readInt(), in.readInt()));
         } else if (type == ProtocolExtension.STOPPING_EVENT) {
             if (!closing) {
                 rejected.addAll(inFlight);

@@ -6,7 +6,6 @@ import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.ProtocolExtension;
 import org.jspecify.annotations.Nullable;
-import io.latchkey.client.internal.session.HandshakeReply.ServerLoad;
 import io.latchkey.client.session.NetworkLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * it has more clients than the others could accept within a session timeout. Confined to the event loop.
  */
 final class StandbyConnection {
-    private static final Logger log = LoggerFactory.getLogger(StandbyConnection.class);
+    private static final Logger log = LoggerFactory.getLogger(ZkSession.class);
 
     /** Spreads the handshakes of one server's clients to about 50 per second. */
     private static final long SPREAD_MILLIS_PER_CLIENT = 20;
@@ -26,6 +25,8 @@ final class StandbyConnection {
 
     /** A server may be down, or a load balancer may choose the session's own server. */
     private static final int ATTEMPTS_PER_ROUND = 4;
+
+    record ServerLoad(int serverId, int connections) {}
 
     private final NetworkLoop loop;
     private final Dialer primaryDialer;
@@ -69,7 +70,7 @@ final class StandbyConnection {
         connection = opened;
         var frames = new ServerConnection.FrameSplitter(frame -> {
             if (connection == opened) {
-                onResponse(opened, HandshakeReply.read(frame).standby());
+                onResponse(opened, HandshakeReply.read(frame).standbyServerId());
             }
         });
         opened.listen(
@@ -92,13 +93,17 @@ final class StandbyConnection {
         on.write(out.take());
     }
 
-    private void onResponse(Connection on, @Nullable ServerLoad server) {
-        if (server == null) {
+    private void onResponse(Connection on, @Nullable Integer serverId) {
+        if (serverId == null) {
             onRejected("the server does not support it");
-        } else if (server.serverId() == primary.serverId()) {
+        } else if (serverId == primary.serverId()) {
             onFailure("the session is on the same server");
         } else {
             accepted = true;
+            if (attempts > 0) {
+                attempts = 0;
+                log.info("session {} has a standby connection to {}", session, on);
+            }
             setTimer(loop.after(ProtocolExtension.STANDBY_RENEWAL_MS, () -> sendRequest(on)));
         }
     }

@@ -78,6 +78,8 @@ public final class ZkSession {
 
     /** Whether {@link #link} was the standby connection, and is not ready for requests yet. */
     private boolean promoting;
+
+    private boolean leftSilentServer;
     /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
     private long lastCheckNanos;
     /** Authentication failures since the last successful connection. */
@@ -429,7 +431,6 @@ public final class ZkSession {
             if (rotation != null) {
                 rotation.onNewSession();
             }
-            startStandby(opened, reply);
             authenticate(link, opened);
         } else if (reply.isRejected()) {
             sessionToClose = null;
@@ -439,15 +440,7 @@ public final class ZkSession {
             dial();
         } else if (checkAlive()) {
             current.acknowledged(link.handshakeNanos());
-            startStandby(current, reply);
             authenticate(link, current);
-        }
-    }
-
-    private void startStandby(ServerSession current, HandshakeReply reply) {
-        if (reply.standby() != null) {
-            standby = new StandbyConnection(loop, config, dialer, current, reply.standby());
-            standby.start();
         }
     }
 
@@ -512,6 +505,7 @@ public final class ZkSession {
     private void attached(ServerConnection link, ServerSession current) {
         dialer.onSessionEstablished();
         promoting = false;
+        leftSilentServer = false;
         authFailures = 0;
         log.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
@@ -566,6 +560,15 @@ public final class ZkSession {
         @Override
         public void onPushed(PushedKeys keys) {
             pushes.dispatch(keys);
+        }
+
+        @Override
+        public void onCrowded(StandbyConnection.ServerLoad server) {
+            ServerSession current = serverSession;
+            if (current != null && standby == null) {
+                standby = new StandbyConnection(loop, config, dialer, current, server);
+                standby.start();
+            }
         }
 
         @Override
@@ -701,11 +704,11 @@ public final class ZkSession {
 
     /**
      * A standby server is slow while it resumes thousands of sessions, and a new TLS handshake would be slower still. It
-     * is therefore abandoned only for a last attempt elsewhere.
+     * is therefore abandoned only if the previous server fell silent too, as in the outage of a zone.
      */
     private boolean isUnresponsive(long silentNanos, long limitNanos) {
         ServerSession current = serverSession;
-        return promoting && current != null ? current.remainingNanos() < Math.min(silentNanos, limitNanos / 3) : silentNanos > limitNanos;
+        return promoting && current != null ? leftSilentServer && silentNanos > current.remainingNanos() : silentNanos > limitNanos;
     }
 
     private void checkTimeouts() {
@@ -719,6 +722,7 @@ public final class ZkSession {
                 (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / TIMEOUT_DIVISOR;
         ServerConnection open = link;
         if (open != null && isUnresponsive(open.silentNanos(now), partNanos)) {
+            leftSilentServer = true;
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && state == ConnectionState.CONNECTED && open.idleNanos(now) > partNanos) {
             open.sendPing();
