@@ -37,7 +37,10 @@ record AdminApi(String httpUrl, HttpClient client) {
 
     /** Returns an access token that may write one namespace, and acquire the locks under its name. */
     String createToken(String namespace) throws IOException, InterruptedException {
-        send("PUT", "access/roles/bench", "{\"rules\": [\"read %1$s/\", \"write %1$s/\", \"lock %1$s/\"]}".formatted(namespace));
+        send(
+                "PUT",
+                "access/roles/bench",
+                "{\"rules\": [\"read %1$s/\", \"write %1$s/\", \"lock %1$s/\"]}".formatted(namespace));
         String created = send("POST", "access/tokens", "{\"name\": \"bench\", \"roles\": [\"bench\"]}");
         return new JsonObject(created).getString("token");
     }

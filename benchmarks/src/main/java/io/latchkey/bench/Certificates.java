@@ -1,9 +1,10 @@
 package io.latchkey.bench;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 /** A throwaway CA and a server certificate for loopback, with 2048-bit RSA keys like those of the Helm chart. */
 record Certificates(Path dir) {
     private static final String SCRIPT = """

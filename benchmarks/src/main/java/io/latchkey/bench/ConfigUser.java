@@ -1,9 +1,5 @@
 package io.latchkey.bench;
 
-import org.apache.curator.framework.recipes.cache.CuratorCache;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.zookeeper.KeeperException;
-import java.nio.charset.StandardCharsets;
 import com.alibaba.nacos.api.NacosFactory;
 import com.alibaba.nacos.api.PropertyKeyConst;
 import com.alibaba.nacos.api.config.ConfigService;
@@ -13,6 +9,7 @@ import com.alibaba.nacos.client.config.utils.SnapShotSwitch;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +18,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.recipes.cache.CuratorCache;
+import org.apache.zookeeper.KeeperException;
 
 /** A configuration client with a dedicated connection, as one application instance has. */
 interface ConfigUser extends ConfigSubscriber {
@@ -77,7 +77,9 @@ interface ConfigUser extends ConfigSubscriber {
         @Override
         public void subscribe(String key, Consumer<String> listener) {
             CuratorCache cache = CuratorCache.build(client, path(key), CuratorCache.Options.SINGLE_NODE_CACHE);
-            cache.listenable().addListener((type, before, after) -> listener.accept(new String(after.getData(), StandardCharsets.UTF_8)));
+            cache.listenable()
+                    .addListener((type, before, after) ->
+                            listener.accept(new String(after.getData(), StandardCharsets.UTF_8)));
             cache.start();
         }
 

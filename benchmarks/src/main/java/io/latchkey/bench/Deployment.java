@@ -1,20 +1,20 @@
 package io.latchkey.bench;
 
-import java.util.ArrayList;
 import io.latchkey.client.ClientOptions;
+import io.latchkey.client.internal.session.SslContextFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.ExponentialBackoffRetry;
-import java.net.http.HttpClient;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import io.latchkey.client.internal.session.SslContextFactory;
-import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Three servers with default timeouts, and what their clients need to connect. With TLS, the plaintext client port
@@ -23,7 +23,8 @@ import org.apache.zookeeper.client.ZKClientConfig;
  * @param ca the CA certificate, or null without TLS
  * @param token an access token that is limited to the benchmark's keys and locks, or null without users
  */
-record Deployment(BenchEnsemble servers, @Nullable Path ca, @Nullable String token) implements AutoCloseable {
+record Deployment(
+        BenchEnsemble servers, @Nullable Path ca, @Nullable String token) implements AutoCloseable {
     private static final int SERVERS = 3;
     private static final int RETRY_MS = 100;
     private static final int RETRIES = 10;
@@ -38,13 +39,16 @@ record Deployment(BenchEnsemble servers, @Nullable Path ca, @Nullable String tok
             throws IOException, InterruptedException {
         Certificates tls = Certificates.create(launcher.dir().resolve(name));
         List<String> flags = new ArrayList<>(AdminApi.FLAGS);
-        flags.addAll(List.of("--client-sign-in-required", "true", "--peers-tls-ca", tls.ca().toString()));
+        flags.addAll(List.of(
+                "--client-sign-in-required", "true", "--peers-tls-ca", tls.ca().toString()));
         for (String port : List.of("client", "http", "peers")) {
             flags.addAll(List.of("--" + port + "-tls-certificate", tls.server().toString()));
         }
         ZooServers kind = new ZooServers(launcher.latchkey(flags), BenchEnsemble.Timing.LATCHKEY_DEFAULT, true);
         BenchEnsemble servers = launcher.start(name, kind, name, SERVERS);
-        HttpClient https = HttpClient.newBuilder().sslContext(SslContextFactory.trusting(tls.ca())).build();
+        HttpClient https = HttpClient.newBuilder()
+                .sslContext(SslContextFactory.trusting(tls.ca()))
+                .build();
         AdminApi api = new AdminApi(ZooServers.httpUrl(servers.awaitLeader()), https);
         api.createFirstUser();
         return new Deployment(servers, tls.ca(), api.createToken(ConfigSubscriber.NAMESPACE));
@@ -89,7 +93,8 @@ record Deployment(BenchEnsemble servers, @Nullable Path ca, @Nullable String tok
 
     /** Returns default options with a new TLS context, because separate applications share no TLS sessions. */
     ClientOptions.Builder clientOptions(List<ServerProcess> targets) throws IOException {
-        ClientOptions.Builder options = ClientOptions.builder(connectString(targets)).environment(Map.of());
+        ClientOptions.Builder options =
+                ClientOptions.builder(connectString(targets)).environment(Map.of());
         return ca == null || token == null ? options : options.tls(ca).token(token);
     }
 
@@ -97,7 +102,8 @@ record Deployment(BenchEnsemble servers, @Nullable Path ca, @Nullable String tok
         ZKClientConfig config = new ZKClientConfig();
         if (ca != null) {
             config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
-            config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
+            config.setProperty(
+                    ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, "org.apache.zookeeper.ClientCnxnSocketNetty");
             config.setProperty("zookeeper.ssl.trustStore.location", ca.toString());
         }
         CuratorFramework client = CuratorFrameworkFactory.builder()

@@ -76,7 +76,8 @@ final class GrowthCommand extends MeasuringCommand {
             throws IOException, InterruptedException {
         GrowthWorkload workload = new GrowthWorkload(growing, size);
         System.err.println(workload.name() + " ...");
-        try (BenchEnsemble server = launcher.withJavaOptions(List.of("-Xmx" + heap)).startLatchkey("A", 1, List.of());
+        try (BenchEnsemble server =
+                        launcher.withJavaOptions(List.of("-Xmx" + heap)).startLatchkey("A", 1, List.of());
                 ZkLoadGenerator loop = ZkLoadGenerator.open(server.servers(), workload)) {
             loop.runUntil(workload::isGrown);
             Slice slice = loop.run(seconds, seconds, server::cpuSeconds);

@@ -89,7 +89,10 @@ interface LockUser extends AutoCloseable {
         private final InterProcessMutex mutex;
 
         CuratorUser(BenchEnsemble servers, String name) throws InterruptedException {
-            this(CuratorFrameworkFactory.newClient(servers.connectString(), new ExponentialBackoffRetry(RETRY_MS, RETRIES)), name);
+            this(
+                    CuratorFrameworkFactory.newClient(
+                            servers.connectString(), new ExponentialBackoffRetry(RETRY_MS, RETRIES)),
+                    name);
             client.start();
             client.blockUntilConnected();
         }

@@ -63,7 +63,8 @@ final class NacosCommand extends MeasuringCommand {
     void measure(ServerProcessLauncher launcher) throws Exception {
         ConfigUser.NacosUser.configureProcess(launcher.dir());
         // An installation's first start creates the class archive, which is not measured.
-        ZooServers kind = new ZooServers(launcher.latchkey(List.of("--http-enabled", "true")), BenchEnsemble.Timing.ZOOKEEPER_DEFAULT);
+        ZooServers kind = new ZooServers(
+                launcher.latchkey(List.of("--http-enabled", "true")), BenchEnsemble.Timing.ZOOKEEPER_DEFAULT);
         long begin = System.nanoTime();
         try (BenchEnsemble latchkey = launcher.start("latchkey", kind, "A", nodes)) {
             long between = System.nanoTime();

@@ -77,9 +77,12 @@ final class PublishCommand extends MeasuringCommand {
     }
 
     /** @param variant the servers whose publishes are the baseline, or null to compare with znode writes */
-    private void compare(BenchEnsemble servers, @Nullable BenchEnsemble variant) throws IOException, InterruptedException {
+    private void compare(BenchEnsemble servers, @Nullable BenchEnsemble variant)
+            throws IOException, InterruptedException {
         BenchEnsemble baselineServers = variant == null ? servers : variant;
-        try (LoadGenerator baseline = variant == null ? ZkLoadGenerator.open(List.of(follower(servers).address), workload()) : publishes(variant);
+        try (LoadGenerator baseline = variant == null
+                        ? ZkLoadGenerator.open(List.of(follower(servers).address), workload())
+                        : publishes(variant);
                 LoadGenerator publishes = publishes(servers)) {
             List<SliceRunner> loads = List.of(
                     (warmUp, measured) -> baseline.run(warmUp, measured, baselineServers::cpuSeconds),
@@ -89,7 +92,8 @@ final class PublishCommand extends MeasuringCommand {
             System.out.println("| --- | ---: | ---: | ---: | ---: | :---: |");
             print(variant == null ? "znode writes" : "publishes on the variant", both.get(0), both.get(0));
             print("publishes over HTTP", both.get(1), both.get(0));
-            System.out.println("\nThroughput relative to the first row: " + both.get(1).speedRatio(both.get(0)));
+            System.out.println(
+                    "\nThroughput relative to the first row: " + both.get(1).speedRatio(both.get(0)));
         }
     }
 

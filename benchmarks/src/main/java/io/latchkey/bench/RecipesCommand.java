@@ -138,7 +138,8 @@ final class RecipesCommand extends MeasuringCommand {
     private BenchEnsemble other(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         return otherJar == null
                 ? launcher.start("zookeeper", "B", SERVERS)
-                : launcher.with(new Build(otherJar, otherJar.resolveSibling("../conf/jvm.options"))).start("latchkey", "B", SERVERS);
+                : launcher.with(new Build(otherJar, otherJar.resolveSibling("../conf/jvm.options")))
+                        .start("latchkey", "B", SERVERS);
     }
 
     private LockUser.Factory others() {

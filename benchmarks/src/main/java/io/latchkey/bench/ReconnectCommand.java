@@ -1,16 +1,14 @@
 package io.latchkey.bench;
 
-import java.util.ArrayList;
-import picocli.CommandLine.Command;
 import io.latchkey.client.ConnectionState;
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
 import io.latchkey.client.session.NetworkLoop;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -18,7 +16,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import io.vertx.core.Vertx;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
 /** Measures how the clients of a failed server move to the other servers of a secured cluster. */
 @Command(
         name = "reconnect",
@@ -46,10 +47,18 @@ final class ReconnectCommand extends MeasuringCommand {
             description = "Numbers of clients, each measured on a new cluster. Default: ${DEFAULT-VALUE}.")
     private List<Integer> counts = List.of();
 
-    @Option(names = "--commit", paramLabel = "COMMIT", description = "Run servers of this Git revision or built checkout.")
+    @Option(
+            names = "--commit",
+            paramLabel = "COMMIT",
+            description = "Run servers of this Git revision or built checkout.")
     private @Nullable String revision;
 
-    @Option(names = "--idle", defaultValue = "70", paramLabel = "S", description = "Seconds between the last client's start and the failure, in which clients open their standby connections. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--idle",
+            defaultValue = "70",
+            paramLabel = "S",
+            description =
+                    "Seconds between the last client's start and the failure, in which clients open their standby connections. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds;
 
     private boolean harmed;
@@ -57,37 +66,40 @@ final class ReconnectCommand extends MeasuringCommand {
     @Override
     void checkOptions() {
         check(counts.stream().allMatch(count -> count > 0), "--clients must be positive, but is " + counts);
-check(idleSeconds >= 0, "--idle must not be negative, but is " + idleSeconds);
+        check(idleSeconds >= 0, "--idle must not be negative, but is " + idleSeconds);
     }
 
     @Override
     void measure(ServerProcessLauncher usual) throws IOException, InterruptedException, ExecutionException {
         ServerProcessLauncher launcher = revision == null ? usual : usual.with(build(revision));
-        System.out.println("| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | lost locks | elections |");
+        System.out.println(
+                "| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | lost locks | elections |");
         System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
         for (int i = 0; i < counts.size(); i++) {
             // A thread per client would spend this machine's cores on context switches.
             Vertx vertx = Vertx.vertx();
-Vertx second = Vertx.vertx();
+            Vertx second = Vertx.vertx();
             try (Deployment cluster = Deployment.securedLatchkey(launcher, "run-" + i)) {
                 measure(cluster, List.of(NetworkLoop.on(vertx), NetworkLoop.on(second)), counts.get(i));
             } finally {
                 vertx.close().await();
-second.close().await();
+                second.close().await();
             }
         }
     }
 
-    private void measure(Deployment cluster, List<NetworkLoop> loops, int count) throws IOException, InterruptedException, ExecutionException {
+    private void measure(Deployment cluster, List<NetworkLoop> loops, int count)
+            throws IOException, InterruptedException, ExecutionException {
         List<ServerProcess> survivors = new ArrayList<>(cluster.servers().processes());
         List<LockClient> clients = new CopyOnWriteArrayList<>();
         List<LockLease> leases = start(cluster, loops, count, clients);
-System.err.println("all " + count + " clients hold their locks ...");
+        System.err.println("all " + count + " clients hold their locks ...");
         TimeUnit.SECONDS.sleep(idleSeconds);
         ServerProcess leader = cluster.servers().awaitLeader();
         survivors.remove(leader);
         long epoch = leader.zxid() >> Integer.SIZE;
-        double serverCpu = -survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
+        double serverCpu =
+                -survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
         double clientCpu = -ownCpuSeconds();
         System.err.println("killing the leader ...");
         long start = System.nanoTime();
@@ -96,7 +108,9 @@ System.err.println("all " + count + " clients hold their locks ...");
         long disconnected;
         do {
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
-            disconnected = clients.stream().filter(client -> client.state() != ConnectionState.CONNECTED).count();
+            disconnected = clients.stream()
+                    .filter(client -> client.state() != ConnectionState.CONNECTED)
+                    .count();
         } while (disconnected > 0 && System.nanoTime() - start < GIVE_UP_NANOS);
         double seconds = (System.nanoTime() - start) / 1e9;
         serverCpu += survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
@@ -109,17 +123,28 @@ System.err.println("all " + count + " clients hold their locks ...");
         System.out.printf(
                 Locale.ROOT,
                 "| %,d | %.1f | %.2f | %.2f | %,d | %,d | %d |%n",
-                count, seconds, serverCpu * 1e3 / count, clientCpu * 1e3 / count, disconnected, lost, elections);
+                count,
+                seconds,
+                serverCpu * 1e3 / count,
+                clientCpu * 1e3 / count,
+                disconnected,
+                lost,
+                elections);
     }
 
     /** Adds the clients to the list, and returns their leases. */
-    private static List<LockLease> start(Deployment cluster, List<NetworkLoop> loops, int count, List<LockClient> clients) throws InterruptedException, ExecutionException {
+    private static List<LockLease> start(
+            Deployment cluster, List<NetworkLoop> loops, int count, List<LockClient> clients)
+            throws InterruptedException, ExecutionException {
         List<Callable<LockLease>> starts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             NetworkLoop loop = loops.get(i % loops.size());
             String name = "bench/" + i;
             starts.add(() -> {
-                LockClient client = LockClient.connect(cluster.clientOptions(cluster.servers().processes()).loop(loop).build());
+                LockClient client = LockClient.connect(
+                        cluster.clientOptions(cluster.servers().processes())
+                                .loop(loop)
+                                .build());
                 clients.add(client);
                 return client.lock(name).acquire();
             });
@@ -137,7 +162,11 @@ System.err.println("all " + count + " clients hold their locks ...");
     }
 
     private static double ownCpuSeconds() {
-        return ProcessHandle.current().info().totalCpuDuration().map(time -> time.toMillis() / 1e3).orElse(Double.NaN);
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(time -> time.toMillis() / 1e3)
+                .orElse(Double.NaN);
     }
 
     @Override

@@ -1,17 +1,18 @@
 package io.latchkey.bench;
 
-import java.util.ArrayList;
-import picocli.CommandLine.Command;
+import io.latchkey.bench.Comparison.SliceRunner;
 import io.latchkey.client.ConfigClient;
-import org.apache.curator.framework.CuratorFramework;
+import io.latchkey.client.LockClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.latchkey.client.LockClient;
+import org.apache.curator.framework.CuratorFramework;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import io.latchkey.bench.Comparison.SliceRunner;
+
 /** Compares a cluster that is secured as in production with an open one, and with ZooKeeper. */
 @Command(
         name = "secured",
@@ -76,8 +77,14 @@ final class SecuredCommand extends MeasuringCommand {
             System.out.println("| workload | cluster | ops/s | p50 us | server CPU us/op | **ratio** |");
             System.out.println("| --- | --- | ---: | ---: | ---: | :---: |");
             if (scenarios.contains(Scenario.LOCKS)) {
-                compare("lock cycles, 16 threads", options.warmUpSeconds(), (cluster, leader) -> locks(cluster, leader, THREADS));
-                compare("lock cycles, 1 thread", options.laterWarmUpSeconds(), (cluster, leader) -> locks(cluster, leader, 1));
+                compare(
+                        "lock cycles, 16 threads",
+                        options.warmUpSeconds(),
+                        (cluster, leader) -> locks(cluster, leader, THREADS));
+                compare(
+                        "lock cycles, 1 thread",
+                        options.laterWarmUpSeconds(),
+                        (cluster, leader) -> locks(cluster, leader, 1));
             }
             if (scenarios.contains(Scenario.PUBLISH)) {
                 compare("publishes, 16 threads", options.warmUpSeconds(), this::publishes);
@@ -131,17 +138,20 @@ final class SecuredCommand extends MeasuringCommand {
                 .closedLoop();
     }
 
-    private ConfigRun configRun(Deployment cluster, List<ServerProcess> leader) throws IOException, InterruptedException {
+    private ConfigRun configRun(Deployment cluster, List<ServerProcess> leader)
+            throws IOException, InterruptedException {
         ConfigUser shared = connect(cluster, leader);
         ConfigRun run = new ConfigRun(servers -> shared, cluster.servers());
         clients.add(run);
         return run;
     }
 
-    private static ConfigUser connect(Deployment cluster, List<ServerProcess> targets) throws IOException, InterruptedException {
+    private static ConfigUser connect(Deployment cluster, List<ServerProcess> targets)
+            throws IOException, InterruptedException {
         return cluster.isZooKeeper()
                 ? new ConfigUser.CuratorUser(cluster.connectCurator(targets))
-                : new ConfigUser.LatchkeyUser(ConfigClient.connect(cluster.clientOptions(targets).build()));
+                : new ConfigUser.LatchkeyUser(
+                        ConfigClient.connect(cluster.clientOptions(targets).build()));
     }
 
     private void compare(String workload, double warmUpSeconds, Load load) throws Exception {

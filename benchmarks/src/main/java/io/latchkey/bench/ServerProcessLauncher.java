@@ -1,12 +1,11 @@
 package io.latchkey.bench;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Starts server processes. Latchkey starts through its launcher, with the options that it ships with. ZooKeeper gets the
@@ -20,7 +19,8 @@ import java.util.regex.Pattern;
  * @param dir the parent of the servers' directories
  * @param javaOptions additional JVM options
  */
-record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir, List<String> javaOptions) {
+record ServerProcessLauncher(
+        Path javaHome, String classPath, Path jar, Path jvmOptions, String etcd, Path dir, List<String> javaOptions) {
     /** ZooKeeper's default maximum heap, fixed and on huge pages, which favors it. */
     static final List<String> ZOOKEEPER_JVM_OPTIONS =
             List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:+UseTransparentHugePages");
@@ -147,8 +147,8 @@ record ServerProcessLauncher(Path javaHome, String classPath, Path jar, Path jvm
                     + " mvn -Dquick -DskipTests package");
         }
         String options = System.getenv().getOrDefault("LATCHKEY_JAVA_OPTS", "") + " " + String.join(" ", javaOptions);
-        List<String> line = new ArrayList<>(
-                List.of("env", "JAVA_HOME=" + javaHome, "LATCHKEY_JAVA_OPTS=" + options, script().toString(), "server"));
+        List<String> line = new ArrayList<>(List.of(
+                "env", "JAVA_HOME=" + javaHome, "LATCHKEY_JAVA_OPTS=" + options, script().toString(), "server"));
         // Otherwise all servers would create the archive concurrently. A failure recurs when they start.
         new ProcessBuilder(Stream.concat(line.stream(), Stream.of("--help")).toList())
                 .directory(dir.toFile())

@@ -66,7 +66,8 @@ record ZooServers(List<String> command, BenchEnsemble.Timing timing, boolean tls
     /** Returns the URL of the server's HTTP port, which is open only if HTTP is enabled. */
     static String httpUrl(ServerProcess server) throws IOException {
         Properties settings = settings(server);
-        return (settings.containsKey(TLS_PORT) ? "https" : "http") + "://127.0.0.1:" + settings.getProperty("admin.serverPort");
+        return (settings.containsKey(TLS_PORT) ? "https" : "http") + "://127.0.0.1:"
+                + settings.getProperty("admin.serverPort");
     }
 
     static int tlsPort(ServerProcess server) throws IOException {

@@ -217,7 +217,9 @@ class ManagedServersTest {
     @Test
     void curator_receives_pushes_from_zookeeper_over_tls() throws Exception {
         try (Deployment cluster = Deployment.zooKeeperWithTls(launcher);
-                ConfigRun run = new ConfigRun(servers -> new ConfigUser.CuratorUser(cluster.connectCurator(servers.processes())), cluster.servers())) {
+                ConfigRun run = new ConfigRun(
+                        servers -> new ConfigUser.CuratorUser(cluster.connectCurator(servers.processes())),
+                        cluster.servers())) {
             assertThat(run.pusher(2).run(0, 2).slices()).hasSize(2);
         }
     }

@@ -1,8 +1,8 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.SettingsValidator;
 import io.latchkey.server.common.ActiveAlerts;
 import io.latchkey.server.http.support.AdminKey;
+import io.latchkey.server.setup.SettingsValidator;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

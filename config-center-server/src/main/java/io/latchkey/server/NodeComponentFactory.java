@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
@@ -41,6 +40,7 @@ import io.latchkey.server.security.tls.ClientTls;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.webhook.WebhookNetwork;
 import io.latchkey.server.webhook.WebhookRule;
 import io.latchkey.server.zk.ClientAuthPolicy;

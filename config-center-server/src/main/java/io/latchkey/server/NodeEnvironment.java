@@ -1,8 +1,8 @@
 package io.latchkey.server;
 
-import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
+import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.engine.EngineEnvironment;

@@ -1,8 +1,8 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.zab.runtime.StateDivergenceException;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -1,8 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
-import io.latchkey.server.platform.IoUringDiskIo;
-import io.latchkey.server.platform.HeapTrimmer;
 import io.latchkey.server.audit.AuditFile;
 import io.latchkey.server.audit.AuditForwarder;
 import io.latchkey.server.audit.AuditSyslog;
@@ -45,6 +42,8 @@ import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.VertxPeerTransport;
+import io.latchkey.server.platform.HeapTrimmer;
+import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.rollout.RolloutDriver;
@@ -55,6 +54,7 @@ import io.latchkey.server.security.account.TokenExpiryLog;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.webhook.WebhookDispatcher;
 import io.latchkey.server.webhook.WebhookNetwork;
 import io.latchkey.server.zk.TlsPort;

@@ -1,9 +1,9 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.setup.ServerConfig;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;

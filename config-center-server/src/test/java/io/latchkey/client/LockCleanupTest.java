@@ -72,7 +72,8 @@ class LockCleanupTest {
                 defaults.diffBytesMax(),
                 defaults.epochTxnsMax(),
                 defaults.epochStart());
-        EngineConfig engine = new EngineConfig(shortHistory, 20, 10, 65, 20_000, 64 << 20, 500, 64 << 20, 1, 50, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig engine = new EngineConfig(
+                shortHistory, 20, 10, 65, 20_000, 64 << 20, 500, 64 << 20, 1, 50, EngineConfig.SnapshotRates.DEFAULT);
         node = new LockTestServer(engine, System::currentTimeMillis);
         bench = new ClientTestBed(node, false);
         monitor = node.startLockMonitor();

@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
@@ -9,6 +8,7 @@ import io.latchkey.server.http.CheckedHttpClient;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.DiskStorage;

@@ -1,10 +1,10 @@
 package io.latchkey.server;
 
-import io.latchkey.server.platform.IoUringDiskIo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.zab.storage.AsyncFile;
 import io.netty.channel.uring.IoUring;
 import io.vertx.core.Future;

@@ -1,8 +1,8 @@
 package io.latchkey.server;
 
-import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.EventLoopTurnRunner;
+import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.zab.disk.LoadedServer;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;

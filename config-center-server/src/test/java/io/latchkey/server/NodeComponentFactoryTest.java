@@ -1,12 +1,12 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.tree.DataTree;

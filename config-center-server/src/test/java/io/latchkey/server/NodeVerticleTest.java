@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.Storage;
 import io.vertx.core.Future;

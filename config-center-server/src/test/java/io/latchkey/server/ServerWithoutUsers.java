@@ -1,6 +1,5 @@
 package io.latchkey.server;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.history.HistoryLimits;
@@ -8,6 +7,7 @@ import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerStatus;
 import io.latchkey.server.peer.VertxPeerTransport;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.engine.ReplicatedServer;

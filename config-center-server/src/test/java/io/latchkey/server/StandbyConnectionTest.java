@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
+import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.testing.FaultProxy;
+import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Settings;
@@ -12,8 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import io.latchkey.client.internal.session.ZkSession;
-import io.latchkey.client.testing.LogCapture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,32 +37,43 @@ class StandbyConnectionTest {
     }
 
     @Test
-    void client_of_a_crowded_server_keeps_its_lock_although_no_server_accepts_new_connections(@TempDir Path dir) throws Exception {
+    void client_of_a_crowded_server_keeps_its_lock_although_no_server_accepts_new_connections(@TempDir Path dir)
+            throws Exception {
         TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
         EmbeddedNodes nodes = closing(EmbeddedNodes.three());
         int[] ports = {0, Ports.free(), Ports.free(), Ports.free()};
         for (int id = 1; id <= 3; id++) {
-            nodes.start(id, dir.resolve("data-" + id), Map.of(
-                    Settings.CLIENT_TLS_PORT, Integer.toString(ports[id]),
-                    Settings.CLIENT_TLS_CERTIFICATE.file(), certificate.certificate().toString(),
-                    Settings.CLIENT_TLS_CERTIFICATE.key(), certificate.key().toString(),
-                    Settings.CLIENT_MAX_PER_ADDRESS, "0"));
+            nodes.start(
+                    id,
+                    dir.resolve("data-" + id),
+                    Map.of(
+                            Settings.CLIENT_TLS_PORT,
+                            Integer.toString(ports[id]),
+                            Settings.CLIENT_TLS_CERTIFICATE.file(),
+                            certificate.certificate().toString(),
+                            Settings.CLIENT_TLS_CERTIFICATE.key(),
+                            certificate.key().toString(),
+                            Settings.CLIENT_MAX_PER_ADDRESS,
+                            "0"));
         }
         nodes.awaitAll();
         int leader = nodes.awaitLeader();
         int follower = leader % 3 + 1;
         FaultProxy toFollower = closing(FaultProxy.forAnyProtocol(ports[follower]));
         toFollower.refuse();
-        LockClient client = closing(LockClient.connect(ClientOptions.builder("127.0.0.1:" + ports[leader] + "," + toFollower.address())
-                .tls(certificate.certificate())
-                .build()));
+        LockClient client = closing(
+                LockClient.connect(ClientOptions.builder("127.0.0.1:" + ports[leader] + "," + toFollower.address())
+                        .tls(certificate.certificate())
+                        .build()));
         var lease = client.lock("orders/1").acquire();
         toFollower.heal();
         LogCapture log = closing(new LogCapture(ZkSession.class));
         for (int i = 0; i < 100; i++) {
             closing(LockClient.connect("127.0.0.1:" + nodes.clientPort(leader)));
         }
-        EmbeddedNodes.until("the standby connection is open", () -> log.messages().stream().anyMatch(line -> line.contains("has a standby connection")));
+        EmbeddedNodes.until(
+                "the standby connection is open",
+                () -> log.messages().stream().anyMatch(line -> line.contains("has a standby connection")));
 
         toFollower.refuse();
         nodes.stop(leader);

@@ -1,13 +1,10 @@
 package io.latchkey.cli.config;
 
-import io.latchkey.protocol.StrictText;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.AesCipher;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import io.latchkey.protocol.StrictText;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,7 +39,7 @@ public final class EncryptCommand extends ClientCommand {
             throw new CliException(e.getMessage());
         }
         String text = StrictText.utf8(PlannedChange.read(null, null, context().stdin()));
-if (text == null) {
+        if (text == null) {
             throw new CliException("the value must be UTF-8 text; encode binary data in Base64 first");
         }
         out().println(cipher.encrypt(text.replaceFirst("\\R\\z", ""))); // Ignore a trailing line break.

@@ -1,13 +1,12 @@
 package io.latchkey.cli.config;
 
-import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.zab.platform.Platform;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,13 +1,11 @@
 package io.latchkey.cli.config;
 
-import io.latchkey.protocol.StrictText;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.protocol.StrictText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,11 +1,10 @@
 package io.latchkey.cli.files;
 
-import io.latchkey.protocol.StrictText;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ConfigCipher;
+import io.latchkey.protocol.StrictText;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

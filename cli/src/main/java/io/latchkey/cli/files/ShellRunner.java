@@ -1,21 +1,18 @@
 package io.latchkey.cli.files;
 
-import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.cli.support.CommandJvmOptions;
 import io.latchkey.cli.support.DurationConverter;
+import io.latchkey.cli.support.ProcessTree;
 import io.latchkey.zab.platform.Platform;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs shell commands with this process's standard streams.
@@ -32,16 +29,18 @@ record ShellRunner(Duration atMost, Consumer<String> output) {
         shell.environment().putAll(environment);
         Process process = shell.start();
         if (LONG.compareTo(atMost) < 0) {
-            CompletableFuture.delayedExecutor(LONG.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
-                if (process.isAlive()) {
-                    output.accept("the command is still running; it will be terminated after " + limit());
-                }
-            });
+            CompletableFuture.delayedExecutor(LONG.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(() -> {
+                        if (process.isAlive()) {
+                            output.accept("the command is still running; it will be terminated after " + limit());
+                        }
+                    });
         }
         return process.onExit()
                 .orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionallyCompose(timeout -> {
-                    output.accept("terminating the command after " + limit() + "; raise --exec-timeout to allow more time");
+                    output.accept(
+                            "terminating the command after " + limit() + "; raise --exec-timeout to allow more time");
                     return ProcessTree.terminate(process).thenCompose(done -> process.onExit());
                 })
                 .thenApply(Process::exitValue);

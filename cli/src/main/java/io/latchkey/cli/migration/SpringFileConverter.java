@@ -1,15 +1,14 @@
 package io.latchkey.cli.migration;
 
-import io.latchkey.protocol.StrictText;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.latchkey.compat.common.MalformedFileException;
+import io.latchkey.protocol.StrictText;
 import io.latchkey.server.config.format.MalformedValueException;
 import io.latchkey.server.config.format.Property;
 import io.latchkey.server.config.format.PropertyParser;
-import io.latchkey.server.config.format.SyntaxValidator;
 import io.latchkey.server.config.format.ValueFormat;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,12 +2,12 @@ package io.latchkey.cli.server;
 
 import io.latchkey.cli.support.ClientCommand;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.server.setup.CertificateCheck;
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.EffectiveYaml;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.server.setup.CertificateCheck;
+import io.latchkey.server.setup.ServerConfig;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;

@@ -2,14 +2,14 @@ package io.latchkey.cli.server;
 
 import io.latchkey.cli.LatchkeyCommand;
 import io.latchkey.cli.support.ExitCode;
-import io.latchkey.server.logging.LogSetup;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.ProcessContext;
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.backup.ImportTarget;
+import io.latchkey.server.logging.LogSetup;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.ResolvedSettings;
 import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.server.setup.ServerConfig;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

@@ -18,7 +18,8 @@ public final class ProcessTree {
      * @return a future that completes once all have exited or have been killed
      */
     public static CompletableFuture<Void> terminate(Process shell) {
-        List<ProcessHandle> all = Stream.concat(Stream.of(shell.toHandle()), shell.descendants()).toList();
+        List<ProcessHandle> all =
+                Stream.concat(Stream.of(shell.toHandle()), shell.descendants()).toList();
         all.forEach(ProcessHandle::destroy);
         return CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                 .thenApply(exited -> true)

@@ -18,7 +18,9 @@ public final class StrictText {
     /** Decodes the bytes from an offset to the end, or returns null if they are malformed. */
     public static @Nullable String decode(byte[] bytes, int from, Charset charset) {
         try {
-            return charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, bytes.length - from)).toString();
+            return charset.newDecoder()
+                    .decode(ByteBuffer.wrap(bytes, from, bytes.length - from))
+                    .toString();
         } catch (CharacterCodingException e) {
             return null;
         }

@@ -1,9 +1,9 @@
 package io.latchkey.server.peer;
 
-import io.latchkey.server.security.tls.InboundHandshakes;
 import io.latchkey.server.common.EventLoopTurnRunner;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.security.tls.HandshakeFailureLog;
+import io.latchkey.server.security.tls.InboundHandshakes;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.vertx.core.Context;
@@ -259,7 +259,8 @@ public final class VertxPeerTransport implements PeerTransport {
         NetServerOptions options = new NetServerOptions();
         options.setTcpNoDelay(true).setTcpKeepAlive(true).setReuseAddress(true);
         if (tls != null) {
-            tls.configureServer(options, new InboundHandshakes(new HandshakeFailureLog("the peer", this::explain), null))
+            tls.configureServer(
+                            options, new InboundHandshakes(new HandshakeFailureLog("the peer", this::explain), null))
                     .setSslHandshakeTimeout(config.timing().handshake())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }

@@ -1,11 +1,7 @@
 package io.latchkey.server.platform;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import io.latchkey.server.common.WorkerPool;
 import io.vertx.core.Vertx;
-import java.lang.management.GarbageCollectorMXBean;
-import java.lang.management.ManagementFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,13 +2,10 @@ package io.latchkey.server.settings;
 
 import io.latchkey.protocol.StrictText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes a settings file in UTF-8 or UTF-16, with or without a byte-order mark. Comments may use any other encoding,

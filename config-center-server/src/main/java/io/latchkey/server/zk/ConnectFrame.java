@@ -104,8 +104,8 @@ record ConnectFrame(
         }
         if (extension >= FLAGS_VERSION) {
             for (int field : flagsAndFields) {
-out.int32(field);
-}
+                out.int32(field);
+            }
         }
         out.end(start);
     }

@@ -111,7 +111,8 @@ final class ConnectionLimiter {
 
     /** Returns whether at least half of each limit remains after the connections that are already admitted. */
     boolean isAtMostHalfFull(String address) {
-        return open.get() <= clientsMax / 2 && (perAddressMax == 0 || byAddress.getOrDefault(address, 0) <= perAddressMax / 2);
+        return open.get() <= clientsMax / 2
+                && (perAddressMax == 0 || byAddress.getOrDefault(address, 0) <= perAddressMax / 2);
     }
 
     /** Returns the number of rejected connections. */

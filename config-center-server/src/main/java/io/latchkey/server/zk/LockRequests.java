@@ -1,32 +1,14 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.Xid;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.replica.LocalTreeView;
-import io.latchkey.server.security.account.SessionBinding;
-import io.latchkey.server.security.authz.NodeVisibilityFilter;
-import io.latchkey.server.security.authz.ReadScope;
-import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.runtime.ZabServer.Committed;
-import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.HiddenDefaultNodes;
-import io.latchkey.zab.tree.Id;
-import io.latchkey.zab.tree.MinHold;
-import io.latchkey.zab.tree.Quotas;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
-import io.latchkey.zab.tree.Stat;
-import io.latchkey.zab.tree.TimeToLive;
 import io.latchkey.zab.tree.ZNode;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the lock requests of the Latchkey protocol extension. One instance per connection, confined to its event

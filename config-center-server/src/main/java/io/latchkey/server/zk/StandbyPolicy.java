@@ -36,8 +36,15 @@ final class StandbyPolicy {
 
     void recommendIfCrowded() {
         int connections = loop.server.admission.connections();
-        if (connections > CONNECTIONS_WITHOUT_STANDBY && !candidates.isEmpty()
-                && loop.server.reconfigurations.membership.of(loop.view().tree()).members().size() > 1) {
+        if (connections > CONNECTIONS_WITHOUT_STANDBY
+                && !candidates.isEmpty()
+                && loop.server
+                                .reconfigurations
+                                .membership
+                                .of(loop.view().tree())
+                                .members()
+                                .size()
+                        > 1) {
             List.copyOf(candidates).forEach(connection -> connection.recommendStandby(connections));
             candidates.clear();
         }
@@ -45,7 +52,8 @@ final class StandbyPolicy {
 
     /** Also decides on each renewal, so that standby connections yield their capacity to sessions. */
     boolean accepts(String address, long sessionId) {
-        return !loop.isDraining() && loop.view().state().serving()
+        return !loop.isDraining()
+                && loop.view().state().serving()
                 && loop.view().tree().session(sessionId) != null
                 && loop.server.admission.isAtMostHalfFull(address)
                 && !loop.server.memory.clients.isUnderPressure();

@@ -11,12 +11,12 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -192,7 +192,10 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     boolean canProcessInput() {
-        return (state == State.NEW || state == State.STANDBY || state == State.REVOKED || (state == State.OPEN && processor.order.canAccept()))
+        return (state == State.NEW
+                        || state == State.STANDBY
+                        || state == State.REVOKED
+                        || (state == State.OPEN && processor.order.canAccept()))
                 && replies.isWritable();
     }
 

@@ -24,8 +24,16 @@ public record ZkLimits(
         int halfOpenMax,
         int handshakeTimeoutMs,
         int clientsMax) {
-    public static final ZkLimits DEFAULT =
-            new ZkLimits(/* queuedRequestsMax= */ 1_000, /* queuedBytesMax= */ 4L << 20, /* unsentBytesMax= */ 16L << 20, /* watchesPerConnectionMax= */ 200_000, /* watchesPerLoopMax= */ 2_000_000, /* authIdsMax= */ 64, /* halfOpenMax= */ 10_000, /* handshakeTimeoutMs= */ 10_000, /* clientsMax= */ Integer.MAX_VALUE);
+    public static final ZkLimits DEFAULT = new ZkLimits(
+            /* queuedRequestsMax= */ 1_000,
+            /* queuedBytesMax= */ 4L << 20,
+            /* unsentBytesMax= */ 16L << 20,
+            /* watchesPerConnectionMax= */ 200_000,
+            /* watchesPerLoopMax= */ 2_000_000,
+            /* authIdsMax= */ 64,
+            /* halfOpenMax= */ 10_000,
+            /* handshakeTimeoutMs= */ 10_000,
+            /* clientsMax= */ Integer.MAX_VALUE);
 
     public ZkLimits withClientsMax(int clients) {
         return new ZkLimits(

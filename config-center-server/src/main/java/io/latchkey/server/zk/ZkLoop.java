@@ -1,6 +1,5 @@
 package io.latchkey.server.zk;
 
-import io.latchkey.server.security.tls.HandshakeQueue;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
@@ -20,6 +19,7 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
+import io.latchkey.server.security.tls.HandshakeQueue;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.latchkey.zab.runtime.ZabServer.Committed;
@@ -38,9 +38,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
 import java.nio.channels.ClosedChannelException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -160,7 +158,9 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     /** See {@link ZkServer#drain}. */
     Future<Void> drain() {
         draining = true;
-        connections().stream().filter(ZkConnection::isStandby).forEach(standby -> standby.close("this server is shutting down"));
+        connections().stream()
+                .filter(ZkConnection::isStandby)
+                .forEach(standby -> standby.close("this server is shutting down"));
         List.copyOf(bySession.values()).forEach(ZkConnection::endTurn);
         return bySession.isEmpty() ? Future.succeededFuture() : drained.future();
     }

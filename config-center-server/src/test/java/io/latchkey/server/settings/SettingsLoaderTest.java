@@ -3,13 +3,13 @@ package io.latchkey.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.http.support.RemoteClusters;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerCredentials;
 import io.latchkey.server.security.tls.ServerTls;
+import io.latchkey.server.setup.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

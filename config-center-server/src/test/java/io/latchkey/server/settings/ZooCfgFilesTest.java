@@ -2,9 +2,9 @@ package io.latchkey.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.membership.MemberSpec;
 import io.latchkey.server.peer.PeerAddress;
+import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.zk.ZkConfig;
 import io.latchkey.server.zk.ZkFeatureFlags;
 import java.io.IOException;

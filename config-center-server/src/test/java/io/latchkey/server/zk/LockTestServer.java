@@ -42,7 +42,21 @@ public final class LockTestServer implements TestServer {
     }
 
     private static ZkConfig config(int port) {
-        return new ZkConfig("127.0.0.1", port, 1, ClientTestBed.TICK_MILLIS, 2 * ClientTestBed.TICK_MILLIS, (int) ClientTestBed.LONG_SESSION_TIMEOUT.toMillis(), 0, ZkConfig.FRAME_BYTES_MAX, null, Set.of("mntr"), 2, ZkLimits.DEFAULT, ZkFeatureFlags.DEFAULT, Map.of());
+        return new ZkConfig(
+                "127.0.0.1",
+                port,
+                1,
+                ClientTestBed.TICK_MILLIS,
+                2 * ClientTestBed.TICK_MILLIS,
+                (int) ClientTestBed.LONG_SESSION_TIMEOUT.toMillis(),
+                0,
+                ZkConfig.FRAME_BYTES_MAX,
+                null,
+                Set.of("mntr"),
+                2,
+                ZkLimits.DEFAULT,
+                ZkFeatureFlags.DEFAULT,
+                Map.of());
     }
 
     @Override

@@ -281,7 +281,18 @@ class MisbehavingClientsTest {
     /** An engine that accepts only two pending submissions. */
     private static EngineConfig narrowEngine() {
         EngineConfig e = EngineConfig.of(ZabConfig.of(1, QuorumConfig.majorityOf(1)));
-        return new EngineConfig(e.zab(), e.tickMs(), e.sessionBucketTicks(), e.electionGraceTicks(), 2, e.pendingBytesMax(), e.snapshotTxns(), e.snapshotBytes(), e.snapshotsKept(), e.containerCheckTicks(), EngineConfig.SnapshotRates.DEFAULT);
+        return new EngineConfig(
+                e.zab(),
+                e.tickMs(),
+                e.sessionBucketTicks(),
+                e.electionGraceTicks(),
+                2,
+                e.pendingBytesMax(),
+                e.snapshotTxns(),
+                e.snapshotBytes(),
+                e.snapshotsKept(),
+                e.containerCheckTicks(),
+                EngineConfig.SnapshotRates.DEFAULT);
     }
 
     @Test

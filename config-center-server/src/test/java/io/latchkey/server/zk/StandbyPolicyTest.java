@@ -10,8 +10,8 @@ import io.latchkey.protocol.OpCode;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
-import java.net.SocketTimeoutException;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import org.apache.zookeeper.proto.ExistsRequest;
@@ -57,7 +57,8 @@ class StandbyPolicyTest {
     }
 
     private long resume(byte[] with) throws IOException {
-        return ByteBuffer.wrap(standby.connectExtended(0, session, with, VERSION, 0)).getLong(SESSION_AT);
+        return ByteBuffer.wrap(standby.connectExtended(0, session, with, VERSION, 0))
+                .getLong(SESSION_AT);
     }
 
     @Test

@@ -147,7 +147,21 @@ public final class TestNode implements AutoCloseable {
 
     private static ZkConfig config(
             Set<String> words, int maxClientCnxns, ZkLimits limits, int loops, @Nullable String superDigest) {
-        return new ZkConfig("127.0.0.1", 0, 1, 2_000, 4_000, 40_000, maxClientCnxns, ZkConfig.FRAME_BYTES_MAX, superDigest, words, loops, limits, ZkFeatureFlags.DEFAULT, Map.of("dataDir", "memory"));
+        return new ZkConfig(
+                "127.0.0.1",
+                0,
+                1,
+                2_000,
+                4_000,
+                40_000,
+                maxClientCnxns,
+                ZkConfig.FRAME_BYTES_MAX,
+                superDigest,
+                words,
+                loops,
+                limits,
+                ZkFeatureFlags.DEFAULT,
+                Map.of("dataDir", "memory"));
     }
 
     /** Allows the shortest practical sessions, which expire within half a second. */
@@ -172,7 +186,21 @@ public final class TestNode implements AutoCloseable {
     }
 
     private static ZkConfig withSessions(ZkConfig base, int tickMs, int sessionMsMax) {
-        return new ZkConfig(base.address(), base.port(), base.serverId(), tickMs, 2 * tickMs, sessionMsMax, base.maxClientCnxns(), base.frameBytesMax(), base.superDigest(), base.fourLetterWords(), base.loops(), base.limits(), ZkFeatureFlags.DEFAULT, base.settings());
+        return new ZkConfig(
+                base.address(),
+                base.port(),
+                base.serverId(),
+                tickMs,
+                2 * tickMs,
+                sessionMsMax,
+                base.maxClientCnxns(),
+                base.frameBytesMax(),
+                base.superDigest(),
+                base.fourLetterWords(),
+                base.loops(),
+                base.limits(),
+                ZkFeatureFlags.DEFAULT,
+                base.settings());
     }
 
     private void awaitServing() {

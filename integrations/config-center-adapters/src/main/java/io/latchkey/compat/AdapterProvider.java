@@ -1,10 +1,10 @@
 package io.latchkey.compat;
 
 import io.latchkey.compat.apollo.ApolloKey;
-import io.latchkey.server.setup.CompatAdapterProvider;
-import io.latchkey.server.setup.SettingsValidator;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.settings.Settings;
+import io.latchkey.server.setup.CompatAdapterProvider;
+import io.latchkey.server.setup.SettingsValidator;
 import java.util.List;
 import java.util.Set;
 

@@ -3,11 +3,11 @@ package io.latchkey.compat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.latchkey.server.setup.ServerConfig;
 import io.latchkey.server.http.support.CompatConfig;
 import io.latchkey.server.settings.ConfigException;
 import io.latchkey.server.settings.EffectiveYaml;
 import io.latchkey.server.settings.SettingsLoader;
+import io.latchkey.server.setup.ServerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

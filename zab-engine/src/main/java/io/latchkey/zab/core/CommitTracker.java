@@ -1,16 +1,6 @@
 package io.latchkey.zab.core;
 
-import io.latchkey.zab.core.Message.Abdicate;
-import io.latchkey.zab.core.Message.Ack;
-import io.latchkey.zab.core.Message.AckEpoch;
-import io.latchkey.zab.core.Message.FollowerInfo;
-import io.latchkey.zab.core.Message.LeaderInfo;
-import io.latchkey.zab.core.Message.Notification;
-import io.latchkey.zab.core.Message.Ping;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks how much of the leader's history is durable on each server, and thus on a quorum. Non-voters are tracked

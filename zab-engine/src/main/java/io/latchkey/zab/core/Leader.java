@@ -8,7 +8,6 @@ import io.latchkey.zab.core.Message.LeaderInfo;
 import io.latchkey.zab.core.Message.Notification;
 import io.latchkey.zab.core.Message.Ping;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

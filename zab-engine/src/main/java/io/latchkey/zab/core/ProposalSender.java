@@ -7,7 +7,6 @@ import io.latchkey.zab.core.Message.NewLeader;
 import io.latchkey.zab.core.Message.Propose;
 import io.latchkey.zab.core.Message.Trunc;
 import io.latchkey.zab.core.Message.UpToDate;
-import java.util.List;
 
 /**
  * Sends the leader's history to its learners. Voters receive each proposal immediately, non-voters only after it is

@@ -1,12 +1,5 @@
 package io.latchkey.zab.core;
 
-import io.latchkey.zab.core.Message.AckEpoch;
-import io.latchkey.zab.core.Message.Commit;
-import io.latchkey.zab.core.Message.CommitIfDurable;
-import io.latchkey.zab.core.Message.NewLeader;
-import io.latchkey.zab.core.Message.Propose;
-import io.latchkey.zab.core.Message.Trunc;
-import io.latchkey.zab.core.Message.UpToDate;
 import java.util.List;
 
 /** How to synchronize a learner's history with the leader's. A pure function of the two. */

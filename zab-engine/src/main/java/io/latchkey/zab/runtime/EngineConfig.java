@@ -60,7 +60,18 @@ public record EngineConfig(
 
     /** Returns defaults: 20 ms ticks, and limits for a machine with a few GB of memory. */
     public static EngineConfig of(ZabConfig zab) {
-        return new EngineConfig(zab, /* tickMs= */ 20, /* sessionBucketTicks= */ 10, /* electionGraceTicks= */ 65, /* pendingMax= */ 20_000, /* pendingBytesMax= */ 64 * MIB, /* snapshotTxns= */ 100_000, /* snapshotBytes= */ 64 * MIB, /* snapshotsKept= */ 3, /* containerCheckTicks= */ 3_000, SnapshotRates.DEFAULT);
+        return new EngineConfig(
+                zab,
+                /* tickMs= */ 20,
+                /* sessionBucketTicks= */ 10,
+                /* electionGraceTicks= */ 65,
+                /* pendingMax= */ 20_000,
+                /* pendingBytesMax= */ 64 * MIB,
+                /* snapshotTxns= */ 100_000,
+                /* snapshotBytes= */ 64 * MIB,
+                /* snapshotsKept= */ 3,
+                /* containerCheckTicks= */ 3_000,
+                SnapshotRates.DEFAULT);
     }
 
     private static void atLeast(long min, long value, String name) {

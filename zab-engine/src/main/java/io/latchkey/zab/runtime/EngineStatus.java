@@ -38,8 +38,28 @@ public record EngineStatus(
         @Nullable String waitsFor,
         @Nullable String trouble) {
     /** Returns the status of an engine that has done no work yet. */
-    public static EngineStatus unmeasured(ServerState state, long zxid, List<LearnerStatus> learners, DiskStatus disk, PastDivergences past, @Nullable String waitsFor) {
-        return new EngineStatus(state, zxid, zxid, 0, 0, 0, learners, disk, past, Measurements.NONE, Measurements.NONE, EngineWork.none(), waitsFor, null);
+    public static EngineStatus unmeasured(
+            ServerState state,
+            long zxid,
+            List<LearnerStatus> learners,
+            DiskStatus disk,
+            PastDivergences past,
+            @Nullable String waitsFor) {
+        return new EngineStatus(
+                state,
+                zxid,
+                zxid,
+                0,
+                0,
+                0,
+                learners,
+                disk,
+                past,
+                Measurements.NONE,
+                Measurements.NONE,
+                EngineWork.none(),
+                waitsFor,
+                null);
     }
 
     /**

@@ -97,7 +97,8 @@ public class LoadedServer implements Subscriber {
 
     private static EngineConfig config() {
         ZabConfig zab = ZabConfig.of(1, QuorumConfig.majorityOf(1));
-        return new EngineConfig(zab, 20, 10, 65, 1_000, 64 << 20, SNAPSHOT_TXNS, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT);
+        return new EngineConfig(
+                zab, 20, 10, 65, 1_000, 64 << 20, SNAPSHOT_TXNS, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT);
     }
 
     private static void stop(Throwable problem) {

@@ -2,7 +2,6 @@ package io.latchkey.server.config.search;
 
 import io.latchkey.protocol.StrictText;
 import io.latchkey.server.config.ConfigKeyEntry;
-import io.latchkey.server.config.format.SyntaxValidator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,9 @@
 package io.latchkey.server.config.split;
 
-import io.latchkey.protocol.StrictText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.latchkey.protocol.StrictText;
 import io.latchkey.server.config.format.Property;
-import io.latchkey.server.config.format.SyntaxValidator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

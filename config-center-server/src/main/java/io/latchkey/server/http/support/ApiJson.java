@@ -5,7 +5,6 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
 import io.latchkey.server.config.TraceContext;
-import io.latchkey.server.config.format.SyntaxValidator;
 import io.latchkey.zab.tree.Stat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

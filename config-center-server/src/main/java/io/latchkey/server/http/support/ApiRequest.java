@@ -1,11 +1,10 @@
 package io.latchkey.server.http.support;
 
-import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.ConfigKey;
-import io.latchkey.server.config.format.SyntaxValidator;
 import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;

@@ -1,7 +1,6 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.protocol.StrictText;
-import io.latchkey.server.config.format.SyntaxValidator;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;

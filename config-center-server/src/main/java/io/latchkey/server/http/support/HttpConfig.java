@@ -1,12 +1,12 @@
 package io.latchkey.server.http.support;
 
-import io.vertx.core.Vertx;
-import io.latchkey.server.security.tls.InboundHandshakes;
-import io.latchkey.server.security.tls.HandshakeQueue;
 import io.latchkey.server.security.account.TokenLifetimePolicy;
 import io.latchkey.server.security.tls.HandshakeFailureLog;
+import io.latchkey.server.security.tls.HandshakeQueue;
+import io.latchkey.server.security.tls.InboundHandshakes;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

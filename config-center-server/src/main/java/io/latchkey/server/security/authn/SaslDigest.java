@@ -1,8 +1,6 @@
 package io.latchkey.server.security.authn;
 
 import io.latchkey.protocol.StrictText;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -111,7 +109,7 @@ public final class SaslDigest {
     /** Some clients send UTF-8 without declaring it. */
     private static String decode(byte[] response) {
         String text = StrictText.utf8(response);
-return text == null ? new String(response, StandardCharsets.ISO_8859_1) : text;
+        return text == null ? new String(response, StandardCharsets.ISO_8859_1) : text;
     }
 
     private String digest(String key, Map<String, String> fields, String what) {

@@ -1,6 +1,7 @@
 package io.latchkey.server.security.authz;
 
 import java.util.regex.Pattern;
+
 /**
  * The origin of a request.
  *

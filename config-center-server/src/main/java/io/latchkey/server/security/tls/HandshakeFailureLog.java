@@ -1,14 +1,11 @@
 package io.latchkey.server.security.tls;
 
-import io.netty.channel.Channel;
 import io.latchkey.server.common.RateLimitedLogger;
-import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**

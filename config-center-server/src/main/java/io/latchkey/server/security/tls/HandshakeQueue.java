@@ -1,15 +1,15 @@
 package io.latchkey.server.security.tls;
 
-import java.util.concurrent.atomic.AtomicLong;
+import io.latchkey.server.common.WorkerPool;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.Shareable;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.concurrent.Semaphore;
-import io.vertx.core.shareddata.Shareable;
-import io.vertx.core.Vertx;
-import io.latchkey.server.common.WorkerPool;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Computes the TLS handshakes of clients off the event loops. Each takes milliseconds, and when a server fails, its

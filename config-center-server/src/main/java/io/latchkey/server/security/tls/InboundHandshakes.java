@@ -1,24 +1,27 @@
 package io.latchkey.server.security.tls;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import javax.net.ssl.SSLEngine;
 import io.netty.handler.ssl.SslHandler;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Handles the TLS handshakes of a Vert.x listener.
  *
  * @param queue null to compute them on the event loop, so that peers never wait for clients
  */
-public record InboundHandshakes(HandshakeFailureLog failures, @Nullable HandshakeQueue queue) {
+public record InboundHandshakes(
+        HandshakeFailureLog failures, @Nullable HandshakeQueue queue) {
     /** Returns the TLS handler for one accepted connection. */
     SslHandler newHandler(SSLEngine engine, boolean startTls, Executor inline) {
         AtomicReference<Channel> connection = new AtomicReference<>();
         HandshakeQueue workers = queue;
-        Executor tasks = workers == null ? inline : task -> workers.execute(Objects.requireNonNull(connection.get()), task);
+        Executor tasks =
+                workers == null ? inline : task -> workers.execute(Objects.requireNonNull(connection.get()), task);
         return new SslHandler(engine, startTls, tasks) {
             @Override
             public void handlerAdded(ChannelHandlerContext ctx) throws Exception {

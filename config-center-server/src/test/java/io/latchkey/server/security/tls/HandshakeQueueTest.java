@@ -1,13 +1,14 @@
 package io.latchkey.server.security.tls;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
-import io.vertx.core.Vertx;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.netty.channel.embedded.EmbeddedChannel;
 
 class HandshakeQueueTest {
     @Test

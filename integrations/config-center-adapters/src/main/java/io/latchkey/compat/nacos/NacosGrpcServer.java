@@ -95,8 +95,11 @@ final class NacosGrpcServer {
                         new GrpcServerOptions()
                                 .setMaxMessageSize(config.limits().releaseBytesMax()))
                 .callHandler(this::dispatch);
-        HttpServer created = vertx.createHttpServer(config.applyTo(vertx, 
-                        options, "the Nacos client", "the client must set nacos.remote.client.rpc.tls.enable=true"))
+        HttpServer created = vertx.createHttpServer(config.applyTo(
+                        vertx,
+                        options,
+                        "the Nacos client",
+                        "the client must set nacos.remote.client.rpc.tls.enable=true"))
                 .exceptionHandler(NacosGrpcServer::onConnectionFailure)
                 .connectionHandler(connection -> {
                     connection.exceptionHandler(NacosGrpcServer::onConnectionFailure);

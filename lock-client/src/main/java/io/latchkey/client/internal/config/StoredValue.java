@@ -1,13 +1,10 @@
 package io.latchkey.client.internal.config;
 
-import io.latchkey.protocol.StrictText;
 import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
 import io.latchkey.client.internal.binding.ScalarConverter;
+import io.latchkey.protocol.StrictText;
 import java.lang.reflect.Type;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,24 +1,17 @@
 package io.latchkey.client.internal.net;
 
-import java.util.Arrays;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.client.internal.net.Network.Connection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLEngineResult.Status;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /** A TLS connection over another connection. Confined to the network thread. */
@@ -40,8 +33,7 @@ final class TlsConnection implements Connection {
     private Consumer<String> broken = reason -> {};
     private boolean open = true;
 
-    private TlsConnection(
-            Connection plain, SSLEngine engine, Consumer<Connection> connected, Consumer<String> failed) {
+    private TlsConnection(Connection plain, SSLEngine engine, Consumer<Connection> connected, Consumer<String> failed) {
         this.plain = plain;
         this.engine = engine;
         this.connected = connected;
@@ -64,7 +56,10 @@ final class TlsConnection implements Connection {
 
     private void onBytes(byte[] bytes) {
         encrypted = encrypted.hasRemaining()
-                ? ByteBuffer.allocate(encrypted.remaining() + bytes.length).put(encrypted).put(bytes).flip()
+                ? ByteBuffer.allocate(encrypted.remaining() + bytes.length)
+                        .put(encrypted)
+                        .put(bytes)
+                        .flip()
                 : ByteBuffer.wrap(bytes);
         try {
             advance();
@@ -74,10 +69,7 @@ final class TlsConnection implements Connection {
     }
 
     private void onClosed(String reason) {
-        fail(
-                connected == null
-                        ? reason
-                        : reason + " before the TLS handshake; check that TLS is enabled on this port");
+        fail(connected == null ? reason : reason + " before the TLS handshake; check that TLS is enabled on this port");
     }
 
     private void advance() throws SSLException {
@@ -160,7 +152,8 @@ final class TlsConnection implements Connection {
     }
 
     private void growOutput() {
-        output = ByteBuffer.allocate(Math.max(2 * output.capacity(), engine.getSession().getPacketBufferSize()));
+        output = ByteBuffer.allocate(
+                Math.max(2 * output.capacity(), engine.getSession().getPacketBufferSize()));
     }
 
     private byte[] copyOutput() {

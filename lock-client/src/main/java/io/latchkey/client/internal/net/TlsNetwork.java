@@ -1,12 +1,8 @@
 package io.latchkey.client.internal.net;
 
-import java.util.Arrays;
-import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.client.internal.net.Network.Connection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
@@ -14,12 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLEngineResult;
-import javax.net.ssl.SSLEngineResult.HandshakeStatus;
-import javax.net.ssl.SSLEngineResult.Status;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
-import org.jspecify.annotations.Nullable;
 
 /** Adds TLS to the connections of another network, with hostname verification. */
 public final class TlsNetwork implements Network {
@@ -48,7 +39,11 @@ public final class TlsNetwork implements Network {
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
         ConnectAttempt attempt = new ConnectAttempt(connected, failed);
-        plain.connect(address, timeoutMillis, opened -> attempt.begin(opened, engine, timeoutFactor * timeoutMillis), attempt::fail);
+        plain.connect(
+                address,
+                timeoutMillis,
+                opened -> attempt.begin(opened, engine, timeoutFactor * timeoutMillis),
+                attempt::fail);
     }
 
     /** One connection attempt, whose timeout includes the handshake. */

@@ -1,9 +1,9 @@
 package io.latchkey.client.internal.session;
 
-import org.jspecify.annotations.Nullable;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.ProtocolExtension;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The server's response to a connect request.
@@ -15,7 +15,13 @@ import io.latchkey.protocol.ProtocolExtension;
  * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
  * @param standbyServerId the ID of the server if it accepts a standby connection, otherwise null
  */
-record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int extension, int flags, @Nullable Integer standbyServerId) {
+record HandshakeReply(
+        int timeoutMillis,
+        long sessionId,
+        byte[] password,
+        int extension,
+        int flags,
+        @Nullable Integer standbyServerId) {
     private static final int PASSWORD_BYTES = 16;
 
     static HandshakeReply read(FieldReader in) {
@@ -60,7 +66,14 @@ record HandshakeReply(int timeoutMillis, long sessionId, byte[] password, int ex
         write(out, 0, 0, sessionId, new byte[0], true, ProtocolExtension.SEEKS_STANDBY);
     }
 
-    private static void write(FieldWriter out, long lastZxid, int timeoutMillis, long sessionId, byte[] password, boolean extended, int flags) {
+    private static void write(
+            FieldWriter out,
+            long lastZxid,
+            int timeoutMillis,
+            long sessionId,
+            byte[] password,
+            boolean extended,
+            int flags) {
         int frame = out.beginFrame();
         out.writeInt(0);
         out.writeLong(lastZxid);

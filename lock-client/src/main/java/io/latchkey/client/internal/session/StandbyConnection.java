@@ -2,11 +2,11 @@ package io.latchkey.client.internal.session;
 
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.session.Loop;
+import io.latchkey.client.session.NetworkLoop;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.MalformedFrameException;
 import io.latchkey.protocol.ProtocolExtension;
 import org.jspecify.annotations.Nullable;
-import io.latchkey.client.session.NetworkLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +41,8 @@ final class StandbyConnection {
     private int attempts;
 
     /** @param primary the server that has the session */
-    StandbyConnection(NetworkLoop loop, SessionConfig config, Dialer primaryDialer, ServerSession session, ServerLoad primary) {
+    StandbyConnection(
+            NetworkLoop loop, SessionConfig config, Dialer primaryDialer, ServerSession session, ServerLoad primary) {
         this.loop = loop;
         this.primaryDialer = primaryDialer;
         this.dialer = primaryDialer.forOtherServers(config);
@@ -127,7 +128,8 @@ final class StandbyConnection {
     }
 
     /** Stops, and returns the connection for the session to continue on, or null if none is ready. */
-    @Nullable Connection promote() {
+    @Nullable
+    Connection promote() {
         Connection ready = accepted ? connection : null;
         if (ready != null) {
             connection = null;

@@ -402,7 +402,9 @@ public final class ZkSession {
             return config.offer();
         }
         boolean hasTime = wanted == null || wanted.remainingNanos() > wanted.timeoutMillis() * 1_000_000L / 2;
-        return hasTime && !promoting && dialer.mayAcceptRedirect() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
+        return hasTime && !promoting && dialer.mayAcceptRedirect()
+                ? RequestedFeatures.LEADER
+                : RequestedFeatures.EXTENDED;
     }
 
     private void onHandshake(ServerConnection link, HandshakeReply reply) {
@@ -708,7 +710,10 @@ public final class ZkSession {
      */
     private boolean isUnresponsive(long silentNanos, long limitNanos) {
         ServerSession current = serverSession;
-        return promoting && current != null ? leftSilentServer && silentNanos > current.remainingNanos() : silentNanos > limitNanos;
+        if (promoting && current != null) {
+            return leftSilentServer && silentNanos > current.remainingNanos();
+        }
+        return silentNanos > limitNanos;
     }
 
     private void checkTimeouts() {

@@ -112,6 +112,7 @@ class ArchitecturePageTest {
         Pattern member = Pattern.compile(" " + method + "[( \n]");
         return sources.stream()
                 .filter(source -> source.file().endsWith(className + ".java"))
-                .anyMatch(source -> method == null || member.matcher(source.text()).find());
+                .anyMatch(source ->
+                        method == null || member.matcher(source.text()).find());
     }
 }

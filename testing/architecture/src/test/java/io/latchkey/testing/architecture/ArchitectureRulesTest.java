@@ -1,6 +1,5 @@
 package io.latchkey.testing.architecture;
 
-import java.util.stream.Stream;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -40,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.stream.Stream;
 
 /** Dependency and coding rules for the engine, client, server and CLI. */
 @AnalyzeClasses(
@@ -363,7 +363,8 @@ class ArchitectureRulesTest {
 
     @ArchTest
     static final ArchRule ONLY_SERVER_WIRING_AND_BACKUP_DEPEND_ON_STORAGE = noClasses()
-            .that(IN_SERVER.and(not(resideInAnyPackage("io.latchkey.server", "io.latchkey.server.platform", "io.latchkey.server.backup"))))
+            .that(IN_SERVER.and(not(resideInAnyPackage(
+                    "io.latchkey.server", "io.latchkey.server.platform", "io.latchkey.server.backup"))))
             .should()
             .dependOnClassesThat()
             .resideInAPackage(STORAGE);
@@ -408,7 +409,11 @@ class ArchitectureRulesTest {
             .that()
             .resideInAPackage(SERVER)
             .and()
-            .resideOutsideOfPackages("io.latchkey.server", "io.latchkey.server.setup", "io.latchkey.server.settings", "io.latchkey.server.http..")
+            .resideOutsideOfPackages(
+                    "io.latchkey.server",
+                    "io.latchkey.server.setup",
+                    "io.latchkey.server.settings",
+                    "io.latchkey.server.http..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.latchkey.server.http..", "io.vertx.ext.web..");
@@ -420,7 +425,19 @@ class ArchitectureRulesTest {
     @ArchTest
     static void rollout_decisions_have_no_clock_or_io(JavaClasses all) {
         String rollout = "io.latchkey.server.rollout";
-        Class<?>[] exempt = Stream.of("Coverage", "RolloutContext", "RolloutDriver", "RolloutEvaluator", "RolloutEvent", "RolloutEvents", "RolloutIndex", "RolloutPlan", "RolloutReach", "RolloutRecords", "RolloutStore", "Roster")
+        Class<?>[] exempt = Stream.of(
+                        "Coverage",
+                        "RolloutContext",
+                        "RolloutDriver",
+                        "RolloutEvaluator",
+                        "RolloutEvent",
+                        "RolloutEvents",
+                        "RolloutIndex",
+                        "RolloutPlan",
+                        "RolloutReach",
+                        "RolloutRecords",
+                        "RolloutStore",
+                        "Roster")
                 .map(name -> all.get(rollout + "." + name).reflect())
                 .toArray(Class<?>[]::new);
         noClasses()

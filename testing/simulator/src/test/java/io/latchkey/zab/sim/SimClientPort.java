@@ -1,6 +1,5 @@
 package io.latchkey.zab.sim;
 
-import io.latchkey.server.zk.ZkFeatureFlags;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.delivery.DeliveryTable;
@@ -9,6 +8,7 @@ import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.zk.ClientAuthPolicy;
 import io.latchkey.server.zk.ZkConfig;
+import io.latchkey.server.zk.ZkFeatureFlags;
 import io.latchkey.server.zk.ZkLimits;
 import io.latchkey.server.zk.ZkServer;
 import io.vertx.core.Future;
@@ -46,8 +46,31 @@ final class SimClientPort {
 
     void start(Simulation sim, SimNode node, long seed) {
         ZkLimits defaults = ZkLimits.DEFAULT;
-        ZkLimits limits = new ZkLimits(sim.limits().queuedRequestsMax(), defaults.queuedBytesMax(), UNSENT_BYTES_MAX, defaults.watchesPerConnectionMax(), defaults.watchesPerLoopMax(), defaults.authIdsMax(), defaults.halfOpenMax(), HANDSHAKE_TIMEOUT_MS, Integer.MAX_VALUE);
-        ZkConfig config = new ZkConfig("simulated", 1, node.id(), TICK_MS, TICK_MS, SESSION_TIMEOUT_MS_MAX, 0, ZkConfig.FRAME_BYTES_MAX, null, Set.of(), sim.limits().loops(), limits, ZkFeatureFlags.DEFAULT, Map.of());
+        ZkLimits limits = new ZkLimits(
+                sim.limits().queuedRequestsMax(),
+                defaults.queuedBytesMax(),
+                UNSENT_BYTES_MAX,
+                defaults.watchesPerConnectionMax(),
+                defaults.watchesPerLoopMax(),
+                defaults.authIdsMax(),
+                defaults.halfOpenMax(),
+                HANDSHAKE_TIMEOUT_MS,
+                Integer.MAX_VALUE);
+        ZkConfig config = new ZkConfig(
+                "simulated",
+                1,
+                node.id(),
+                TICK_MS,
+                TICK_MS,
+                SESSION_TIMEOUT_MS_MAX,
+                0,
+                ZkConfig.FRAME_BYTES_MAX,
+                null,
+                Set.of(),
+                sim.limits().loops(),
+                limits,
+                ZkFeatureFlags.DEFAULT,
+                Map.of());
         failOnError(ZkServer.start(
                 vertx.vertx(),
                 config,

@@ -47,7 +47,8 @@ final class SimEngine implements ZabServer {
     private static final TurnRunner ENGINE_THREAD = new TurnRunner() {};
 
     /** The client port reads only the disk status. */
-    private static final EngineStatus STATUS = EngineStatus.unmeasured(ServerState.isolated(0, 0), 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
+    private static final EngineStatus STATUS = EngineStatus.unmeasured(
+            ServerState.isolated(0, 0), 0, List.of(), DiskStatus.UNKNOWN, PastDivergences.NONE, null);
 
     private final Simulation sim;
     private final SimNode node;
@@ -67,7 +68,18 @@ final class SimEngine implements ZabServer {
         this.node = node;
         this.zab = zab;
         EngineConfig defaults = EngineConfig.of(node.config());
-        EngineConfig config = new EngineConfig(node.config(), SimNode.TICK_MS, SESSION_BUCKET_TICKS, ELECTION_GRACE_TICKS, sim.limits().pendingMax(), defaults.pendingBytesMax(), defaults.snapshotTxns(), defaults.snapshotBytes(), defaults.snapshotsKept(), CONTAINER_CHECK_TICKS, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig config = new EngineConfig(
+                node.config(),
+                SimNode.TICK_MS,
+                SESSION_BUCKET_TICKS,
+                ELECTION_GRACE_TICKS,
+                sim.limits().pendingMax(),
+                defaults.pendingBytesMax(),
+                defaults.snapshotTxns(),
+                defaults.snapshotBytes(),
+                defaults.snapshotsKept(),
+                CONTAINER_CHECK_TICKS,
+                EngineConfig.SnapshotRates.DEFAULT);
         inbox = new Inbox(config.pendingMax(), config.pendingBytesMax(), PeerTransport.none());
         links = new SimLinks(sim, node, this, config, zab, inbox);
         Preparer preparer = new Preparer(

@@ -403,7 +403,13 @@ public final class ReplicatedServer implements ZabServer {
             return engine.status();
         }
         StartupExchange peers = exchange;
-        return EngineStatus.unmeasured(ServerState.isolated(config.zab().self(), 0), Zxid.NONE, List.of(), DiskStatus.UNKNOWN, environment.past(), peers == null ? null : peers.waitsFor());
+        return EngineStatus.unmeasured(
+                ServerState.isolated(config.zab().self(), 0),
+                Zxid.NONE,
+                List.of(),
+                DiskStatus.UNKNOWN,
+                environment.past(),
+                peers == null ? null : peers.waitsFor());
     }
 
     /**

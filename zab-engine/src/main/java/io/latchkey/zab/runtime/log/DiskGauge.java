@@ -1,23 +1,9 @@
 package io.latchkey.zab.runtime.log;
 
 import io.latchkey.zab.runtime.EngineStatus.DiskStatus;
-import io.latchkey.zab.runtime.EngineStatus.DurationCounts;
-import io.latchkey.zab.runtime.EngineStatus.Measurements;
-import io.latchkey.zab.runtime.ZabServer.TurnRunner;
-import io.latchkey.zab.runtime.dispatch.DeferredTurn;
-import io.latchkey.zab.runtime.dispatch.EngineThreads;
-import io.latchkey.zab.runtime.dispatch.Inbox;
-import io.latchkey.zab.storage.AsyncDiskIo;
 import io.latchkey.zab.storage.DiskSpace;
-import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.Storage;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

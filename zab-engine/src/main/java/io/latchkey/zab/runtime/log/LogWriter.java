@@ -8,7 +8,6 @@ import io.latchkey.zab.runtime.dispatch.DeferredTurn;
 import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.storage.AsyncDiskIo;
-import io.latchkey.zab.storage.DiskSpace;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.Storage;
 import java.io.IOException;
@@ -18,8 +17,6 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the journal on a dedicated thread with group commit: everything queued during one fsync is written and fsynced

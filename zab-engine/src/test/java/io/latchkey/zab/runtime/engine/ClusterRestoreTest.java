@@ -31,7 +31,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClusterRestoreTest {
     private static final long EPOCH = 1_000;
 
-    private final TestEnsemble cluster = new TestEnsemble(c -> new EngineConfig(c.zab(), 2, c.sessionBucketTicks(), c.electionGraceTicks(), c.pendingMax(), c.pendingBytesMax(), c.snapshotTxns(), c.snapshotBytes(), c.snapshotsKept(), c.containerCheckTicks(), EngineConfig.SnapshotRates.DEFAULT));
+    private final TestEnsemble cluster = new TestEnsemble(c -> new EngineConfig(
+            c.zab(),
+            2,
+            c.sessionBucketTicks(),
+            c.electionGraceTicks(),
+            c.pendingMax(),
+            c.pendingBytesMax(),
+            c.snapshotTxns(),
+            c.snapshotBytes(),
+            c.snapshotsKept(),
+            c.containerCheckTicks(),
+            EngineConfig.SnapshotRates.DEFAULT));
     private final AtomicLong clock = new AtomicLong(EPOCH);
     private final OneZnode saved = new OneZnode("/saved");
 

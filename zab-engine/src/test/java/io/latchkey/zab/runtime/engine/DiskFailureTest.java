@@ -113,7 +113,18 @@ class DiskFailureTest {
 
     @Test
     void submissions_queue_up_to_the_limit_during_an_fsync_and_are_group_committed() throws Exception {
-        EngineConfig small = new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 50, 1 << 20, 100_000, 1 << 28, 3, 5, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig small = new EngineConfig(
+                SingleServer.CONFIG.zab(),
+                10,
+                1,
+                0,
+                50,
+                1 << 20,
+                100_000,
+                1 << 28,
+                3,
+                5,
+                EngineConfig.SnapshotRates.DEFAULT);
         single.close();
         single = new SingleServer(small, storage).serve();
         single.request(Requests.create("/a", "x"));
@@ -133,8 +144,18 @@ class DiskFailureTest {
 
     @Test
     void failed_snapshot_is_retried_and_the_journal_is_not_purged_until_then() {
-        EngineConfig frequentSnapshots =
-                new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 1_000, 64 << 20, 20, 1 << 28, 2, 5, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig frequentSnapshots = new EngineConfig(
+                SingleServer.CONFIG.zab(),
+                10,
+                1,
+                0,
+                1_000,
+                64 << 20,
+                20,
+                1 << 28,
+                2,
+                5,
+                EngineConfig.SnapshotRates.DEFAULT);
         single.close();
         storage.snapshotsToFail.set(1);
         single = new SingleServer(frequentSnapshots, storage).serve();
@@ -155,7 +176,18 @@ class DiskFailureTest {
 
     @Test
     void restart_after_snapshots_and_purging_recovers_the_same_tree() throws IOException {
-        EngineConfig frequentSnapshots = new EngineConfig(TestEnsemble.withHistoryKeep(SingleServer.CONFIG.zab(), 5), 10, 1, 0, 1_000, 64 << 20, 20, 1 << 28, 2, 5, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig frequentSnapshots = new EngineConfig(
+                TestEnsemble.withHistoryKeep(SingleServer.CONFIG.zab(), 5),
+                10,
+                1,
+                0,
+                1_000,
+                64 << 20,
+                20,
+                1 << 28,
+                2,
+                5,
+                EngineConfig.SnapshotRates.DEFAULT);
         single.close();
         single = new SingleServer(frequentSnapshots, storage).serve();
         single.request(Requests.create("/a", "x"));

@@ -133,7 +133,18 @@ class ElectionGraceTest {
     @Test
     void pending_submissions_fail_after_a_snapshot_sync() {
         ensemble.close();
-        ensemble = new TestEnsemble(config -> new EngineConfig(TestEnsemble.withHistoryKeep(config.zab(), 5), 10, 10, 10_000, 10_000, 64 << 20, 50, 1 << 20, 2, 3_000, EngineConfig.SnapshotRates.DEFAULT));
+        ensemble = new TestEnsemble(config -> new EngineConfig(
+                TestEnsemble.withHistoryKeep(config.zab(), 5),
+                10,
+                10,
+                10_000,
+                10_000,
+                64 << 20,
+                50,
+                1 << 20,
+                2,
+                3_000,
+                EngineConfig.SnapshotRates.DEFAULT));
         ensemble.start();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
@@ -159,8 +170,18 @@ class ElectionGraceTest {
     @Test
     void submissions_fail_when_the_election_grace_period_elapses() {
         ensemble.close();
-        ensemble = new TestEnsemble(
-                config -> new EngineConfig(config.zab(), 10, 10, 5, 10_000, 64 << 20, 100_000, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT));
+        ensemble = new TestEnsemble(config -> new EngineConfig(
+                config.zab(),
+                10,
+                10,
+                5,
+                10_000,
+                64 << 20,
+                100_000,
+                1 << 28,
+                3,
+                3_000,
+                EngineConfig.SnapshotRates.DEFAULT));
         ensemble.start();
         TestEnsemble.Member follower = ensemble.follower();
         Counter counter = new Counter(follower);

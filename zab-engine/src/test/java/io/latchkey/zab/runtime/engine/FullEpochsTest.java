@@ -36,10 +36,21 @@ class FullEpochsTest {
      * @param starts the first counter of each server's epochs, by server ID
      */
     private TestEnsemble start(ToLongFunction<Integer> starts, int historyKeep, int snapshotTxns) {
-        TestEnsemble ensemble = new TestEnsemble(c -> new EngineConfig(TestEnsemble.withEpochs(
+        TestEnsemble ensemble = new TestEnsemble(c -> new EngineConfig(
+                TestEnsemble.withEpochs(
                         TestEnsemble.withHistoryKeep(c.zab(), historyKeep),
                         starts.applyAsLong(c.zab().self()),
-                        EPOCH_CAPACITY), 10, 10, 1_000, 10_000, 64 << 20, snapshotTxns, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT));
+                        EPOCH_CAPACITY),
+                10,
+                10,
+                1_000,
+                10_000,
+                64 << 20,
+                snapshotTxns,
+                1 << 28,
+                3,
+                3_000,
+                EngineConfig.SnapshotRates.DEFAULT));
         started = ensemble;
         ensemble.start();
         return ensemble;

@@ -24,7 +24,18 @@ class KeepAliveTest {
     private static final int SYNC_LIMIT_TICKS = 100; // ticks of 10 ms
     private static final int TURN_MS = 2_500;
 
-    private final TestEnsemble ensemble = new TestEnsemble(config -> new EngineConfig(withSyncLimit(config.zab()), config.tickMs(), config.sessionBucketTicks(), config.electionGraceTicks(), config.pendingMax(), config.pendingBytesMax(), config.snapshotTxns(), config.snapshotBytes(), config.snapshotsKept(), config.containerCheckTicks(), EngineConfig.SnapshotRates.DEFAULT));
+    private final TestEnsemble ensemble = new TestEnsemble(config -> new EngineConfig(
+            withSyncLimit(config.zab()),
+            config.tickMs(),
+            config.sessionBucketTicks(),
+            config.electionGraceTicks(),
+            config.pendingMax(),
+            config.pendingBytesMax(),
+            config.snapshotTxns(),
+            config.snapshotBytes(),
+            config.snapshotsKept(),
+            config.containerCheckTicks(),
+            EngineConfig.SnapshotRates.DEFAULT));
 
     private static ZabConfig withSyncLimit(ZabConfig c) {
         return new ZabConfig(

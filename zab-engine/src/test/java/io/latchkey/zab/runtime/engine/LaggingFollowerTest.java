@@ -33,7 +33,8 @@ class LaggingFollowerTest {
                 defaults.diffBytesMax(),
                 defaults.epochTxnsMax(),
                 defaults.epochStart());
-        return new EngineConfig(zab, 10, 10, 1_000, 10_000, 64 << 20, 60_000, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT);
+        return new EngineConfig(
+                zab, 10, 10, 1_000, 10_000, 64 << 20, 60_000, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT);
     }
 
     @Test

@@ -197,7 +197,18 @@ class LeaderDutiesTest {
     void empty_containers_are_reaped_within_one_round_spread_over_its_ticks() {
         int roundTicks = 50;
         single = new SingleServer(
-                        new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 1_000, 64 << 20, 100_000, 1 << 28, 3, roundTicks, EngineConfig.SnapshotRates.DEFAULT),
+                        new EngineConfig(
+                                SingleServer.CONFIG.zab(),
+                                10,
+                                1,
+                                0,
+                                1_000,
+                                64 << 20,
+                                100_000,
+                                1 << 28,
+                                3,
+                                roundTicks,
+                                EngineConfig.SnapshotRates.DEFAULT),
                         disk,
                         wallClockMs)
                 .serve();
@@ -286,8 +297,18 @@ class LeaderDutiesTest {
 
     @Test
     void transaction_time_is_monotonic_across_clock_changes_and_restarts() {
-        EngineConfig snapshotEveryTxn =
-                new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 1_000, 64 << 20, 1, 1 << 28, 3, 5, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig snapshotEveryTxn = new EngineConfig(
+                SingleServer.CONFIG.zab(),
+                10,
+                1,
+                0,
+                1_000,
+                64 << 20,
+                1,
+                1 << 28,
+                3,
+                5,
+                EngineConfig.SnapshotRates.DEFAULT);
         single = new SingleServer(snapshotEveryTxn, disk, wallClockMs).serve();
         single.request(Requests.create("/a", "x"));
         wallClockMs.set(500);

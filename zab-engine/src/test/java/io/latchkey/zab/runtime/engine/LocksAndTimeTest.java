@@ -132,8 +132,18 @@ class LocksAndTimeTest {
     @Test
     @Tag("trap-11")
     void fencing_tokens_increase_across_lock_deletion_restarts_and_new_epochs() {
-        EngineConfig snapshotEveryTxn =
-                new EngineConfig(SingleServer.CONFIG.zab(), 10, 1, 0, 1_000, 64 << 20, 1, 1 << 28, 3, 5, EngineConfig.SnapshotRates.DEFAULT);
+        EngineConfig snapshotEveryTxn = new EngineConfig(
+                SingleServer.CONFIG.zab(),
+                10,
+                1,
+                0,
+                1_000,
+                64 << 20,
+                1,
+                1 << 28,
+                3,
+                5,
+                EngineConfig.SnapshotRates.DEFAULT);
         List<Long> tokens = new ArrayList<>();
         for (int restart = 0; restart < 3; restart++) {
             single.close();

@@ -173,7 +173,18 @@ class LostProposalsTest {
                 0,
                 zab.epochTxnsMax(),
                 zab.epochStart());
-        return new EngineConfig(none, base.tickMs(), base.sessionBucketTicks(), base.electionGraceTicks(), base.pendingMax(), base.pendingBytesMax(), base.snapshotTxns(), base.snapshotBytes(), base.snapshotsKept(), base.containerCheckTicks(), EngineConfig.SnapshotRates.DEFAULT);
+        return new EngineConfig(
+                none,
+                base.tickMs(),
+                base.sessionBucketTicks(),
+                base.electionGraceTicks(),
+                base.pendingMax(),
+                base.pendingBytesMax(),
+                base.snapshotTxns(),
+                base.snapshotBytes(),
+                base.snapshotsKept(),
+                base.containerCheckTicks(),
+                EngineConfig.SnapshotRates.DEFAULT);
     }
 
     @Test

@@ -31,7 +31,8 @@ class SessionsOnThreeServersTest {
     private TestEnsemble ensemble = new TestEnsemble(c -> config(c, 1_000_000), config -> new ManualTicker());
 
     private static EngineConfig config(EngineConfig c, int syncLimitTicks) {
-        return new EngineConfig(new ZabConfig(
+        return new EngineConfig(
+                new ZabConfig(
                         c.zab().self(),
                         QuorumConfig.majorityOf(1, 2, 3),
                         3,
@@ -41,7 +42,17 @@ class SessionsOnThreeServersTest {
                         100,
                         1 << 20,
                         Zxid.COUNTER_MAX,
-                        0), 10, 1, 1_000, 1_000, 64 << 20, 100_000, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT);
+                        0),
+                10,
+                1,
+                1_000,
+                1_000,
+                64 << 20,
+                100_000,
+                1 << 28,
+                3,
+                3_000,
+                EngineConfig.SnapshotRates.DEFAULT);
     }
 
     @AfterEach

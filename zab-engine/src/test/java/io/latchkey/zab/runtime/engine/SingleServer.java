@@ -16,7 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** One run of a single-server cluster with manual clocks, 10 ms ticks and one-tick expiry buckets. */
 public final class SingleServer implements AutoCloseable {
-    public static final EngineConfig CONFIG = new EngineConfig(ZabConfig.of(1, QuorumConfig.majorityOf(1)), 10, 1, 0, 1_000, 64 << 20, 100_000, 1 << 28, 3, 5, EngineConfig.SnapshotRates.DEFAULT);
+    public static final EngineConfig CONFIG = new EngineConfig(
+            ZabConfig.of(1, QuorumConfig.majorityOf(1)),
+            10,
+            1,
+            0,
+            1_000,
+            64 << 20,
+            100_000,
+            1 << 28,
+            3,
+            5,
+            EngineConfig.SnapshotRates.DEFAULT);
 
     final Recorder recorder = new Recorder();
     final List<Throwable> fatal = Collections.synchronizedList(new ArrayList<>());

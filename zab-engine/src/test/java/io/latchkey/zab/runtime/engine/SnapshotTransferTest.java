@@ -19,7 +19,18 @@ import org.junit.jupiter.api.Test;
 class SnapshotTransferTest {
     private static final int NODES = 20;
 
-    private final TestEnsemble ensemble = new TestEnsemble(config -> new EngineConfig(TestEnsemble.withHistoryKeep(config.zab(), 1_000), 10, 10, 1_000, 10_000, 64 << 20, 10, 1 << 28, 2, 3_000, EngineConfig.SnapshotRates.DEFAULT));
+    private final TestEnsemble ensemble = new TestEnsemble(config -> new EngineConfig(
+            TestEnsemble.withHistoryKeep(config.zab(), 1_000),
+            10,
+            10,
+            1_000,
+            10_000,
+            64 << 20,
+            10,
+            1 << 28,
+            2,
+            3_000,
+            EngineConfig.SnapshotRates.DEFAULT));
     private final AtomicInteger chunks = new AtomicInteger();
     private final AtomicInteger windowMax = new AtomicInteger();
     private final ConcurrentLinkedQueue<PeerFrame.SnapshotStart> offers = new ConcurrentLinkedQueue<>();

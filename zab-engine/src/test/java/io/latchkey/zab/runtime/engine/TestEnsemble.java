@@ -90,7 +90,18 @@ final class TestEnsemble implements AutoCloseable {
 
     /** Takes a snapshot every {@code txns} transactions and retains no history before it. */
     static EngineConfig withSnapshots(EngineConfig c, int txns) {
-        return new EngineConfig(withHistoryKeep(c.zab(), 0), c.tickMs(), c.sessionBucketTicks(), c.electionGraceTicks(), c.pendingMax(), c.pendingBytesMax(), txns, c.snapshotBytes(), c.snapshotsKept(), c.containerCheckTicks(), EngineConfig.SnapshotRates.DEFAULT);
+        return new EngineConfig(
+                withHistoryKeep(c.zab(), 0),
+                c.tickMs(),
+                c.sessionBucketTicks(),
+                c.electionGraceTicks(),
+                c.pendingMax(),
+                c.pendingBytesMax(),
+                txns,
+                c.snapshotBytes(),
+                c.snapshotsKept(),
+                c.containerCheckTicks(),
+                EngineConfig.SnapshotRates.DEFAULT);
     }
 
     static ZabConfig withEpochs(ZabConfig c, long start, long txnsMax) {
@@ -125,8 +136,8 @@ final class TestEnsemble implements AutoCloseable {
         // 10 ms ticks, with timeouts generous enough for a loaded machine
         QuorumConfig quorum = id <= SIZE ? QuorumConfig.majorityOf(1, 2, 3) : QuorumConfig.majorityOf(1, 2, 3, id);
         ZabConfig zab = new ZabConfig(id, quorum, 3, 200, 1_500, 300, 10_000, 1 << 20, Zxid.COUNTER_MAX, 0);
-        EngineConfig config =
-                tuning.apply(new EngineConfig(zab, 10, 10, 1_000, 10_000, 64 << 20, 100_000, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT));
+        EngineConfig config = tuning.apply(new EngineConfig(
+                zab, 10, 10, 1_000, 10_000, 64 << 20, 100_000, 1 << 28, 3, 3_000, EngineConfig.SnapshotRates.DEFAULT));
         CompletableFuture<Throwable> fatal = new CompletableFuture<>();
         Ticker ticker = tickers.apply(config);
         LimitedSpaceStorage storage = new LimitedSpaceStorage(storageOf.apply(id));

@@ -80,7 +80,18 @@ class ThreeServersTest {
     @Test
     void follower_behind_the_retained_history_catches_up_by_snapshot() {
         ensemble.close();
-        ensemble = new TestEnsemble(config -> new EngineConfig(TestEnsemble.withHistoryKeep(config.zab(), 5), 10, 10, 1_000, 10_000, 64 << 20, 50, 1 << 20, 2, 3_000, EngineConfig.SnapshotRates.DEFAULT));
+        ensemble = new TestEnsemble(config -> new EngineConfig(
+                TestEnsemble.withHistoryKeep(config.zab(), 5),
+                10,
+                10,
+                1_000,
+                10_000,
+                64 << 20,
+                50,
+                1 << 20,
+                2,
+                3_000,
+                EngineConfig.SnapshotRates.DEFAULT));
         ensemble.start();
         AtomicInteger snapshots = countSnapshots();
         int lagging = ensemble.follower().id();
