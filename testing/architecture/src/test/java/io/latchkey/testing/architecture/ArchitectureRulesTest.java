@@ -436,7 +436,9 @@ class ArchitectureRulesTest {
                         "RolloutPlan",
                         "RolloutReach",
                         "RolloutRecords",
+                        "RolloutRetry",
                         "RolloutStore",
+                        "RolloutWrite",
                         "Roster")
                 .map(name -> all.get(rollout + "." + name).reflect())
                 .toArray(Class<?>[]::new);
