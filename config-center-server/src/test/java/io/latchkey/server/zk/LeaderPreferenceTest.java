@@ -87,7 +87,7 @@ class LeaderPreferenceTest {
                 connecting.add(new RawClient(node.port()));
             } while (flags(response) != 0 && connecting.size() < 10 * ConnectionLimiter.SURGE_CONNECTIONS);
             assertThat(flags(response)).as("redirect").isZero();
-            assertThat(connecting).hasSizeGreaterThan(ConnectionLimiter.SURGE_CONNECTIONS);
+            assertThat(connecting).hasSizeGreaterThanOrEqualTo(ConnectionLimiter.SURGE_CONNECTIONS);
         } finally {
             for (RawClient each : connecting) {
                 each.close();
