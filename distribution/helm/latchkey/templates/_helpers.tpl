@@ -128,6 +128,11 @@ securityContext:
 {{- end -}}
 {{- range $section, $settings := $fixed -}}
 {{- range $key, $_ := $settings -}}
+{{- range $.Values.extraEnv -}}
+{{- if eq .name (printf "LATCHKEY_%s_%s" $section (snakecase $key) | upper) -}}
+{{- fail (printf "extraEnv must not set %s, because the chart manages it" .name) -}}
+{{- end -}}
+{{- end -}}
 {{- if hasKey (get $.Values.settings $section | default dict) $key -}}
 {{- fail (printf "settings.%s.%s must not be set, because the chart manages it" $section $key) -}}
 {{- end -}}

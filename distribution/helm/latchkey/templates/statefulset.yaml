@@ -82,6 +82,9 @@ spec:
             - {name: LATCHKEY_CA, value: /etc/latchkey/tls/ca.crt}
             - {name: LATCHKEY_TOKEN_FILE, value: /etc/latchkey/auth/admin-key}
             {{- range .Values.extraEnv }}
+            {{- if has .name (list "LATCHKEY_ID" "LATCHKEY_PEERS_SERVERS" "LATCHKEY_JAVA_OPTS" "LATCHKEY_API" "LATCHKEY_CA" "LATCHKEY_TOKEN_FILE") }}
+            {{- fail (printf "extraEnv must not set %s, because the chart manages it; use javaOptions for JVM options" .name) }}
+            {{- end }}
             - {{ toJson . }}
             {{- end }}
           ports:

@@ -298,4 +298,11 @@ class HelmChartTest {
     void invalid_values_are_rejected(String release, String values, String message) throws Exception {
         assertThat(template(1, release, values)).contains(message);
     }
+
+    @Test
+    void extra_variables_cannot_replace_what_the_chart_manages() throws Exception {
+        for (String name : List.of("LATCHKEY_DATA_DIR", "LATCHKEY_JAVA_OPTS", "LATCHKEY_CLIENT_TLS_PORT")) {
+            assertThat(template(1, "latchkey", "extraEnv[0].name=" + name)).contains("must not set " + name);
+        }
+    }
 }
