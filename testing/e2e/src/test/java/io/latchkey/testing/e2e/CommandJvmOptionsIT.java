@@ -75,6 +75,19 @@ class CommandJvmOptionsIT {
     }
 
     @Test
+    void chosen_collector_replaces_the_default_one() throws Exception {
+        String options = "-XX:+UseParallelGC -Xlog:gc";
+        // The class archives are shared with other tests, so create them with the default collectors.
+        run(Map.of(), "--version");
+        run(Map.of(), "server", "--help");
+
+        String command = run(Map.of("LATCHKEY_COMMAND_JAVA_OPTS", options), "--version");
+        String server = run(Map.of("JAVA_TOOL_OPTIONS", options), "server", "--help");
+        assertThat(command).contains("Using Parallel");
+        assertThat(server).contains("Using Parallel");
+    }
+
+    @Test
     void unusable_option_files_cause_only_a_warning() throws Exception {
         Path cycle = dir.resolve("cycle");
         Files.writeString(cycle, "@" + cycle);
