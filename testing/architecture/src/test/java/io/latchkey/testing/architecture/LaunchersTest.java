@@ -16,7 +16,8 @@ class LaunchersTest {
     private static final Pattern OPTION = Pattern.compile("(-XX:[-+:\\w=]+|--sun-[\\w=-]+)");
 
     private static Stream<String> options(String launcher) {
-        return OPTION.matcher(launcher)
+        // Only the POSIX launcher replaces the default collector.
+        return OPTION.matcher(launcher.replaceFirst("(?s)for lk_option .*?done", ""))
                 .results()
                 .map(MatchResult::group)
                 // The Windows launcher has no class archive.
