@@ -3,6 +3,7 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.testing.FaultProxy;
@@ -15,14 +16,21 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The failover of a Java client whose server has many clients. */
 @Tag("e2e")
+@Isolated("a TLS handshake must complete in the last eighth of a session")
 class StandbyConnectionTest {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final int[] ports = {0, Ports.free(), Ports.free(), Ports.free()};
+    private TestCertificate certificate;
+    private EmbeddedNodes nodes;
+    private int leader;
 
     private <T extends AutoCloseable> T closing(T resource) {
         open.push(resource);
@@ -36,12 +44,10 @@ class StandbyConnectionTest {
         }
     }
 
-    @Test
-    void client_of_a_crowded_server_keeps_its_lock_although_no_server_accepts_new_connections(@TempDir Path dir)
-            throws Exception {
-        TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
-        EmbeddedNodes nodes = closing(EmbeddedNodes.three());
-        int[] ports = {0, Ports.free(), Ports.free(), Ports.free()};
+    @BeforeEach
+    void start(@TempDir Path dir) throws Exception {
+        certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1,dns:localhost");
+        nodes = closing(EmbeddedNodes.three());
         for (int id = 1; id <= 3; id++) {
             nodes.start(
                     id,
@@ -57,16 +63,24 @@ class StandbyConnectionTest {
                             "0"));
         }
         nodes.awaitAll();
-        int leader = nodes.awaitLeader();
-        int follower = leader % 3 + 1;
-        FaultProxy toFollower = closing(FaultProxy.forAnyProtocol(ports[follower]));
-        toFollower.refuse();
-        LockClient client = closing(
-                LockClient.connect(ClientOptions.builder("127.0.0.1:" + ports[leader] + "," + toFollower.address())
-                        .tls(certificate.certificate())
-                        .build()));
-        var lease = client.lock("orders/1").acquire();
-        toFollower.heal();
+        leader = nodes.awaitLeader();
+    }
+
+    /** Returns a proxy that refuses connections until it is healed. */
+    private FaultProxy closedProxy(int id) {
+        FaultProxy proxy = closing(FaultProxy.forAnyProtocol(ports[id]));
+        proxy.refuse();
+        return proxy;
+    }
+
+    private LockClient connect(String... servers) throws Exception {
+        return closing(LockClient.connect(ClientOptions.builder(String.join(",", servers))
+                .tls(certificate.certificate())
+                .build()));
+    }
+
+    private void crowdLeaderUntilStandbyOn(FaultProxy proxy) throws Exception {
+        proxy.heal();
         LogCapture log = closing(new LogCapture(ZkSession.class));
         for (int i = 0; i < 100; i++) {
             closing(LockClient.connect("127.0.0.1:" + nodes.clientPort(leader)));
@@ -74,9 +88,53 @@ class StandbyConnectionTest {
         EmbeddedNodes.until(
                 "the standby connection is open",
                 () -> log.messages().stream().anyMatch(line -> line.contains("has a standby connection")));
+    }
+
+    @Test
+    void client_of_a_crowded_server_keeps_its_lock_although_no_server_accepts_new_connections() throws Exception {
+        FaultProxy toFollower = closedProxy(leader % 3 + 1);
+        LockClient client = connect("127.0.0.1:" + ports[leader], toFollower.address());
+        var lease = client.lock("orders/1").acquire();
+        crowdLeaderUntilStandbyOn(toFollower);
 
         toFollower.refuse();
         nodes.stop(leader);
+
+        client.lock("orders/2").acquire().close();
+        assertThat(lease.isValid()).isTrue();
+    }
+
+    @Test
+    void client_keeps_its_lock_if_its_server_freezes_and_the_standby_server_needs_two_seconds() throws Exception {
+        FaultProxy toLeader = closing(FaultProxy.forAnyProtocol(ports[leader]));
+        FaultProxy toStandby = closedProxy(leader % 3 + 1);
+        LockClient client = connect(toLeader.address(), toStandby.address());
+        var lease = client.lock("orders/1").acquire();
+        crowdLeaderUntilStandbyOn(toStandby);
+
+        toStandby.blackhole();
+        toLeader.blackhole();
+        EmbeddedNodes.until("the client has left its server", () -> client.state() != ConnectionState.CONNECTED);
+        Thread.sleep(2_000);
+        toStandby.heal();
+
+        client.lock("orders/2").acquire().close();
+        assertThat(lease.isValid()).isTrue();
+    }
+
+    @Test
+    void client_keeps_its_lock_on_a_third_server_if_the_standby_server_is_frozen() throws Exception {
+        FaultProxy toLeader = closing(FaultProxy.forAnyProtocol(ports[leader]));
+        FaultProxy toStandby = closedProxy(leader % 3 + 1);
+        FaultProxy toThird = closedProxy((leader + 1) % 3 + 1);
+        LockClient client = connect(toLeader.address(), toStandby.address(), toThird.address());
+        var lease = client.lock("orders/1").acquire();
+        crowdLeaderUntilStandbyOn(toStandby);
+
+        toThird.heal();
+        toStandby.blackhole();
+        toLeader.refuse();
+        toLeader.cut();
 
         client.lock("orders/2").acquire().close();
         assertThat(lease.isValid()).isTrue();

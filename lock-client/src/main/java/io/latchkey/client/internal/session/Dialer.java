@@ -149,9 +149,14 @@ final class Dialer {
                 reason -> fail(caller, address + ": " + reason));
     }
 
-    /** Returns a dialer that skips the current address, unless it is the only one, as with a load balancer. */
+    /**
+     * Returns a dialer that continues with the next server. It skips the current address, unless that is the only one, as
+     * with a load balancer.
+     */
     Dialer forOtherServers(SessionConfig config) {
         Dialer other = new Dialer(loop, network, config.servers(), connectTimeoutMillis, config.timeoutMillis());
+        Collections.copy(other.servers, servers);
+        other.next = next;
         other.avoided = current;
         return other;
     }
@@ -159,6 +164,7 @@ final class Dialer {
     /** Records that the session continues on the other dialer's connection. */
     void adopt(Dialer other) {
         current = other.current;
+        next = other.next;
     }
 
     /** Resets the backoff after a server accepted the session. */

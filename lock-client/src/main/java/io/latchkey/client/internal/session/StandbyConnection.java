@@ -127,6 +127,10 @@ final class StandbyConnection {
         }
     }
 
+    boolean isReady() {
+        return accepted;
+    }
+
     /** Stops, and returns the connection for the session to continue on, or null if none is ready. */
     @Nullable
     Connection promote() {

@@ -47,6 +47,15 @@ public final class ZkSession {
             "authentication failed: the access token is unknown, revoked or expired, or the password is"
                     + " incorrect; give the client new credentials";
 
+    /**
+     * A crowded server is abandoned sooner, because its clients need longer to resume their sessions. By default, this
+     * still exceeds the time after which the servers replace a silent leader.
+     */
+    private static final int CROWDED_TIMEOUT_DIVISOR = 6;
+
+    /** The fraction of the session timeout that is reserved for moving from a silent standby server to a third one. */
+    private static final int FALLBACK_DIVISOR = 8;
+
     private static final int HOUSEKEEPING_PARTS = 60;
     private static final long HOUSEKEEPING_MILLIS_MIN = 10;
     private static final long HOUSEKEEPING_MILLIS_MAX = 200;
@@ -79,7 +88,8 @@ public final class ZkSession {
     /** Whether {@link #link} was the standby connection, and is not ready for requests yet. */
     private boolean promoting;
 
-    private boolean leftSilentServer;
+    /** Connects to a third server while the standby server is silent. */
+    private @Nullable Dialer fallback;
     /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
     private long lastCheckNanos;
     /** Authentication failures since the last successful connection. */
@@ -408,6 +418,7 @@ public final class ZkSession {
     }
 
     private void onHandshake(ServerConnection link, HandshakeReply reply) {
+        stopFallback();
         if (reply.isRedirectToLeader()) {
             dialer.onRedirected();
             broken("reconnecting to the leader");
@@ -461,10 +472,7 @@ public final class ZkSession {
                     Long.toHexString(link.seen().lastZxid()));
             dataLossDetector.reset();
             sessionToClose = null;
-            List<PendingRequest<?>> none = discardLink();
-            if (!none.isEmpty()) {
-                throw new IllegalStateException("requests were sent before the session was open");
-            }
+            discardUnusedLink();
             seen = ServerConnection.SeenZxids.NOTHING;
             dial();
         } else {
@@ -507,7 +515,7 @@ public final class ZkSession {
     private void attached(ServerConnection link, ServerSession current) {
         dialer.onSessionEstablished();
         promoting = false;
-        leftSilentServer = false;
+        stopFallback();
         authFailures = 0;
         log.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
@@ -681,6 +689,7 @@ public final class ZkSession {
     }
 
     private List<PendingRequest<?>> discardLink() {
+        stopFallback();
         ServerConnection old = link;
         link = null;
         if (old == null) {
@@ -688,6 +697,12 @@ public final class ZkSession {
         }
         seen = old.seen();
         return old.discard();
+    }
+
+    private void discardUnusedLink() {
+        if (!discardLink().isEmpty()) {
+            throw new IllegalStateException("requests were sent before the session was open");
+        }
     }
 
     private void transitionTo(ConnectionState next, @Nullable ServerSession about) {
@@ -705,15 +720,36 @@ public final class ZkSession {
     // Timeouts.
 
     /**
-     * A standby server is slow while it resumes thousands of sessions, and a new TLS handshake would be slower still. It
-     * is therefore abandoned only if the previous server fell silent too, as in the outage of a zone.
+     * A standby server is slow while it resumes thousands of sessions, and new TLS handshakes would slow it further. The
+     * client therefore dials a third server as late as possible, and leaves only once that server has responded.
      */
-    private boolean isUnresponsive(long silentNanos, long limitNanos) {
-        ServerSession current = serverSession;
-        if (promoting && current != null) {
-            return leftSilentServer && silentNanos > current.remainingNanos();
+    private void awaitStandbyServer(long silentNanos, ServerSession current) {
+        long reserveNanos = current.timeoutMillis() * 1_000_000L / FALLBACK_DIVISOR;
+        if (fallback == null && current.remainingNanos() < Math.min(silentNanos, reserveNanos)) {
+            fallback = dialer.forOtherServers(config);
+            dialFallback(fallback);
         }
-        return silentNanos > limitNanos;
+    }
+
+    private void dialFallback(Dialer other) {
+        other.dial(
+                connection -> {
+                    discardUnusedLink();
+                    dialer.adopt(other);
+                    promoting = false;
+                    onConnected(connection);
+                },
+                reason -> {
+                    lastError = reason;
+                    dialFallback(other);
+                });
+    }
+
+    private void stopFallback() {
+        if (fallback != null) {
+            fallback.stop();
+            fallback = null;
+        }
     }
 
     private void checkTimeouts() {
@@ -723,11 +759,14 @@ public final class ZkSession {
         long now = clock.nanos();
         lastCheckNanos = now;
         ServerSession current = serverSession;
-        long partNanos =
-                (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L / TIMEOUT_DIVISOR;
+        long timeoutNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L;
+        long partNanos = timeoutNanos / TIMEOUT_DIVISOR;
+        long silenceLimitNanos =
+                standby != null && standby.isReady() ? timeoutNanos / CROWDED_TIMEOUT_DIVISOR : partNanos;
         ServerConnection open = link;
-        if (open != null && isUnresponsive(open.silentNanos(now), partNanos)) {
-            leftSilentServer = true;
+        if (open != null && promoting && current != null) {
+            awaitStandbyServer(open.silentNanos(now), current);
+        } else if (open != null && open.silentNanos(now) > silenceLimitNanos) {
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && state == ConnectionState.CONNECTED && open.idleNanos(now) > partNanos) {
             open.sendPing();
