@@ -62,7 +62,8 @@ record AnonymousAccessPolicy(List<String> rules, @Nullable List<String> savedRul
 
     /** Returns the warning to show while the port is wide open. */
     String warning(String api) {
-        return "the client port is still open: unauthenticated clients can " + describe(rules)
+        return "the client port is still open on servers without client.signInRequired: unauthenticated clients can "
+                + describe(rules)
                 + "; to list them and require authentication, run: latchkey access close --api " + api;
     }
 

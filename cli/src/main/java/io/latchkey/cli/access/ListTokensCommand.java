@@ -16,7 +16,8 @@ import picocli.CommandLine.Option;
         name = "list",
         description =
                 "List access tokens.%nAdministrators see all tokens; other users see the tokens that they created."
-                        + " With filters, lists the tokens that match any of them.",
+                        + " With filters, lists the tokens that match any of them."
+                        + " A use appears under LAST USED within a minute.",
         footer = {
             "  latchkey tokens list",
             "  latchkey tokens list --non-expiring --unused 90d --orphaned",

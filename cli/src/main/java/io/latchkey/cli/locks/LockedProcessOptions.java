@@ -151,7 +151,8 @@ final class LockedProcessOptions {
                 : reason.contains("unknown host")
                         ? "; check the host name in --server"
                         : reason.contains("closed by the server")
-                                ? "; check that --server is a client port, and add --tls if it is the TLS port"
+                                ? "; check that the cluster has a leader (latchkey status), that --server is a client"
+                                        + " port, and that --tls is set if it is the TLS port"
                                 : "; set the address with --server, or start a local server with bin/latchkey dev";
         return new CliException(ExitCode.UNAVAILABLE, reason + advice);
     }
