@@ -33,11 +33,14 @@ import picocli.CommandLine.Option;
         })
 final class ReconnectCommand extends MeasuringCommand {
     private static final int CONCURRENT_STARTS = 4;
+    private static final int CONCURRENT_CLOSES = 1_000;
     private static final long POLL_MS = 100;
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** Exceeds the default session timeout. */
     private static final int SETTLE_SECONDS = 12;
+    /** Until two thirds of the session timeout have passed, the clients of a frozen server may still report CONNECTED. */
+    private static final long DETECTION_MS = 7_000;
 
     @Option(
             names = "--clients",
@@ -60,6 +63,11 @@ final class ReconnectCommand extends MeasuringCommand {
             description =
                     "Seconds between the last client's start and the failure, in which clients open their standby connections. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds;
+
+    @Option(
+            names = "--freeze",
+            description = "Pause the leader with SIGSTOP, and kill it only after every client has noticed.")
+    private boolean freeze;
 
     private boolean harmed;
 
@@ -101,8 +109,12 @@ final class ReconnectCommand extends MeasuringCommand {
         double serverCpu =
                 -survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
         double clientCpu = -ownCpuSeconds();
-        System.err.println("killing the leader ...");
+        System.err.println((freeze ? "pausing" : "killing") + " the leader ...");
         long start = System.nanoTime();
+        if (freeze) {
+            leader.freeze();
+            TimeUnit.MILLISECONDS.sleep(DETECTION_MS);
+        }
         leader.kill();
         leader.awaitExit();
         long disconnected;
@@ -117,7 +129,7 @@ final class ReconnectCommand extends MeasuringCommand {
         clientCpu += ownCpuSeconds();
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
         long lost = leases.stream().filter(lease -> !lease.isValid()).count();
-        clients.parallelStream().forEach(LockClient::close);
+        close(clients);
         long elections = (cluster.servers().awaitLeader().zxid() >> Integer.SIZE) - epoch;
         harmed |= lost > 0 || elections > 1;
         System.out.printf(
@@ -149,16 +161,30 @@ final class ReconnectCommand extends MeasuringCommand {
                 return client.lock(name).acquire();
             });
         }
-        ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_STARTS);
+        return runAll(starts, CONCURRENT_STARTS);
+    }
+
+    private static <T> List<T> runAll(List<Callable<T>> tasks, int concurrency)
+            throws InterruptedException, ExecutionException {
+        ExecutorService threads = Executors.newFixedThreadPool(concurrency);
         try {
-            List<LockLease> leases = new ArrayList<>();
-            for (Future<LockLease> started : threads.invokeAll(starts)) {
-                leases.add(started.get());
+            List<T> results = new ArrayList<>();
+            for (Future<T> task : threads.invokeAll(tasks)) {
+                results.add(task.get());
             }
-            return leases;
+            return results;
         } finally {
             threads.shutdown();
         }
+    }
+
+    /** On an overloaded cluster, each client waits seconds for its close request. */
+    private static void close(List<LockClient> clients) throws InterruptedException, ExecutionException {
+        runAll(
+                clients.stream()
+                        .map(client -> Executors.callable(client::close, client))
+                        .toList(),
+                CONCURRENT_CLOSES);
     }
 
     private static double ownCpuSeconds() {
