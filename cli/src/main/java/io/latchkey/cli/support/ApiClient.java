@@ -453,7 +453,7 @@ public final class ApiClient {
     /** @param requested all servers tried, which are listed because none is more relevant than another */
     static String noServerReachable(List<URI> requested) {
         return "cannot connect to " + requested.stream().map(URI::toString).collect(Collectors.joining(" or "))
-                + "; list a running server in --api, or, if you have no cluster, start one with: bin/latchkey dev";
+                + "; specify a running server with --api, or, without a cluster, start one with: bin/latchkey dev";
     }
 
     /** Describes a failed TLS handshake. */
