@@ -376,8 +376,15 @@ public final class Browser implements AutoCloseable {
         }
     }
 
+    /** Waits for the new width, which reaches the page only after the driver has returned. */
     void resize(int width, int height) {
-        driver.manage().window().setSize(new Dimension(width, height));
+        var window = driver.manage().window();
+        int windowWidth = window.getSize().getWidth();
+        Object pageWidth = run("return innerWidth");
+        window.setSize(new Dimension(width, height));
+        if (window.getSize().getWidth() != windowWidth) {
+            await(() -> "the page is still " + pageWidth + " px wide", "return innerWidth !== args[0];", pageWidth);
+        }
     }
 
     /** Runs the body of an async function, which receives {@code args}, and returns its result. */
