@@ -105,9 +105,7 @@ final class KeySchedules {
 
     /** Checks a start again when it is committed, because one round can decide to start several schedules. */
     boolean mayStart() {
-        return !isPreceded()
-                && blocker() == null
-                && (rollout.spec().plan().steps().isEmpty() || runningPredecessor() == null);
+        return !isPreceded() && blocker() == null && runningPredecessor() == null;
     }
 
     /** Returns whether an earlier schedule must start first. After an outage, several can be due together. */

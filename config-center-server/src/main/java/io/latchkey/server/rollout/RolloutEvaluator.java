@@ -133,9 +133,13 @@ final class RolloutEvaluator {
         return proposals;
     }
 
-    /** A schedule first supersedes its predecessor, as a scheduled release does, so that the later value wins. */
+    /**
+     * A schedule first supersedes its predecessor, so that the later value wins. Publishing would not suffice, because
+     * deleting a key that exists only in the predecessor writes nothing.
+     */
     private static Proposal propose(Round round, RolloutStore store, Rollout rollout, Decision decision) {
-        boolean starts = rollout.isScheduled() && decision.next().state() == RolloutState.RUNNING;
+        RolloutState next = decision.next().state();
+        boolean starts = rollout.isScheduled() && (next == RolloutState.RUNNING || next == RolloutState.COMPLETED);
         Rollout earlier = starts ? new KeySchedules(store, rollout).runningPredecessor() : null;
         Rollout subject = earlier == null ? rollout : earlier;
         Decision first = earlier == null

@@ -93,6 +93,17 @@ class KeySchedulesTest {
     }
 
     @Test
+    void scheduled_deletion_supersedes_the_unfinished_rollout_that_creates_its_key() {
+        ConfigKey banner = new ConfigKey("shop", "banner");
+        schedule(banner, "sale", 1, "1,gate,all", null);
+        schedule(banner, null, 5, "", null);
+
+        shop.run(10 * MINUTE_MS);
+
+        assertThat(states()).containsExactly(RolloutState.COMPLETED, RolloutState.SUPERSEDED);
+    }
+
+    @Test
     void direct_publish_cancels_the_remaining_scheduled_changes() {
         schedule("on", 1);
         schedule("off", 10);
