@@ -115,7 +115,7 @@ class StandbyConnectionTest {
         toStandby.blackhole();
         toLeader.blackhole();
         EmbeddedNodes.until("the client has left its server", () -> client.state() != ConnectionState.CONNECTED);
-        Thread.sleep(2_000);
+        Thread.sleep(2_000); // The duration of the injected fault.
         toStandby.heal();
 
         client.lock("orders/2").acquire().close();
