@@ -200,7 +200,7 @@ public final class Browser implements AutoCloseable {
      * Clicks the center of an element once it is enabled, uncovered and stationary. The driver's own click makes about
      * forty calls to do the same.
      *
-     * <p>An update can move the element just before the click, in which case the click is repeated.
+     * <p>An update can move or replace the element before the button is released, in which case the click is repeated.
      */
     void click(String css, String text) {
         int presses = 0;
@@ -220,7 +220,13 @@ public final class Browser implements AutoCloseable {
                     if (!still || !e.contains(document.elementFromPoint(...at))) return null;
                     window.missed = true;
                     const isIt = e => e instanceof Element && e.matches(args[0]) && shows(e, args[1]);
-                    addEventListener('pointerdown', event => { window.missed = !event.composedPath().some(isIt); }, { once: true, capture: true });
+                    window.clickListeners?.abort();
+                    const { signal } = window.clickListeners = new AbortController();
+                    const on = (type, then) => addEventListener(type, event => then(event.composedPath().find(isIt)), { signal, capture: true });
+                    let pressed;
+                    on('pointerdown', hit => { pressed = hit; window.missed = !hit; });
+                    on('pointerup', hit => { window.missed ||= hit !== pressed && [...document.querySelectorAll(args[0])].some(isIt); });
+                    on('click', hit => { window.missed &&= !hit; }); // A label forwards its click to the control.
                     return at;
                     """, css, text);
             new Actions(driver)
