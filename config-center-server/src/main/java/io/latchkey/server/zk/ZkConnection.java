@@ -277,6 +277,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
         if (state == State.STANDBY) {
             promotion = request;
+            loop.standbyThrottle.onPromoted(channel.pipeline());
             loop.setDeadline(this);
         }
         handshake(request);
@@ -285,6 +286,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private void becomeStandby(ConnectFrame request) {
         if (loop.standbys.accepts(address, request.sessionId())) {
             state = State.STANDBY;
+            loop.standbyThrottle.add(channel.pipeline());
             loop.setDeadline(this, StandbyPolicy.TIMEOUT_MS);
             request.acceptAsStandby(replies.writer(), loop.server.config.serverId());
             replies.sent(0);

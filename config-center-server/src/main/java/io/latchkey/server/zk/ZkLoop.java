@@ -65,6 +65,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     final LoopMemory memory;
     private final AccessStore access = new AccessStore();
     final StandbyPolicy standbys = new StandbyPolicy(this);
+    final StandbyThrottle standbyThrottle = new StandbyThrottle(() -> view().onThisLoop(view().sync()));
     final LockEntries lockEntries = new LockEntries();
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
     final ReadAuditCache readAuditCache;
@@ -557,6 +558,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         retryWaiting();
         feeds().heartbeat();
         standbys.recommendIfCrowded();
+        standbyThrottle.advance();
         endPendingTurns();
         reportHeartbeats();
         view().catchUp();

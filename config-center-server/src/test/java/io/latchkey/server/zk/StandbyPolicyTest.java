@@ -85,6 +85,23 @@ class StandbyPolicyTest {
     }
 
     @Test
+    void input_beyond_one_batch_waits_for_a_leader() throws IOException {
+        for (int i = 0; i <= StandbyThrottle.READS_PER_BATCH; i++) {
+            requestStandby(session);
+        }
+        server.reportState(new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1, false));
+        primary.expectClosed();
+
+        standby.socket().setSoTimeout(200);
+        assertThatThrownBy(() -> requestStandby(session)).isInstanceOf(SocketTimeoutException.class);
+        standby.socket().setSoTimeout(0);
+        server.reportState(new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 2, 2));
+
+        assertThat(ByteBuffer.wrap(standby.readFrame()).getLong(SESSION_AT)).isZero();
+        assertThat(resume(password)).isEqualTo(session);
+    }
+
+    @Test
     void resuming_on_a_standby_connection_requires_the_password() throws IOException {
         requestStandby(session);
         assertThat(resume(new byte[16])).isZero();
