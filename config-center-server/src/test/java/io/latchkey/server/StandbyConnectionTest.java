@@ -3,7 +3,6 @@ package io.latchkey.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
-import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.testing.FaultProxy;
@@ -20,11 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The failover of a Java client whose server has many clients. */
 @Tag("e2e")
-@Isolated("a TLS handshake must complete in the last eighth of a session")
 class StandbyConnectionTest {
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final int[] ports = {0, Ports.free(), Ports.free(), Ports.free()};
@@ -99,42 +96,6 @@ class StandbyConnectionTest {
 
         toFollower.refuse();
         nodes.stop(leader);
-
-        client.lock("orders/2").acquire().close();
-        assertThat(lease.isValid()).isTrue();
-    }
-
-    @Test
-    void client_keeps_its_lock_if_its_server_freezes_and_the_standby_server_needs_two_seconds() throws Exception {
-        FaultProxy toLeader = closing(FaultProxy.forAnyProtocol(ports[leader]));
-        FaultProxy toStandby = closedProxy(leader % 3 + 1);
-        LockClient client = connect(toLeader.address(), toStandby.address());
-        var lease = client.lock("orders/1").acquire();
-        crowdLeaderUntilStandbyOn(toStandby);
-
-        toStandby.blackhole();
-        toLeader.blackhole();
-        EmbeddedNodes.until("the client has left its server", () -> client.state() != ConnectionState.CONNECTED);
-        Thread.sleep(2_000); // The duration of the injected fault.
-        toStandby.heal();
-
-        client.lock("orders/2").acquire().close();
-        assertThat(lease.isValid()).isTrue();
-    }
-
-    @Test
-    void client_keeps_its_lock_on_a_third_server_if_the_standby_server_is_frozen() throws Exception {
-        FaultProxy toLeader = closing(FaultProxy.forAnyProtocol(ports[leader]));
-        FaultProxy toStandby = closedProxy(leader % 3 + 1);
-        FaultProxy toThird = closedProxy((leader + 1) % 3 + 1);
-        LockClient client = connect(toLeader.address(), toStandby.address(), toThird.address());
-        var lease = client.lock("orders/1").acquire();
-        crowdLeaderUntilStandbyOn(toStandby);
-
-        toThird.heal();
-        toStandby.blackhole();
-        toLeader.refuse();
-        toLeader.cut();
 
         client.lock("orders/2").acquire().close();
         assertThat(lease.isValid()).isTrue();

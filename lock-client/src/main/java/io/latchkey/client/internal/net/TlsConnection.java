@@ -32,6 +32,7 @@ final class TlsConnection implements Connection {
     private @Nullable Consumer<byte[]> reader;
     private Consumer<String> broken = reason -> {};
     private boolean open = true;
+    private boolean disconnected;
 
     private TlsConnection(Connection plain, SSLEngine engine, Consumer<Connection> connected, Consumer<String> failed) {
         this.plain = plain;
@@ -69,6 +70,7 @@ final class TlsConnection implements Connection {
     }
 
     private void onClosed(String reason) {
+        disconnected = true;
         fail(connected == null ? reason : reason + " before the TLS handshake; check that TLS is enabled on this port");
     }
 
@@ -178,8 +180,10 @@ final class TlsConnection implements Connection {
             return;
         }
         try {
-            engine.closeOutbound();
-            wrap(NOTHING);
+            if (!disconnected) {
+                engine.closeOutbound();
+                wrap(NOTHING);
+            }
         } catch (SSLException e) {
             plain.close(); // Closing the socket notifies the peer.
         }

@@ -263,8 +263,11 @@ final class ServerConnection {
             return;
         }
         if (!attached) {
-            attached = true;
             HandshakeReply reply = HandshakeReply.read(in);
+            if (reply.standbyServerId() != null) {
+                return; // The response to the last renewal of a former standby connection.
+            }
+            attached = true;
             extension = reply.extension();
             listener.onHandshake(this, reply);
             return;

@@ -87,7 +87,6 @@ final class StandbyConnection {
     }
 
     private void sendRequest(Connection on) {
-        accepted = false; // The session would mistake the response for that of its handshake.
         setTimer(loop.after(session.timeoutMillis(), () -> onFailure("no response")));
         FieldWriter out = new FieldWriter();
         HandshakeReply.writeStandbyRequest(out, session.id());
