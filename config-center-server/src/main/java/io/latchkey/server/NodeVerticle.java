@@ -192,7 +192,7 @@ public final class NodeVerticle extends VerticleBase {
     /** Returns whether the node serves clients. After startup, it must first find a leader or be elected. */
     public boolean isReady() {
         ZabServer serving = engine;
-        return portsOpen && serving != null && serving.status().state().serving();
+        return portsOpen && serving != null && serving.isServing();
     }
 
     private Storage openStorage() throws IOException {
@@ -508,11 +508,11 @@ public final class NodeVerticle extends VerticleBase {
 
     /** Moves leadership and clients to other servers before a planned stop; see {@link NodeDrain}. Thread-safe. */
     Future<Void> drain() {
-        if (!isReady()) {
+        ZabServer serving = engine;
+        if (!portsOpen || serving == null || !serving.status().state().serving()) {
             return Future.succeededFuture();
         }
         portsOpen = false;
-        ZabServer serving = Objects.requireNonNull(engine);
         ZkServer port = Objects.requireNonNull(clients);
         return Future.future(drained -> context.runOnContext(
                 ignored -> new NodeDrain(LocalTreeView.attach(context, serving), statuses(serving), port, httpUsage)

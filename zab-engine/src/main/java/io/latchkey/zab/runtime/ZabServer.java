@@ -51,6 +51,11 @@ public interface ZabServer extends AutoCloseable {
     /** Returns the status for monitoring, at most one batch old. */
     EngineStatus status();
 
+    /** Returns whether the server is serving and all subscribers have been notified, which {@link #status} precedes. */
+    default boolean isServing() {
+        return status().state().serving();
+    }
+
     /** Returns whether client writes that add data must be rejected for lack of disk space. */
     default boolean isOutOfDiskSpace() {
         return status().disk().low();

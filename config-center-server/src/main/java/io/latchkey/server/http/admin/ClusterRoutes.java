@@ -82,7 +82,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
         ServerState state = status.state();
         ClusterWarnings warnings = new ClusterWarnings(loop, status, request.caller());
         JsonObject json = new JsonObject()
-                .put("serving", state.serving())
+                .put("serving", state.serving() && loop.view().state().serving())
                 .put("serverId", state.serverId())
                 .put("role", state.role().name())
                 .put("leader", state.leader())

@@ -31,6 +31,7 @@ final class BatchPublisher {
     private volatile DataTree tree;
     private ServerState state;
     private boolean changed;
+    private volatile boolean servingPublished;
 
     BatchPublisher(DataTree tree, ServerState state) {
         this.tree = tree;
@@ -63,6 +64,11 @@ final class BatchPublisher {
         return state;
     }
 
+    /** Returns whether all subscribers have received a serving state. Thread-safe. */
+    boolean isServingPublished() {
+        return servingPublished;
+    }
+
     /** Thread-safe. */
     DataTree tree() {
         return tree;
@@ -93,6 +99,7 @@ final class BatchPublisher {
             state = newState;
             changed = true;
             flush();
+            servingPublished = newState.serving();
         }
     }
 

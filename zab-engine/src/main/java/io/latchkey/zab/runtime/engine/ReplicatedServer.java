@@ -360,6 +360,12 @@ public final class ReplicatedServer implements ZabServer {
     }
 
     @Override
+    public boolean isServing() {
+        EngineLoop engine = loop;
+        return engine != null && engine.status().state().serving() && engine.replica.publisher.isServingPublished();
+    }
+
+    @Override
     public boolean isQuorumLost() {
         EngineLoop engine = loop;
         return engine != null && engine.quorumMonitor.isQuorumLost();

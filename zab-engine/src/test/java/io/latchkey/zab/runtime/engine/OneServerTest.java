@@ -54,6 +54,23 @@ class OneServerTest {
     }
 
     @Test
+    void server_reports_serving_only_after_its_subscribers_know() {
+        CompletableFuture<Boolean> duringNotification = new CompletableFuture<>();
+        server.subscribe(batch -> {
+            if (batch.state().serving()) {
+                duringNotification.complete(server.isServing());
+            }
+        });
+        start();
+        recorder.request(server, Requests.create("/a", "x"));
+
+        assertThat(duringNotification).isCompletedWithValue(false);
+        assertThat(server.isServing()).isTrue();
+        server.close();
+        assertThat(server.isServing()).isFalse();
+    }
+
+    @Test
     void failed_request_returns_its_error_code() {
         start();
         Committed failed = recorder.request(server, Requests.set("/none", "x"));
