@@ -67,7 +67,7 @@ final class AuthRequestHandler {
 
     /** Applies the client certificate once the session is established. */
     void begin(long sessionId, boolean readOnly) {
-        if (!readOnly && SessionBinding.of(loop.view().tree(), loop.policy(), sessionId) != null) {
+        if (!readOnly && SessionBinding.exists(loop.view().tree(), loop.policy(), sessionId)) {
             credentials = new SessionCredentials(connection, loop, true);
         }
         User user = certificate == null ? null : loop.policy().firstLocalUser(certificate.users());

@@ -9,6 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Admits the input of standby connections in batches, with a round trip through the quorum between two batches. All
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * that share it time out. Input waits before it is decrypted, which is much of its cost. Confined to its event loop.
  */
 final class StandbyThrottle {
+    private static final Logger log = LoggerFactory.getLogger(StandbyThrottle.class);
+
     static final int READS_PER_BATCH = 128;
 
     private final Supplier<Future<?>> roundTrip;
@@ -52,6 +56,8 @@ final class StandbyThrottle {
             awaitingRoundTrip = false;
             if (result.succeeded()) {
                 admitBatch();
+            } else {
+                log.debug("cannot sync with the leader; standby connections keep waiting", result.cause());
             }
         });
     }

@@ -52,6 +52,11 @@ public record SessionBinding(
         return ReservedPath.SESSION_BINDING_PREFIX + HexFormat.of().toHexDigits(sessionId);
     }
 
+    /** Returns whether an open session has a binding, without decoding it. */
+    public static boolean exists(DataTree tree, AccessPolicy policy, long sessionId) {
+        return !policy.isOpen() && tree.node(path(sessionId)) != null;
+    }
+
     /** Returns the session's binding, or null if it has none or authentication is disabled. */
     public static @Nullable SessionBinding of(DataTree tree, AccessPolicy policy, long sessionId) {
         ZNode node = policy.isOpen() ? null : tree.node(path(sessionId));
