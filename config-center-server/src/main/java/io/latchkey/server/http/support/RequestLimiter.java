@@ -5,6 +5,7 @@ import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.Reservation;
+import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -155,7 +156,9 @@ public final class RequestLimiter {
      * @throws ProblemException if the memory is not available
      */
     public static void expectBody(RoutingContext context, int bytesMax) {
-        visit(context).expectBody(declaredBytes(context.request(), bytesMax));
+        InFlightRequest visit = visit(context);
+        visit.expectBody(declaredBytes(context.request(), bytesMax));
+        visit.bodyReader = context.vertx().getOrCreateContext();
     }
 
     /** Reduces the charge to the actual length of the body, since the request may now wait for a long time. */
@@ -230,6 +233,7 @@ public final class RequestLimiter {
         private final @Nullable ConnectionSlot slot;
         private @Nullable Reservation head;
         private @Nullable Reservation body;
+        private @Nullable Context bodyReader;
         private boolean waiting;
         private boolean over;
 
@@ -326,12 +330,22 @@ public final class RequestLimiter {
         void end() {
             if (!over) {
                 over = true;
-                if (head != null) {
-                    head.close();
+                if (bodyReader == null) {
+                    releaseMemory();
+                } else {
+                    // Vert.x queues a task that retains the request and its body. The loop may read and reject the
+                    // requests of all other connections before it runs that task.
+                    bodyReader.runOnContext(ignored -> releaseMemory());
                 }
-                shrinkBody(0);
                 onComplete.forEach(Runnable::run);
             }
+        }
+
+        private void releaseMemory() {
+            if (head != null) {
+                head.close();
+            }
+            shrinkBody(0);
         }
 
         void close() {

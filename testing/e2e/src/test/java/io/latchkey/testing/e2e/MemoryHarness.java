@@ -182,7 +182,8 @@ final class MemoryHarness implements AutoCloseable {
         assertThat(residentMibPeak).as("resident MiB after %s", history).isLessThan(residentMibMax);
         assertThat(call("GET", "/livez", null).status()).as(this::toString).isEqualTo(200);
         assertThat(call("GET", "/metrics", null).status()).as(this::toString).isEqualTo(200);
-        untilServed("PUT", "/api/v1/leases/" + lease + "/keep-alive", "").json();
+        Response renewal = untilServed("PUT", "/api/v1/leases/" + lease + "/keep-alive", "");
+        assertThat(renewal.status()).as(() -> renewal + " " + this).isEqualTo(200);
     }
 
     /** Acquires and releases a new lock over HTTP and with ZooKeeper's lock recipe. */

@@ -53,6 +53,13 @@ class MemoryHarnessIT {
         return types;
     }
 
+    private static RequestType type(String name) throws IOException {
+        return types().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** A flood of malformed requests would prove nothing. */
     @Test
     void every_generated_request_is_well_formed(@TempDir Path dir) throws Exception {
@@ -99,14 +106,23 @@ class MemoryHarnessIT {
     })
     void server_survives_floods_that_previously_exhausted_it(
             String name, Flood.Style style, int nameLength, int valueLength, @TempDir Path dir) throws Exception {
-        RequestType type = types().stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow();
         try (MemoryHarness harness = new MemoryHarness(dir, 1, 128)) {
             harness.start();
-            flood(harness, type, style, nameLength, valueLength).close();
+            flood(harness, type(name), style, nameLength, valueLength).close();
             harness.assertHealthy();
+            harness.assertBuffersReleased();
+        }
+    }
+
+    @Test
+    void full_server_survives_a_flood_of_writes_that_it_rejects(@TempDir Path dir) throws Exception {
+        try (MemoryHarness harness = new MemoryHarness(dir, 1, 128)) {
+            harness.start();
+            harness.fill();
+            for (int round = 0; round < 3; round++) {
+                flood(harness, type("putKey"), Flood.Style.CROWD, 400, 60_000).close();
+                harness.assertHealthy();
+            }
             harness.assertBuffersReleased();
         }
     }
