@@ -48,8 +48,8 @@ public final class ZkSession {
                     + " incorrect; give the client new credentials";
 
     /**
-     * A crowded server is abandoned sooner, because its clients need longer to resume their sessions. By default, this
-     * still exceeds the time after which the servers replace a silent leader.
+     * A crowded server is pinged and abandoned sooner, because its clients need longer to resume their sessions. By
+     * default, this still exceeds the time after which the servers replace a silent leader.
      */
     private static final int CROWDED_TIMEOUT_DIVISOR = 6;
 
@@ -723,7 +723,11 @@ public final class ZkSession {
      * A standby server is slow while it resumes thousands of sessions, and new TLS handshakes would slow it further. The
      * client therefore dials a third server as late as possible, and leaves only once that server has responded.
      */
-    private void awaitStandbyServer(long silentNanos, ServerSession current) {
+    private void awaitStandbyServer(ServerConnection open, ServerSession current, long now) {
+        long silentNanos = open.silentNanos(now);
+        if (silentNanos < (now - open.handshakeNanos()) / 2) {
+            return; // The server needed longer than this for its previous response.
+        }
         long reserveNanos = current.timeoutMillis() * 1_000_000L / FALLBACK_DIVISOR;
         if (fallback == null && current.remainingNanos() < Math.min(silentNanos, reserveNanos)) {
             fallback = dialer.forOtherServers(config);
@@ -760,13 +764,12 @@ public final class ZkSession {
         lastCheckNanos = now;
         ServerSession current = serverSession;
         long timeoutNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L;
-        long partNanos = timeoutNanos / TIMEOUT_DIVISOR;
-        long silenceLimitNanos =
-                standby != null && standby.isReady() ? timeoutNanos / CROWDED_TIMEOUT_DIVISOR : partNanos;
+        boolean crowded = standby != null && standby.isReady();
+        long partNanos = timeoutNanos / (crowded ? CROWDED_TIMEOUT_DIVISOR : TIMEOUT_DIVISOR);
         ServerConnection open = link;
         if (open != null && promoting && current != null) {
-            awaitStandbyServer(open.silentNanos(now), current);
-        } else if (open != null && open.silentNanos(now) > silenceLimitNanos) {
+            awaitStandbyServer(open, current, now);
+        } else if (open != null && open.silentNanos(now) > partNanos) {
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && state == ConnectionState.CONNECTED && open.idleNanos(now) > partNanos) {
             open.sendPing();

@@ -136,7 +136,16 @@ final class ScriptedNetwork implements Network {
         }
 
         void acceptSession() {
+            acceptHandshake();
+            acceptCredentials();
+        }
+
+        void acceptHandshake() {
             sendHandshake(TIMEOUT_MS, 1, 0);
+        }
+
+        void acceptCredentials() {
+            sendReply(Xid.SIGN_IN);
         }
 
         void acceptStandby(int serverId) {

@@ -3,6 +3,7 @@ package io.latchkey.client.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConnectionState;
+import io.latchkey.client.SignIn;
 import io.latchkey.client.internal.session.ScriptedNetwork.Link;
 import io.latchkey.client.session.ConnectString;
 import io.latchkey.client.session.NetworkLoop;
@@ -21,7 +22,7 @@ class StandbyFailoverTest {
                     RequestedFeatures.EXTENDED,
                     10,
                     null,
-                    null),
+                    SignIn.password("orders", "secret")),
             NetworkLoop.over(network),
             () -> network.nowMillis() * 1_000_000);
     private Link primary;
@@ -67,15 +68,31 @@ class StandbyFailoverTest {
     }
 
     @Test
-    void session_survives_if_its_server_freezes_and_the_standby_server_needs_two_seconds() {
+    void session_survives_if_its_server_freezes_and_the_standby_server_needs_four_seconds() {
         ServerSession before = session.serverSession();
         standby.acceptStandby(2);
 
         network.refuseNewLinks();
         primary.freeze();
         standby.awaitRequest();
-        network.advance(2_000);
+        network.advance(4_000);
         standby.acceptSession();
+
+        assertThat(session.state()).isEqualTo(ConnectionState.CONNECTED);
+        assertThat(session.serverSession()).isSameAs(before);
+    }
+
+    @Test
+    void client_stays_with_a_standby_server_that_responds_slowly() {
+        ServerSession before = session.serverSession();
+        standby.acceptStandby(2);
+
+        primary.disconnect();
+        network.advance(5_000);
+        standby.acceptHandshake();
+        network.advance(3_000);
+        standby.acceptCredentials();
+        network.advance(ScriptedNetwork.TIMEOUT_MS);
 
         assertThat(session.state()).isEqualTo(ConnectionState.CONNECTED);
         assertThat(session.serverSession()).isSameAs(before);
