@@ -88,7 +88,7 @@ final class ReconnectCommand extends MeasuringCommand {
             Vertx vertx = Vertx.vertx();
             Vertx second = Vertx.vertx();
             try (Deployment cluster = Deployment.securedLatchkey(launcher, "run-" + i)) {
-                measure(cluster, List.of(NetworkLoop.on(vertx), NetworkLoop.on(second)), counts.get(i));
+                measure(cluster, List.of(SharedTimerNetwork.on(vertx), SharedTimerNetwork.on(second)), counts.get(i));
             } finally {
                 vertx.close().await();
                 second.close().await();
@@ -103,6 +103,8 @@ final class ReconnectCommand extends MeasuringCommand {
         List<LockLease> leases = start(cluster, loops, count, clients);
         System.err.println("all " + count + " clients hold their locks ...");
         TimeUnit.SECONDS.sleep(idleSeconds);
+        // Recompiling for the failure would take twice as much CPU time from the servers as the clients do.
+        OptimizingCompiler.suspend();
         ServerProcess leader = cluster.servers().awaitLeader();
         survivors.remove(leader);
         long epoch = leader.zxid() >> Integer.SIZE;
@@ -129,6 +131,7 @@ final class ReconnectCommand extends MeasuringCommand {
         clientCpu += ownCpuSeconds();
         TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
         long lost = leases.stream().filter(lease -> !lease.isValid()).count();
+        OptimizingCompiler.resume();
         close(clients);
         long elections = (cluster.servers().awaitLeader().zxid() >> Integer.SIZE) - epoch;
         harmed |= lost > 0 || elections > 1;

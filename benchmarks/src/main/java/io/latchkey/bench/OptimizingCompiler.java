@@ -1,0 +1,39 @@
+package io.latchkey.bench;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+/** Controls the C2 compiler of the load generator's own JVM. Code that it has already compiled stays in use. */
+final class OptimizingCompiler {
+    private OptimizingCompiler() {}
+
+    static void suspend() throws IOException {
+        Path directives = Files.createTempFile("latchkey-bench", ".json");
+        try {
+            Files.writeString(directives, "[{match: \"*.*\", c2: {Exclude: true}}]");
+            invoke(
+                    "compilerDirectivesAdd",
+                    new Object[] {new String[] {directives.toString()}},
+                    String[].class.getName());
+        } finally {
+            Files.delete(directives);
+        }
+    }
+
+    static void resume() throws IOException {
+        invoke("compilerDirectivesRemove", new Object[0]);
+    }
+
+    private static void invoke(String command, Object[] arguments, String... types) throws IOException {
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"), command, arguments, types);
+        } catch (JMException e) {
+            throw new IOException("cannot run " + command + "; this benchmark requires a HotSpot JVM", e);
+        }
+    }
+}
