@@ -724,10 +724,10 @@ public final class ZkSession {
      * client therefore dials a third server as late as possible, and leaves only once that server has responded.
      */
     private void awaitStandbyServer(ServerConnection open, ServerSession current, long now) {
-        long silentNanos = open.silentNanos(now);
-        if (silentNanos < (now - open.handshakeNanos()) / 2) {
-            return; // The server needed longer than this for its previous response.
+        if (open.isAuthenticating()) {
+            return; // The server has just resumed the session, so it is running and has a quorum.
         }
+        long silentNanos = open.silentNanos(now);
         long reserveNanos = current.timeoutMillis() * 1_000_000L / FALLBACK_DIVISOR;
         if (fallback == null && current.remainingNanos() < Math.min(silentNanos, reserveNanos)) {
             fallback = dialer.forOtherServers(config);

@@ -88,9 +88,9 @@ class StandbyFailoverTest {
         standby.acceptStandby(2);
 
         primary.disconnect();
-        network.advance(5_000);
-        standby.acceptHandshake();
         network.advance(3_000);
+        standby.acceptHandshake();
+        network.advance(5_000);
         standby.acceptCredentials();
         network.advance(ScriptedNetwork.TIMEOUT_MS);
 
