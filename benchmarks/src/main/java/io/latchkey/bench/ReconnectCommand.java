@@ -7,6 +7,7 @@ import io.latchkey.client.session.NetworkLoop;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -83,12 +84,18 @@ final class ReconnectCommand extends MeasuringCommand {
         System.out.println(
                 "| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | lost locks | elections |");
         System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
-        for (int i = 0; i < counts.size(); i++) {
+        // The largest run comes first, because the JVM never optimizes the methods that a suspended compiler skipped.
+        List<Integer> descending =
+                counts.stream().sorted(Comparator.reverseOrder()).toList();
+        for (int i = 0; i < descending.size(); i++) {
             // A thread per client would spend this machine's cores on context switches.
             Vertx vertx = Vertx.vertx();
             Vertx second = Vertx.vertx();
             try (Deployment cluster = Deployment.securedLatchkey(launcher, "run-" + i)) {
-                measure(cluster, List.of(SharedTimerNetwork.on(vertx), SharedTimerNetwork.on(second)), counts.get(i));
+                measure(
+                        cluster,
+                        List.of(SharedTimerNetwork.on(vertx), SharedTimerNetwork.on(second)),
+                        descending.get(i));
             } finally {
                 vertx.close().await();
                 second.close().await();
