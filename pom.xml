@@ -409,9 +409,9 @@
               <jdk.httpclient.keepalive.timeout>${test.http.unused.seconds}</jdk.httpclient.keepalive.timeout>
             </systemPropertyVariables>
             <properties>
-              <!-- Far longer than any test takes; it identifies a test that hangs. -->
+              <!-- Identifies a test that hangs. Some tests build the project, which can take ten minutes beside other tests. -->
               <configurationParameters>
-                junit.jupiter.execution.timeout.default = 10 m
+                junit.jupiter.execution.timeout.default = 30 m
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.its.at.once}
               </configurationParameters>
             </properties>

@@ -28,7 +28,7 @@ final class Tutorial implements AutoCloseable {
     private static final Pattern FILE = Pattern.compile("`~/(\\S+)`:\\s*$");
     private static final Pattern EXIT_CODE = Pattern.compile("exits\\s+with\\s+(\\d+)");
     private static final String ANY_LINES = "...";
-    private static final Duration BUILD = Duration.ofMinutes(10);
+    private static final Duration BUILD = Duration.ofMinutes(30);
 
     /** @param instructions the prose since the previous block */
     private record Block(String instructions, String language, String text) {}
