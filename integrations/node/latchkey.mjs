@@ -30,6 +30,8 @@ const POLL_WAIT = 10_000; // long-poll duration of views, below typical proxy ti
 const POLL_MARGIN = 3_000; // additional time for the response to a long poll
 const RESPONSE_GRACE = 2_000; // time for the server's verdict after a lock timeout has elapsed
 const CLEANUP_TIMEOUT = 1_000; // for best-effort requests that only save other clients a wait
+const IDLE_TIME_MAX = 1_000; // of a connection; short, because servers limit their connections
+const IDLE_CONNECTIONS_MAX = 8;
 const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position the servers retain for 5 seconds
 const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
 const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
@@ -433,13 +435,14 @@ function parseResponse(server, status, location, text) {
 }
 
 /**
- * Sends requests to the servers of one cluster, with failover. Each request uses a new connection.
+ * Sends requests to the servers of one cluster, with failover.
  * @typedef {{method: string, path: string, body?: object, once?: boolean, binding?: Binding}} Request
  *   `once` marks it as not idempotent
  */
 class Cluster {
   /** @type {Map<string, {index: number, address?: dns.LookupAddress}>} the address that works, by server */
   routes = new Map();
+  #agents;
 
   constructor(servers, options, warn) {
     const clientPorts = (process.env.LATCHKEY_SERVER || undefined)?.split("/")[0].split(",");
@@ -454,6 +457,14 @@ class Cluster {
     this.secureContext = secureContext;
     this.tlsOptions = tlsOptions;
     this.tokens = loadToken(options, Boolean(tlsOptions?.cert), warn);
+    const pool = { keepAlive: true, timeout: IDLE_TIME_MAX, maxFreeSockets: IDLE_CONNECTIONS_MAX };
+    this.#agents = { http: new http.Agent(pool), https: new https.Agent({ ...pool, maxCachedSessions: 0 }) };
+  }
+
+  closeIdle() {
+    for (const agent of Object.values(this.#agents)) {
+      for (const socket of Object.values(agent.freeSockets).flat()) socket.destroy();
+    }
   }
 
   /**
@@ -503,6 +514,7 @@ class Cluster {
       );
     } catch (e) {
       signal?.throwIfAborted();
+      if (e instanceof UnavailableError) this.closeIdle(); // behind a load balancer, they can lead to the failed server
       if (e instanceof UnavailableError && server === this.servers[0] && !(expectTimeout && deadline.signal.aborted)) {
         this.servers.push(this.servers.shift());
       }
@@ -572,7 +584,7 @@ class Cluster {
   async #onAnyAddress(server, signal, send) {
     const failures = [];
     for (let index = this.routes.get(server)?.index ?? 0, count = 1; ; index++) {
-      let address;
+      let address = this.routes.get(server)?.address; // a reused connection needs no lookup
       /** @type {net.LookupFunction} */
       const lookup = (host, options, done) =>
         dns.lookup(host, { ...options, all: true }, (error, all) => {
@@ -608,11 +620,16 @@ class Cluster {
       headers.Authorization = "Bearer " + token.trim();
     }
     const secure = server.startsWith("https:");
-    const options = { method, headers, signal, lookup, agent: false, secureContext: this.secureContext };
+    // An idle connection can be broken, which would make the outcome of a write unknown.
+    const agent = request.once ? false : this.#agents[secure ? "https" : "http"];
+    const options = { method, headers, signal, lookup, agent, secureContext: this.secureContext };
     const outgoing = (secure ? https : http).request(`${server}/api/v1/${path}`, options);
     outgoing.on("error", () => {}); // reported by once() or by the response
     let sent = false;
-    outgoing.on("socket", (socket) => socket.once(secure ? "secureConnect" : "connect", () => (sent = true)));
+    outgoing.on("socket", (socket) => {
+      sent = outgoing.reusedSocket;
+      if (!sent) socket.once(secure ? "secureConnect" : "connect", () => (sent = true));
+    });
     let response;
     let text = "";
     try {
@@ -620,12 +637,11 @@ class Cluster {
       [response] = await once(outgoing, "response");
       for await (const chunk of response.setEncoding("utf8")) text += chunk;
     } catch (e) {
+      outgoing.destroy();
       const untrusted = /CERT|SELF_SIGNED|ISSUER|LEAF/.test(e.code) && !/ALERT/.test(e.code);
       const advice = untrusted ? "; set caFile to the server's CA certificate" : "";
       const reason = signal.aborted ? signal.reason?.message : e.message || e.code;
       throw new UnavailableError(`${server}: ${reason}${advice}`, 0, sent ? "outcome-unknown" : "");
-    } finally {
-      outgoing.destroy();
     }
     return parseResponse(server, response.statusCode, response.headers.location, text);
   }
@@ -837,6 +853,7 @@ export class Client {
   async close() {
     this.#context.closed = true;
     await Promise.allSettled([...this.#context.resources].map((close) => close()));
+    this.#context.cluster.closeIdle();
   }
 }
 

@@ -62,6 +62,8 @@ _POLL_MARGIN = 3.0  # additional time for the response to a long poll
 _RESPONSE_GRACE = 2.0  # time for the server's verdict after a lock timeout has elapsed
 _CLEANUP_TIMEOUT = 1.0  # for best-effort requests that only save other clients a wait
 _CANCEL_LATENCY = 0.1  # blocking operations check for cancellation this often
+_IDLE_TIME_MAX = 1.0  # of a connection; short, because servers limit their connections
+_IDLE_CONNECTIONS_MAX = 8
 _RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position the servers retain for 5 seconds
 _REPROBE_INTERVAL = 60.0  # how often a view checks whether an old server has been upgraded
 _UNWIND_TIME = 3.0  # a process that outlives an exception by this long has handled it
@@ -326,6 +328,11 @@ def _connect(host: str, port: int, deadline: _Deadline) -> socket.socket:
     raise failure
 
 
+class _ResponseReader(io.BufferedReader):
+    def close(self) -> None:
+        """Leaves the connection open. http.client calls this at the end of each response."""
+
+
 class _Connection(io.RawIOBase):
     """A connection with a deadline. The timeouts of http.client apply to each read and cannot be cancelled."""
 
@@ -364,12 +371,86 @@ class _Connection(io.RawIOBase):
 
     def makefile(self, _mode: str) -> Any:
         """Lets http.client.HTTPResponse read from this connection."""
-        return io.BufferedReader(self)
+        return _ResponseReader(self)
+
+    def reuse(self, deadline: _Deadline) -> bool:
+        """Prepares for another request. Returns False if the peer has closed the connection or sent more data."""
+        assert self._socket
+        self._deadline = deadline
+        try:
+            self._socket.setblocking(False)
+            self._socket.recv(1)
+        except OSError as e:
+            return isinstance(e, (BlockingIOError, ssl.SSLWantReadError))
+        return False
 
     def close(self) -> None:
         if self._socket:
             self._socket.close()
         super().close()
+
+
+class _Idle(NamedTuple):
+    cluster: _Cluster
+    server: str
+    expires: float
+
+
+class _Pool:
+    """The idle connections of this process. It never waits for a lock, because signal handlers also send requests."""
+
+    def __init__(self) -> None:
+        self._idle: Dict[_Connection, _Idle] = {}  # the thread that removes a connection owns it
+        self._expiring = threading.Lock()  # held while the expiry thread runs
+        self._process = os.getpid()
+
+    def take(self, cluster: _Cluster, server: str, deadline: _Deadline) -> Optional[_Connection]:
+        self.close_inherited()
+        self._close_expired()  # the process may have been suspended
+        for connection, idle in reversed(self._idle.copy().items()):
+            if idle.cluster is cluster and idle.server == server and self._idle.pop(connection, False):
+                if connection.reuse(deadline):
+                    return connection
+                connection.close()
+        return None
+
+    def put(self, cluster: _Cluster, server: str, connection: _Connection) -> None:
+        self.close_inherited()
+        if len(self._idle) >= _IDLE_CONNECTIONS_MAX:
+            connection.close()
+            return
+        self._idle[connection] = _Idle(cluster, server, time.monotonic() + _IDLE_TIME_MAX)
+        if self._expiring.acquire(blocking=False):
+            try:
+                _start("idle connections", self._expire)
+            except RuntimeError:  # Python 3.12 cannot start threads during interpreter shutdown
+                self._expiring.release()
+                self.close_if(lambda idle: True)
+
+    def close_if(self, condition: Callable[[_Idle], bool]) -> None:
+        for connection, idle in self._idle.copy().items():
+            if condition(idle) and self._idle.pop(connection, False):
+                connection.close()
+
+    def close_inherited(self) -> None:
+        """A forked process that shared a connection with its parent would read the parent's responses."""
+        if self._process != os.getpid():
+            self.close_if(lambda idle: True)
+            self._expiring, self._process = threading.Lock(), os.getpid()
+
+    def _close_expired(self) -> None:
+        self.close_if(lambda idle: idle.expires <= time.monotonic())
+
+    def _expire(self) -> None:
+        while True:
+            time.sleep(_CANCEL_LATENCY)
+            self._close_expired()
+            self._expiring.release()
+            if not (self._idle and self._expiring.acquire(blocking=False)):
+                return
+
+
+_pool = _Pool()
 
 
 class _Request(NamedTuple):
@@ -381,7 +462,7 @@ class _Request(NamedTuple):
 
 
 class _Cluster:
-    """Sends requests to the servers of one cluster, with failover. Each request uses a new connection."""
+    """Sends requests to the servers of one cluster, with failover."""
 
     def __init__(self, servers: List[str], tokens: _TokenSource, tls: ssl.SSLContext, client_port_tls: bool) -> None:
         self.servers = servers
@@ -429,10 +510,14 @@ class _Cluster:
                 server = url
             return self._authenticated(server, request, deadline)
         except UnavailableError as e:
+            self.close_idle()  # behind a load balancer, they can lead to the server that has failed
             servers = self.servers
             if server == servers[0] and not (expect_timeout and isinstance(e.__cause__, TimeoutError)):
                 self.servers = servers[1:] + servers[:1]
             raise
+
+    def close_idle(self) -> None:
+        _pool.close_if(lambda idle: idle.cluster is self)
 
     def has_newer_token(self, token: Optional[str]) -> bool:
         return token != self.tokens.current or bool(self.tokens.candidates())
@@ -474,7 +559,7 @@ class _Cluster:
         tls = self._tls if url.scheme == "https" else None
         body = b"" if request.body is None else json.dumps(request.body).encode()
         head = [f"{request.method} {url.path}/api/v1/{request.path} HTTP/1.1", "Host: " + url.netloc]
-        head += ["Accept: application/json", "Connection: close", "User-Agent: latchkey-python"]
+        head += ["Accept: application/json", "User-Agent: latchkey-python"]
         if request.method != "GET":
             head += ["Content-Type: application/json", f"Content-Length: {len(body)}"]
         if token:
@@ -483,12 +568,20 @@ class _Cluster:
             head.append("Authorization: Bearer " + token.strip())
         sent = False
         try:
-            with _Connection(url.hostname or "", url.port or (443 if tls else 80), tls, deadline) as connection:
+            # An idle connection can be broken, which would make the outcome of a write unknown.
+            connection = _pool.take(self, server, deadline) if request.idempotent else None
+            connection = connection or _Connection(url.hostname or "", url.port or (443 if tls else 80), tls, deadline)
+            with contextlib.ExitStack() as cleanup:
+                cleanup.callback(connection.close)
                 sent = True
                 connection.send("\r\n".join(head + ["", ""]).encode() + body)
                 with http.client.HTTPResponse(cast(socket.socket, connection)) as response:
                     response.begin()
-                    return _parse(server, response.status, response.getheader("Location"), response.read())
+                    content = response.read()
+                if not response.will_close:
+                    cleanup.pop_all()
+                    _pool.put(self, server, connection)
+            return _parse(server, response.status, response.getheader("Location"), content)
         except (OSError, http.client.HTTPException) as e:
             message = f"{server}: {str(e) or type(e).__name__}"
             if isinstance(e, ssl.SSLCertVerificationError):
@@ -717,6 +810,7 @@ def _after_fork() -> None:
     """Threads do not survive a fork. Views get new ones, and leases remain the parent's."""
     global _restart_lock
     _restart_lock = threading.RLock()
+    _pool.close_inherited()
     for each in list(_open):
         if isinstance(each, Lease) or each._closed:
             _open.discard(each)
@@ -1047,6 +1141,7 @@ class Client:
     def _close(self, failure: Optional[str]) -> None:
         self._closed = True
         _close_all([each for each in list(_open) if each._client is self], "the client was closed", failure)
+        self._cluster.close_idle()
 
     def _call(self, request: _Request, cancelled: _Cancelled) -> Any:
         deadline = time.monotonic() + self.retry_timeout

@@ -48,16 +48,17 @@ function scenario(title, body) {
       cleanups.unshift(() => client.close());
       return client;
     };
-    /** Forwards to the server, unless `rule(request)` returns a response or SILENCE. */
+    /** Forwards to the server, unless `rule(request, socket)` returns a response or SILENCE. */
     const proxy = async (rule) => {
       const server = net.createServer((socket) => {
         socket.on("error", () => socket.destroy());
-        socket.once("data", (request) => {
-          const response = rule(String(request));
-          if (response !== undefined) return socket.write(response);
-          const upstream = net.connect(new URL(API).port, new URL(API).hostname);
-          upstream.on("error", () => socket.destroy()).write(request);
-          socket.on("close", () => upstream.destroy()).pipe(upstream).pipe(socket);
+        const upstream = net.connect(new URL(API).port, new URL(API).hostname);
+        upstream.on("error", () => socket.destroy()).pipe(socket);
+        socket.on("close", () => upstream.destroy());
+        socket.on("data", (request) => {
+          const response = rule(String(request), socket);
+          if (response === undefined) upstream.write(request);
+          else socket.write(response);
         });
       });
       await once(server.listen(0, "127.0.0.1"), "listening");
@@ -200,6 +201,24 @@ scenario("publishing checks the version", async ({ name, client }) => {
   await assert.rejects(client.publish(key, "30", { ifVersion: 0 }), latchkey.VersionConflictError);
   assert.equal(await client.publish(key, "30", { ifVersion: 1 }), 2);
   assert.deepEqual(await client.read("/config/" + key), { value: "30", version: 2 });
+});
+
+scenario("reads share a connection until it expires, and a write opens its own", async ({ name, connect, proxy }) => {
+  const sockets = new Set();
+  const client = connect(await proxy((_request, socket) => void sockets.add(socket)));
+  await client.read(name + "/key");
+  await client.read(name + "/key");
+  assert.equal(sockets.size, 1);
+  await client.publish(name + "/key", "1");
+  assert.equal(sockets.size, 2);
+  await until(() => [...sockets].every((socket) => socket.destroyed));
+});
+
+scenario("a retry uses a new connection", async ({ name, connect, proxy }) => {
+  const sockets = [];
+  const url = await proxy((_request, socket) => (sockets.push(socket) === 1 ? status(503) : undefined));
+  await connect(url).read(name + "/key");
+  assert.notEqual(sockets[1], sockets[0]);
 });
 
 scenario("a write with an unknown outcome is not repeated", async ({ name, connect, proxy }) => {

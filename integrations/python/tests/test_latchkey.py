@@ -64,21 +64,24 @@ class Proxy(socketserver.ThreadingTCPServer):
     def __init__(self, rule):
         super().__init__(("127.0.0.1", 0), None)
         self.rule = rule
+        self.connections = []
         self.url = f"http://127.0.0.1:{self.server_address[1]}"
         threading.Thread(target=self.serve_forever, args=(0.02,), daemon=True).start()
 
     def finish_request(self, client, _):
-        with contextlib.suppress(OSError):
-            request = client.recv(65536)
-            response = self.rule(request)
-            if response is not None:
-                client.sendall(response)
-                client.recv(1)
-                return
-            with socket.create_connection((urlsplit(API).hostname, urlsplit(API).port)) as server:
-                server.sendall(request)
-                threading.Thread(target=self.copy, args=(client, server), daemon=True).start()
-                self.copy(server, client)
+        self.connections.append(client)
+        address = urlsplit(API).hostname, urlsplit(API).port
+        with contextlib.suppress(OSError), socket.create_connection(address) as server:
+            threading.Thread(target=self.copy, args=(server, client), daemon=True).start()
+            try:
+                for request in iter(lambda: client.recv(65536), b""):
+                    response = self.rule(request)
+                    if response is None:
+                        server.sendall(request)
+                    else:
+                        client.sendall(response)
+            finally:
+                server.shutdown(socket.SHUT_RDWR)
 
     @staticmethod
     def copy(source, target):

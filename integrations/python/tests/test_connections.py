@@ -1,0 +1,54 @@
+"""Tests connection reuse against the server in $LATCHKEY_API."""
+
+import math
+import socket
+from unittest import mock
+
+import latchkey
+from test_latchkey import UNAVAILABLE, Base, until
+
+
+class ConnectionTest(Base):
+    def setUp(self):
+        super().setUp()
+        self.key = self.name + "/key"
+        self.client.publish(self.key, "1")
+        self.balancer = self.proxy(lambda request: None)
+        self.client = self.connect(self.balancer.url)
+
+    def assert_read_leaves_connections(self, count):
+        self.assertIsNotNone(self.client.read(self.key))
+        self.assertEqual(len(self.balancer.connections), count)
+
+    def await_closed(self):
+        until(lambda: all(each.fileno() < 0 for each in self.balancer.connections))
+
+    def test_an_idle_connection_expires(self):
+        self.assert_read_leaves_connections(1)
+        self.await_closed()
+
+    @mock.patch.object(latchkey, "_IDLE_TIME_MAX", math.inf)
+    def test_reads_share_a_connection_and_a_write_opens_its_own(self):
+        self.assert_read_leaves_connections(1)
+        self.assert_read_leaves_connections(1)
+        self.client.publish(self.key, "2")
+        self.assert_read_leaves_connections(2)
+        self.client.close()
+        self.await_closed()
+
+    @mock.patch.object(latchkey, "_IDLE_TIME_MAX", math.inf)
+    def test_a_retry_uses_a_new_connection(self):
+        self.balancer.rule = lambda request: UNAVAILABLE if len(self.balancer.connections) == 1 else None
+        self.assert_read_leaves_connections(2)
+
+    @mock.patch.object(latchkey, "_IDLE_TIME_MAX", math.inf)
+    def test_a_connection_that_the_server_closed_is_replaced(self):
+        self.assert_read_leaves_connections(1)
+        self.balancer.connections[0].shutdown(socket.SHUT_RDWR)
+        self.assert_read_leaves_connections(2)
+
+    @mock.patch.object(latchkey, "_IDLE_TIME_MAX", math.inf)
+    def test_a_forked_child_opens_its_own_connection(self):
+        self.assert_read_leaves_connections(1)
+        self.fork(lambda: self.client.read(self.key))
+        self.assert_read_leaves_connections(2)
