@@ -139,8 +139,8 @@ class LockBeansConfiguration {
 
     @Bean
     @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-    static LockWaits latchkeyLockWaits() {
-        return new LockWaits();
+    static LockWaits latchkeyLockWaits(RunningCalls running) {
+        return new LockWaits(running);
     }
 
     @Bean

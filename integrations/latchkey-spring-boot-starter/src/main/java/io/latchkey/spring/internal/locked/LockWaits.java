@@ -12,10 +12,15 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class LockWaits implements SmartLifecycle {
     private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+    private final RunningCalls calls;
     /** The thread that stops the application, or null until then. */
     private volatile @Nullable Thread stopper;
 
     private volatile boolean running;
+
+    public LockWaits(RunningCalls calls) {
+        this.calls = calls;
+    }
 
     /** One call's wait for its lock. */
     final class Wait implements AutoCloseable {
@@ -69,6 +74,7 @@ public final class LockWaits implements SmartLifecycle {
     public void stop() {
         running = false;
         stopper = Thread.currentThread();
+        calls.startTimeout();
         for (Wait wait : waits) {
             wait.ended = true;
             wait.abort.run();

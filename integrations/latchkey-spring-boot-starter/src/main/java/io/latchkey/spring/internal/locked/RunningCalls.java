@@ -78,10 +78,15 @@ public final class RunningCalls implements SmartLifecycle, DisposableBean {
         return deadlineNanos - MonotonicClock.system().nanos();
     }
 
-    /** The phase of Spring's task executors and schedulers, so that their timeout and this one run concurrently. */
+    /** Called before Spring's task executors and schedulers stop, so that their timeout and this one run concurrently. */
+    void startTimeout() {
+        deadlineNanos = MonotonicClock.system().nanos() + timeout.toNanos();
+    }
+
+    /** The phase of the leadership handover. In an earlier one, any long call would leave the elections without a leader. */
     @Override
     public int getPhase() {
-        return Integer.MAX_VALUE / 2;
+        return Integer.MAX_VALUE / 2 - 1;
     }
 
     @Override
@@ -97,7 +102,6 @@ public final class RunningCalls implements SmartLifecycle, DisposableBean {
     @Override
     public void stop(Runnable stopped) {
         running = false;
-        deadlineNanos = MonotonicClock.system().nanos() + timeout.toNanos();
         var unused = finished().thenRun(stopped);
     }
 

@@ -3,6 +3,7 @@ package io.latchkey.spring.internal.locked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.spring.Elections;
 import io.latchkey.spring.LockFixture;
 import io.latchkey.spring.Locked;
 import java.time.Instant;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
@@ -89,6 +91,31 @@ class LockedShutdownTest {
         CompletableFuture<String> result = context.getBean(Jobs.class).asynchronous(work);
         assertCloseWaitsForWork(context);
         assertThat(LockFixture.get(result)).isEqualTo("done");
+    }
+
+    @Test
+    void running_call_does_not_delay_the_leadership_handover() throws Exception {
+        Map<String, Object> candidate =
+                Map.of("latchkey.elections", "dispatcher", "spring.lifecycle.timeout-per-shutdown-phase", "1h");
+        var leader = locks.context(candidate, Jobs.class, LifecycleAutoConfiguration.class);
+        awaitLeadership(leader);
+        CompletableFuture<String> result = leader.getBean(Jobs.class).asynchronous(work);
+        locks.awaitQueueSize("job", 1);
+        try (var successor = locks.context(candidate, Jobs.class)) {
+            CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
+
+            awaitLeadership(successor);
+
+            assertThat(locks.isFree("job")).isFalse();
+            work.complete("done");
+            assertThat(LockFixture.get(result)).isEqualTo("done");
+            LockFixture.get(closed);
+        }
+    }
+
+    private static void awaitLeadership(ConfigurableApplicationContext context) {
+        Elections elections = context.getBean(Elections.class);
+        LockFixture.until("the instance leads", () -> elections.hasLeadership("dispatcher"));
     }
 
     @Test
