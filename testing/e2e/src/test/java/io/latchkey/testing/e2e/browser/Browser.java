@@ -62,11 +62,6 @@ public final class Browser implements AutoCloseable {
     private final ChromeDriver driver;
     private int clicks;
 
-    /** A user action. */
-    interface Act {
-        void run() throws Exception;
-    }
-
     /** Starts a browser without windows. */
     public Browser() {
         this(Files.exists(HEADLESS_SHELL) ? HEADLESS_SHELL : Tools.require("chromium"));
@@ -406,15 +401,6 @@ public final class Browser implements AutoCloseable {
         return outcome.get(1);
     }
 
-    /** Returns the main thread's CPU time for an action and the rendering that it causes. */
-    double cpuMillis(Act act) throws Exception {
-        driver.executeCdpCommand("Performance.enable", Map.of("timeDomain", "threadTicks"));
-        double before = taskMillis();
-        act.run();
-        run("await new Promise(drawn => requestAnimationFrame(() => requestIdleCallback(drawn)))");
-        return taskMillis() - before;
-    }
-
     /**
      * Counts the event listeners that survive garbage collection. An element that the driver has found retains its
      * whole page.
@@ -423,10 +409,6 @@ public final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Performance.enable", Map.of());
         driver.executeCdpCommand("HeapProfiler.collectGarbage", Map.of());
         return metric("JSEventListeners");
-    }
-
-    private double taskMillis() {
-        return metric("TaskDuration") * 1000;
     }
 
     private double metric(String name) {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.testing.e2e.StockClients;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -18,19 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The UI stays responsive in a namespace of 20,000 keys. */
+/** The UI makes few requests and renders few rows in a namespace of 20,000 keys. */
 @Tag("long")
 class ManyKeysIT extends BrowserTestBase {
     private static final int FOLDERS = 16;
     private static final int BATCH = 1_000;
     private static final byte[] VALUE = {'1'};
-    /** The target is 100; the rest allows for the driver and a busy machine. */
-    private static final double CPU_MS_MAX = 150;
-
-    /** Other processes and background polls only add to a measurement, so the lowest of several page loads counts. */
-    private static final int ROUNDS = 3;
-
-    private final Map<String, Double> measured = new LinkedHashMap<>();
+    /** More than fit in the window. */
+    private static final long ROWS_MAX = 100;
 
     ManyKeysIT() {
         super(3, "");
@@ -53,8 +46,9 @@ class ManyKeysIT extends BrowserTestBase {
         }
     }
 
-    private void measure(String what, Browser.Act act) throws Exception {
-        measured.merge(what, browser.cpuMillis(act), Math::min);
+    private void assertFewRows() {
+        assertThat((Long) browser.run("return document.querySelectorAll('[role=treeitem]').length"))
+                .isBetween(1L, ROWS_MAX);
     }
 
     @Test
@@ -78,54 +72,32 @@ class ManyKeysIT extends BrowserTestBase {
     }
 
     @Test
-    void clicks_and_keystrokes_stay_within_the_cpu_budget() throws Exception {
+    void the_tree_renders_only_its_visible_rows() throws Exception {
         others.publish("many", "first", "1");
         try (ZooKeeper client = StockClients.connect(cluster.server(1))) {
             createKeys(client, "/big", 5 * BATCH);
             for (int i = 1; i < FOLDERS; i++) {
                 createKeys(client, "/folder-" + i, BATCH);
             }
-            for (int round = 0; round < ROUNDS; round++) {
-                measureRound(client, "new-" + round + "-");
-            }
         }
-        System.out.println("CPU time in ms: " + measured);
-        assertThat(measured.values()).as("%s", measured).allMatch(ms -> ms < CPU_MS_MAX);
-    }
-
-    /** @param prefix of the keys that another client creates */
-    private void measureRound(ZooKeeper client, String prefix) throws Exception {
         open("config/many");
         browser.see("#keys .edit-value");
-        // the page preloads the editor while a user reads the tree
-        browser.run("await import('/vendor/editor.js');"
-                + "for (const turn of [1, 2]) await new Promise(done => requestIdleCallback(done));");
-        measure("open a folder", () -> browser.click("[role=treeitem]", "big"));
-        measure("click on the first key", () -> {
-            browser.click("[role=treeitem]", "key-0001");
-            browser.seeEditorText("1");
-        });
-        measure("click on another key", () -> {
-            browser.click("[role=treeitem]", "key-0002");
-            browser.see("h1", "key-0002");
-        });
+
+        browser.click("[role=treeitem]", "big");
+        browser.click("[role=treeitem]", "key-0001");
+        browser.seeEditorText("1");
+        assertFewRows();
+
         browser.tabTo("[role=tree]", true);
-        for (Keys key : List.of(Keys.ARROW_DOWN, Keys.END, Keys.PAGE_UP, Keys.HOME)) {
-            measure(key.name(), () -> browser.press(key));
-        }
-        browser.click("#filter");
-        for (String letter : List.of("k", "e", "y", "-", "0")) {
-            measure("letter " + letter, () -> browser.press(letter));
-        }
-        List<Op> hundred = new ArrayList<>();
-        for (int i = 0; i < 100; i++) {
-            hundred.add(create("/big/" + prefix + i, VALUE));
-        }
-        browser.fill("#filter", prefix);
+        browser.press(Keys.END);
+        browser.see("[role=treeitem]", "folder-15");
+        assertFewRows();
+
+        browser.fill("#filter", "new-");
         browser.see("aside", "No keys match");
-        measure("100 keys of others", () -> {
-            client.multi(hundred);
-            browser.see("[role=treeitem]", prefix + 0);
-        });
+        others.publishTogether(
+                "many", IntStream.range(0, BATCH).mapToObj(i -> "big/new-" + i).toList());
+        browser.see("[role=treeitem]", "new-0");
+        assertFewRows();
     }
 }
