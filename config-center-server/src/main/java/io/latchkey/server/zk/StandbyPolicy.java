@@ -34,10 +34,12 @@ final class StandbyPolicy {
         candidates.remove(connection);
     }
 
+    /** Yields to sessions that are waiting to be resumed, because each recommendation costs a TLS write. */
     void recommendIfCrowded() {
         int connections = loop.server.admission.connections();
         if (connections > CONNECTIONS_WITHOUT_STANDBY
                 && !candidates.isEmpty()
+                && !loop.standbyThrottle.hasBacklog()
                 && loop.server
                                 .reconfigurations
                                 .membership

@@ -46,6 +46,10 @@ final class StandbyThrottle {
         connection.get(Gate.class).promoted = true;
     }
 
+    boolean hasBacklog() {
+        return !waiting.isEmpty();
+    }
+
     /** Requests the next batch if input is waiting. Must be called periodically, to retry a failed round trip. */
     void advance() {
         if (waiting.isEmpty() || awaitingRoundTrip) {

@@ -514,6 +514,10 @@ public final class ZkSession {
 
     private void attached(ServerConnection link, ServerSession current) {
         dialer.onSessionEstablished();
+        if (promoting) {
+            // The wait has used up much of the session. Sent now, the ping shares a write with the requests below.
+            link.sendPing();
+        }
         promoting = false;
         stopFallback();
         authFailures = 0;

@@ -99,6 +99,20 @@ class StandbyFailoverTest {
     }
 
     @Test
+    void client_renews_its_session_as_soon_as_the_standby_server_accepts_its_credentials() {
+        standby.acceptStandby(2);
+        primary.disconnect();
+        network.advance(3_000);
+
+        standby.acceptHandshake();
+        network.advance(1);
+        standby.acceptCredentials();
+        network.advance(0);
+
+        assertThat(session.serverSession().remainingNanos() / 1_000_000).isGreaterThan(8_000);
+    }
+
+    @Test
     void client_retries_at_once_if_a_load_balancer_chose_the_same_server() {
         long start = network.nowMillis();
 
