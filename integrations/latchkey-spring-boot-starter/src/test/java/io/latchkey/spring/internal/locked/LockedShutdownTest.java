@@ -100,7 +100,7 @@ class LockedShutdownTest {
         var leader = locks.context(candidate, Jobs.class, LifecycleAutoConfiguration.class);
         awaitLeadership(leader);
         CompletableFuture<String> result = leader.getBean(Jobs.class).asynchronous(work);
-        locks.awaitQueueSize("job", 1);
+        LockFixture.until("the call is running", () -> work.getNumberOfDependents() > 0);
         try (var successor = locks.context(candidate, Jobs.class)) {
             CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
 
