@@ -1,5 +1,7 @@
 package io.latchkey.server.security.account;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
@@ -15,6 +17,7 @@ import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -44,6 +47,15 @@ public record SessionBinding(
     private static final String NAME_PREFIX =
             ReservedPath.SESSION_BINDING_PREFIX.substring(AccessStore.ROOT.length() + 1);
 
+    private static final int CACHED_BYTES_MAX = 128 << 10;
+
+    /** The sessions of one application store identical bytes, which a failover reads several times per session. */
+    private static final Cache<ByteBuffer, JsonObject> PARSED = Caffeine.newBuilder()
+            .maximumWeight(CACHED_BYTES_MAX)
+            .weigher((ByteBuffer data, JsonObject json) -> data.capacity())
+            .executor(Runnable::run)
+            .build();
+
     public SessionBinding {
         credentials = List.copyOf(credentials);
     }
@@ -64,7 +76,9 @@ public record SessionBinding(
         if (node == null || session == null) {
             return null;
         }
-        JsonObject json = Objects.requireNonNull(AccessStore.json(node));
+        JsonObject json = PARSED.get(
+                ByteBuffer.wrap(Objects.requireNonNull(node.data())),
+                data -> Objects.requireNonNull(AccessStore.json(node)));
         JsonArray stored = json.getJsonArray("credentials");
         List<Authentication> credentials = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {
