@@ -28,6 +28,7 @@ import picocli.CommandLine.Option;
         description = {
             "Kills the leader of three secured servers while it serves all clients, and measures the time until the last",
             "one has reconnected. Each client has default settings, its own TLS connection and a lock. Requires openssl.",
+            "The margin is how close any lock came to being lost.",
             "",
             "Exits with code 3 if a lock is lost, or if there is more than the one election that replaces the leader.",
             ""
@@ -39,7 +40,7 @@ final class ReconnectCommand extends MeasuringCommand {
     private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     /** Exceeds the default session timeout. */
-    private static final int SETTLE_SECONDS = 12;
+    private static final long SETTLE_MS = 12_000;
     /** Until two thirds of the session timeout have passed, the clients of a frozen server may still report CONNECTED. */
     private static final long DETECTION_MS = 7_000;
 
@@ -62,7 +63,7 @@ final class ReconnectCommand extends MeasuringCommand {
             defaultValue = "70",
             paramLabel = "S",
             description =
-                    "Seconds between the last client's start and the failure, in which clients open their standby connections. Default: ${DEFAULT-VALUE}.")
+                    "Seconds before and after the failover, in which clients open their standby connections. Default: ${DEFAULT-VALUE}.")
     private int idleSeconds;
 
     @Option(
@@ -82,8 +83,8 @@ final class ReconnectCommand extends MeasuringCommand {
     void measure(ServerProcessLauncher usual) throws IOException, InterruptedException, ExecutionException {
         ServerProcessLauncher launcher = revision == null ? usual : usual.with(build(revision));
         System.out.println(
-                "| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | lost locks | elections |");
-        System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
+                "| clients | seconds | server CPU ms/client | client CPU ms/client | disconnected | margin s | lost locks | elections |");
+        System.out.println("| ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
         // The largest run comes first, because the JVM never optimizes the methods that a suspended compiler skipped.
         List<Integer> descending =
                 counts.stream().sorted(Comparator.reverseOrder()).toList();
@@ -120,15 +121,16 @@ final class ReconnectCommand extends MeasuringCommand {
         double clientCpu = -ownCpuSeconds();
         System.err.println((freeze ? "pausing" : "killing") + " the leader ...");
         long start = System.nanoTime();
+        long marginMs = Long.MAX_VALUE;
         if (freeze) {
             leader.freeze();
-            TimeUnit.MILLISECONDS.sleep(DETECTION_MS);
+            marginMs = observeMargin(leases, DETECTION_MS);
         }
         leader.kill();
         leader.awaitExit();
         long disconnected;
         do {
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            marginMs = Math.min(marginMs, observeMargin(leases, POLL_MS));
             disconnected = clients.stream()
                     .filter(client -> client.state() != ConnectionState.CONNECTED)
                     .count();
@@ -136,7 +138,8 @@ final class ReconnectCommand extends MeasuringCommand {
         double seconds = (System.nanoTime() - start) / 1e9;
         serverCpu += survivors.stream().mapToDouble(ServerProcess::cpuSeconds).sum();
         clientCpu += ownCpuSeconds();
-        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+        // The clients now open new standby connections, which must not cost a lock either.
+        marginMs = Math.min(marginMs, observeMargin(leases, Math.max(SETTLE_MS, idleSeconds * 1_000L)));
         long lost = leases.stream().filter(lease -> !lease.isValid()).count();
         OptimizingCompiler.resume();
         close(clients);
@@ -144,14 +147,28 @@ final class ReconnectCommand extends MeasuringCommand {
         harmed |= lost > 0 || elections > 1;
         System.out.printf(
                 Locale.ROOT,
-                "| %,d | %.1f | %.2f | %.2f | %,d | %,d | %d |%n",
+                "| %,d | %.1f | %.2f | %.2f | %,d | %.1f | %,d | %d |%n",
                 count,
                 seconds,
                 serverCpu * 1e3 / count,
                 clientCpu * 1e3 / count,
                 disconnected,
+                marginMs / 1e3,
                 lost,
                 elections);
+    }
+
+    /** Waits, and returns the shortest remaining validity that any lease had meanwhile, in milliseconds. */
+    private static long observeMargin(List<LockLease> leases, long millis) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        long margin = Long.MAX_VALUE;
+        do {
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+            for (LockLease lease : leases) {
+                margin = Math.min(margin, lease.remaining().toMillis());
+            }
+        } while (System.nanoTime() - end < 0);
+        return margin;
     }
 
     /** Adds the clients to the list, and returns their leases. */
