@@ -74,9 +74,14 @@ record ConnectFrame(
         return Math.max(0, Math.min(in.int32(), ProtocolExtension.VERSION));
     }
 
-    /** Writes the response that binds the session to this connection. */
-    void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs) {
-        writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
+    /**
+     * Writes the response that binds the session to this connection.
+     *
+     * @param waitedMs see {@link ProtocolExtension#WAITED}; the client's locks are unsafe if it is too high
+     */
+    void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, int waitedMs) {
+        int[] fields = waitedMs > 0 ? new int[] {ProtocolExtension.WAITED, waitedMs} : new int[] {0};
+        writeResponse(out, id, itsPassword, itsTimeoutMs, false, fields);
     }
 
     void acceptAsStandby(JuteWriter out, int serverId) {
@@ -112,7 +117,7 @@ record ConnectFrame(
 
     /** Responds that the session has ended or never belonged to this client, which must create a new one. */
     void writeSessionExpired(JuteWriter out) {
-        accept(out, 0, NO_PASSWORD, 0);
+        writeResponse(out, 0, NO_PASSWORD, 0, false, 0);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,13 +24,15 @@ final class StandbyThrottle {
     static final int READS_PER_BATCH = 128;
 
     private final Supplier<Future<?>> roundTrip;
+    private final BooleanSupplier leading;
     private final Set<Gate> waiting = new LinkedHashSet<>();
     private int readsLeft = READS_PER_BATCH;
     private boolean awaitingRoundTrip;
 
     /** @param roundTrip fails if there is no leader, or if the server is overloaded */
-    StandbyThrottle(Supplier<Future<?>> roundTrip) {
+    StandbyThrottle(Supplier<Future<?>> roundTrip, BooleanSupplier leading) {
         this.roundTrip = roundTrip;
+        this.leading = leading;
     }
 
     void add(ChannelPipeline connection) {
@@ -41,9 +44,13 @@ final class StandbyThrottle {
     /**
      * Ends the throttling after one more read. That is usually the authentication, which thereby yields to the sessions
      * that have not been renewed yet.
+     *
+     * @return the {@link System#nanoTime} at which the connection's latest input arrived
      */
-    void onPromoted(ChannelPipeline connection) {
-        connection.get(Gate.class).promoted = true;
+    long onPromoted(ChannelPipeline connection) {
+        Gate gate = connection.get(Gate.class);
+        gate.promoted = true;
+        return gate.arrivedNanos;
     }
 
     boolean hasBacklog() {
@@ -66,8 +73,16 @@ final class StandbyThrottle {
         });
     }
 
+    /**
+     * A follower's round trip has twice as many hops. With equal batches, the leader would spend its time on
+     * authenticating its own clients while the follower's sessions expire.
+     */
+    private int batchSize() {
+        return leading.getAsBoolean() ? READS_PER_BATCH : 2 * READS_PER_BATCH;
+    }
+
     private void admitBatch() {
-        for (readsLeft = READS_PER_BATCH; readsLeft > 0 && !waiting.isEmpty(); readsLeft--) {
+        for (readsLeft = batchSize(); readsLeft > 0 && !waiting.isEmpty(); readsLeft--) {
             waiting.iterator().next().admit();
         }
         advance();
@@ -79,9 +94,11 @@ final class StandbyThrottle {
     private final class Gate extends ChannelInboundHandlerAdapter {
         private @Nullable Input held;
         private boolean promoted;
+        private long arrivedNanos;
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
+            arrivedNanos = System.nanoTime();
             if (held != null) {
                 admit();
                 pass(context, bytes);

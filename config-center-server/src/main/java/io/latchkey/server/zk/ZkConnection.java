@@ -20,6 +20,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.security.MessageDigest;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,6 +71,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** The unanswered request to resume a session on this former standby connection, or null. */
     private @Nullable ConnectFrame promotion;
+
+    private long promotionArrivedNanos;
 
     /** @param certificate the client certificate, or null */
     ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ClientCertificate certificate) {
@@ -277,7 +280,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         }
         if (state == State.STANDBY) {
             promotion = request;
-            loop.standbyThrottle.onPromoted(channel.pipeline());
+            promotionArrivedNanos = loop.standbyThrottle.onPromoted(channel.pipeline());
             loop.setDeadline(this);
         }
         handshake(request);
@@ -406,7 +409,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (request.sessionId() != 0 && request.password().length != ConnectFrame.PASSWORD_BYTES) {
             rejectSession(request);
         } else {
-            new SessionEstablisher(this, loop, request).start();
+            long waitedNanos = promotion == null ? 0 : System.nanoTime() - promotionArrivedNanos;
+            new SessionEstablisher(this, loop, request, (int) TimeUnit.NANOSECONDS.toMillis(waitedNanos)).start();
         }
     }
 
@@ -483,7 +487,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Binds the session to this connection. */
-    void opened(Session session, ConnectFrame request) {
+    void opened(Session session, ConnectFrame request, int waitedMs) {
         if (state != State.OPENING) {
             return; // The client has disconnected. The session waits for it or times out.
         } else if (isRevoked(request.sessionId())) {
@@ -498,7 +502,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (request.extension() > 0 && channel.pipeline().get(SslHandler.class) != null) {
             loop.standbys.addCandidate(this);
         }
-        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
+        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs(), waitedMs);
         replies.sent(session.attachment());
         loop.scheduleTurnEnd(this);
         processor.auth.bindCertificate();

@@ -65,7 +65,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     final LoopMemory memory;
     private final AccessStore access = new AccessStore();
     final StandbyPolicy standbys = new StandbyPolicy(this);
-    final StandbyThrottle standbyThrottle = new StandbyThrottle(() -> view().onThisLoop(view().sync()));
+    final StandbyThrottle standbyThrottle = new StandbyThrottle(
+            () -> view().onThisLoop(view().sync()), () -> view().state().leading());
     final LockEntries lockEntries = new LockEntries();
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
     final ReadAuditCache readAuditCache;

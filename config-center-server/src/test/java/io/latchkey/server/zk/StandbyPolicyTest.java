@@ -3,6 +3,7 @@ package io.latchkey.server.zk;
 import static io.latchkey.protocol.ProtocolExtension.SEEKS_STANDBY;
 import static io.latchkey.protocol.ProtocolExtension.STANDBY;
 import static io.latchkey.protocol.ProtocolExtension.VERSION;
+import static io.latchkey.protocol.ProtocolExtension.WAITED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -72,16 +73,26 @@ class StandbyPolicyTest {
     }
 
     @Test
-    void standby_connection_outlasts_a_long_election() throws IOException {
+    void standby_connection_outlasts_a_long_election_and_reports_the_wait() throws IOException {
         requestStandby(session);
         server.reportState(new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1, false));
         primary.expectClosed();
         standby.socket().setSoTimeout(200);
+        long sent = System.nanoTime();
         assertThatThrownBy(() -> resume(password)).isInstanceOf(SocketTimeoutException.class);
+        try (RawClient later = new RawClient(node.port())) { // Once it is rejected, the server has read the request.
+            assertThatThrownBy(() -> later.connectExtended(0, 0, password, VERSION, 0))
+                    .isInstanceOf(IOException.class);
+        }
+        assertThatThrownBy(standby::readFrame).isInstanceOf(SocketTimeoutException.class);
         standby.socket().setSoTimeout(0);
 
         server.reportState(new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 2, 2));
-        assertThat(ByteBuffer.wrap(standby.readFrame()).getLong(SESSION_AT)).isEqualTo(session);
+        ByteBuffer response = ByteBuffer.wrap(standby.readFrame());
+        int elapsedMs = (int) ((System.nanoTime() - sent) / 1_000_000);
+        assertThat(response.getLong(SESSION_AT)).isEqualTo(session);
+        assertThat(response.getInt(response.capacity() - 2 * Integer.BYTES)).isEqualTo(WAITED);
+        assertThat(response.getInt(response.capacity() - Integer.BYTES)).isBetween(1, elapsedMs);
     }
 
     @Test

@@ -15,10 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class StandbyThrottleTest {
     private final Deque<Promise<Void>> roundTrips = new ArrayDeque<>();
-    private final StandbyThrottle throttle = new StandbyThrottle(() -> {
-        roundTrips.add(Promise.promise());
-        return roundTrips.getLast().future();
-    });
+    private boolean leading = true;
+    private final StandbyThrottle throttle = new StandbyThrottle(
+            () -> {
+                roundTrips.add(Promise.promise());
+                return roundTrips.getLast().future();
+            },
+            () -> leading);
 
     private EmbeddedChannel send(Object input) {
         EmbeddedChannel connection = new EmbeddedChannel();
@@ -46,6 +49,30 @@ class StandbyThrottleTest {
         roundTrips.remove().complete();
         assertThat(admitted(all)).isEqualTo(all);
         assertThat(roundTrips).isEmpty();
+    }
+
+    @Test
+    void a_follower_admits_twice_as_much_per_round_trip() {
+        leading = false;
+        burst(READS_PER_BATCH);
+        List<EmbeddedChannel> waiting = burst(3 * READS_PER_BATCH);
+
+        roundTrips.remove().complete();
+
+        assertThat(admitted(waiting)).hasSize(2 * READS_PER_BATCH);
+    }
+
+    @Test
+    void the_wait_of_a_request_starts_when_it_joins_the_queue() {
+        EmbeddedChannel connection = send("renew");
+        burst(READS_PER_BATCH);
+        long before = System.nanoTime();
+        connection.writeInbound("resume");
+        long after = System.nanoTime();
+
+        roundTrips.remove().complete();
+
+        assertThat(throttle.onPromoted(connection.pipeline())).isBetween(before, after);
     }
 
     @Test

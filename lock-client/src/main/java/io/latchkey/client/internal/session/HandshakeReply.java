@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
  * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
  * @param standbyServerId the ID of the server if it accepts a standby connection, otherwise null
+ * @param waitedMillis how long the request waited on the server before it renewed the session, or 0 if unknown
  */
 record HandshakeReply(
         int timeoutMillis,
@@ -21,7 +22,8 @@ record HandshakeReply(
         byte[] password,
         int extension,
         int flags,
-        @Nullable Integer standbyServerId) {
+        @Nullable Integer standbyServerId,
+        int waitedMillis) {
     private static final int PASSWORD_BYTES = 16;
 
     static HandshakeReply read(FieldReader in) {
@@ -32,8 +34,15 @@ record HandshakeReply(
         int extension = readExtension(in);
         int flags = in.remaining() >= Integer.BYTES ? in.readInt() : 0;
         Integer standbyServerId = (flags & ProtocolExtension.STANDBY) == 0 ? null : in.readInt();
+        int waitedMillis = (flags & ProtocolExtension.WAITED) == 0 ? 0 : in.readInt();
         return new HandshakeReply(
-                timeoutMillis, sessionId, password == null ? new byte[0] : password, extension, flags, standbyServerId);
+                timeoutMillis,
+                sessionId,
+                password == null ? new byte[0] : password,
+                extension,
+                flags,
+                standbyServerId,
+                waitedMillis);
     }
 
     private static int readExtension(FieldReader in) {

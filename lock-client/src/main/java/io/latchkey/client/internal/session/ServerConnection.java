@@ -269,6 +269,8 @@ final class ServerConnection {
             }
             attached = true;
             extension = reply.extension();
+            handshakeNanos += Math.min(reply.waitedMillis() * 1_000_000L, lastReceivedNanos - handshakeNanos);
+            lastSentNanos = handshakeNanos;
             listener.onHandshake(this, reply);
             return;
         }
@@ -417,6 +419,7 @@ final class ServerConnection {
         return extension;
     }
 
+    /** Returns the earliest time at which the handshake can have renewed the session. */
     long handshakeNanos() {
         return handshakeNanos;
     }

@@ -514,10 +514,6 @@ public final class ZkSession {
 
     private void attached(ServerConnection link, ServerSession current) {
         dialer.onSessionEstablished();
-        if (promoting) {
-            // The wait has used up much of the session. Sent now, the ping shares a write with the requests below.
-            link.sendPing();
-        }
         promoting = false;
         stopFallback();
         authFailures = 0;
@@ -728,9 +724,6 @@ public final class ZkSession {
      * client therefore dials a third server as late as possible, and leaves only once that server has responded.
      */
     private void awaitStandbyServer(ServerConnection open, ServerSession current, long now) {
-        if (open.isAuthenticating()) {
-            return; // The server has just resumed the session, so it is running and has a quorum.
-        }
         long silentNanos = open.silentNanos(now);
         long reserveNanos = current.timeoutMillis() * 1_000_000L / FALLBACK_DIVISOR;
         if (fallback == null && current.remainingNanos() < Math.min(silentNanos, reserveNanos)) {

@@ -136,12 +136,12 @@ final class ScriptedNetwork implements Network {
         }
 
         void acceptSession() {
-            acceptHandshake();
+            sendHandshake(TIMEOUT_MS, 1, 0);
             acceptCredentials();
         }
 
-        void acceptHandshake() {
-            sendHandshake(TIMEOUT_MS, 1, 0);
+        void acceptHandshakeThatWaited(int millis) {
+            sendHandshake(TIMEOUT_MS, 1, ProtocolExtension.WAITED, millis);
         }
 
         void acceptCredentials() {

@@ -10,6 +10,8 @@ import io.latchkey.client.session.NetworkLoop;
 import io.latchkey.protocol.ProtocolExtension;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The timing of standby connections, on a simulated clock. */
 class StandbyFailoverTest {
@@ -88,9 +90,9 @@ class StandbyFailoverTest {
         standby.acceptStandby(2);
 
         primary.disconnect();
-        network.advance(3_000);
-        standby.acceptHandshake();
         network.advance(5_000);
+        standby.acceptHandshakeThatWaited(4_900);
+        network.advance(6_000);
         standby.acceptCredentials();
         network.advance(ScriptedNetwork.TIMEOUT_MS);
 
@@ -98,18 +100,29 @@ class StandbyFailoverTest {
         assertThat(session.serverSession()).isSameAs(before);
     }
 
-    @Test
-    void client_renews_its_session_as_soon_as_the_standby_server_accepts_its_credentials() {
+    @ParameterizedTest
+    @CsvSource({"0, 5333", "2000, 7333", "60000, 8333"})
+    void renewal_counts_from_the_end_of_the_reported_wait_but_never_from_the_future(int waited, long remaining) {
         standby.acceptStandby(2);
         primary.disconnect();
         network.advance(3_000);
 
-        standby.acceptHandshake();
-        network.advance(1);
-        standby.acceptCredentials();
-        network.advance(0);
+        standby.acceptHandshakeThatWaited(waited);
 
-        assertThat(session.serverSession().remainingNanos() / 1_000_000).isGreaterThan(8_000);
+        assertThat(session.serverSession().remainingNanos() / 1_000_000).isEqualTo(remaining);
+    }
+
+    @Test
+    void session_survives_if_the_standby_server_freezes_before_it_checks_the_credentials() {
+        ServerSession before = session.serverSession();
+        standby.acceptStandby(2);
+        primary.disconnect();
+        standby.acceptHandshakeThatWaited(0);
+
+        network.awaitNewLink().acceptSession();
+
+        assertThat(session.state()).isEqualTo(ConnectionState.CONNECTED);
+        assertThat(session.serverSession()).isSameAs(before);
     }
 
     @Test
