@@ -28,10 +28,12 @@ public final class TokenRejections {
             AccessPolicy policy, TokenFormat presented, String address, long nowMs) {
         Authentication accepted = policy.authenticate(presented, nowMs);
         Token token = policy.token(presented.id());
-        if (accepted != null || token == null) {
+        if (accepted != null || (token == null && policy.isOpen())) {
             return accepted;
         }
-        if (token.secretVersion(presented).isEmpty()) {
+        if (token == null) {
+            warn("unknown", presented.id(), address, "it is revoked or unknown; give the client a valid token");
+        } else if (token.secretVersion(presented).isEmpty()) {
             wrongSecrets.incrementAndGet();
             warn(
                     "secret",
@@ -54,11 +56,13 @@ public final class TokenRejections {
     }
 
     private void warn(String kind, Token token, String address, String reason) {
+        warn(kind, token.id() + " (" + token.name() + ")", address, reason);
+    }
+
+    private void warn(String kind, String token, String address, String reason) {
         logLock.lock();
         try {
-            log.warn(
-                    kind,
-                    "rejected access token " + token.id() + " (" + token.name() + ") from " + address + ": " + reason);
+            log.warn(kind, "rejected access token " + token + " from " + address + ": " + reason);
         } finally {
             logLock.unlock();
         }

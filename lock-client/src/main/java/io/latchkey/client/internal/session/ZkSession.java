@@ -67,6 +67,7 @@ public final class ZkSession {
     private final RetryTimers retries;
     private final Chroot chroot;
     private final Dialer dialer;
+    private final AuthBackoff authBackoff;
     private final SessionWatches watches = new SessionWatches();
     private final EntryTable entries = new EntryTable();
     private final PushTable pushes = new PushTable();
@@ -125,6 +126,7 @@ public final class ZkSession {
                 config.servers(),
                 Math.max(100, config.timeoutMillis() / 8),
                 config.timeoutMillis());
+        this.authBackoff = new AuthBackoff(loop, clock, config.timeoutMillis(), this::dial);
         Supplier<String> source =
                 config.signIn() == null ? null : config.signIn().source().orElse(null);
         this.rotation = source == null ? null : new TokenRotation(this, TokenSource.of(source), loop);
@@ -186,6 +188,7 @@ public final class ZkSession {
 
     void resetAuthFailures() {
         authFailures = 0;
+        authBackoff.reset();
     }
 
     /** Returns whether the connection can carry a request now. */
@@ -359,6 +362,7 @@ public final class ZkSession {
         watches.clear();
         entries.clear();
         dialer.stop();
+        authBackoff.reset();
         if (standby != null) {
             standby.close();
         }
@@ -516,7 +520,7 @@ public final class ZkSession {
         dialer.onSessionEstablished();
         promoting = false;
         stopFallback();
-        authFailures = 0;
+        resetAuthFailures();
         log.info("session {} established on {}, timeout {} ms", current, link.server(), current.timeoutMillis());
         link.sendWatches(watches);
         // Change the state first, so that what listeners submit is sent after the queued requests.
@@ -652,7 +656,21 @@ public final class ZkSession {
         if (refused) {
             queue.takeUnscoped().forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
         }
-        dial();
+        if (refused && state == ConnectionState.CONNECTING && authBackoff.pauseAfterRejection()) {
+            abandonUnusedSession();
+        } else {
+            dial();
+        }
+    }
+
+    /** Leaves a session that never authenticated to time out. It owns nothing, so listeners are not notified. */
+    private void abandonUnusedSession() {
+        ServerSession unused = serverSession;
+        serverSession = null;
+        if (unused != null) {
+            unused.end();
+            queue.takeSessionScoped().forEach(pending -> pending.failed(ResultCode.SESSION_EXPIRED));
+        }
     }
 
     private boolean checkAlive() {

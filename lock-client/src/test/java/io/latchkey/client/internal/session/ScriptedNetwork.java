@@ -3,6 +3,7 @@ package io.latchkey.client.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.internal.net.Network;
+import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.FieldWriter;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
@@ -146,6 +147,14 @@ final class ScriptedNetwork implements Network {
 
         void acceptCredentials() {
             sendReply(Xid.SIGN_IN);
+        }
+
+        void rejectCredentials() {
+            sendHandshake(TIMEOUT_MS, 1, 0);
+            send(new int[] {ErrorCode.AUTH_FAILED.code()}, out -> {
+                out.writeInt(Xid.SIGN_IN);
+                out.writeLong(0);
+            });
         }
 
         void acceptStandby(int serverId) {
