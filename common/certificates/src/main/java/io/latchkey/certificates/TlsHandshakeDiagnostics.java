@@ -51,7 +51,8 @@ public final class TlsHandshakeDiagnostics {
             return describeAlert(text.substring(ALERT.length()));
         }
         if (text.startsWith(UNENCRYPTED_ALERT)) {
-            return "the peer aborted the handshake, probably because it does not trust " + LOCAL_CERTIFICATE_REJECTED;
+            return "the peer aborted the handshake, probably because it timed out or does not trust "
+                    + LOCAL_CERTIFICATE_REJECTED;
         }
         return text.equals("Empty client certificate chain")
                 ? "the peer presented no certificate from a trusted CA"

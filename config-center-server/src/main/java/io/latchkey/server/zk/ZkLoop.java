@@ -37,7 +37,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
-import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -259,9 +258,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 failure -> {
                     server.admission.onHalfOpenEnded();
                     server.admission.onClosed(address);
-                    if (!(failure
-                            instanceof
-                            ClosedChannelException)) { // A closed channel only means that the client disconnected.
+                    if (!TlsErrorFormatter.isDisconnect(failure)) {
                         logRejection(
                                 "tls",
                                 "TLS handshake with the client at " + address + " failed: "

@@ -2,6 +2,7 @@ package io.latchkey.server.security.tls;
 
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.netty.handler.ssl.NotSslRecordException;
+import java.nio.channels.ClosedChannelException;
 import org.jspecify.annotations.Nullable;
 
 /** Describes why a TLS connection failed, without revealing the data it carried. */
@@ -21,6 +22,11 @@ public final class TlsErrorFormatter {
         boolean distrusted =
                 describe(failure).matches("(?s).*Received fatal alert: (certificate_|bad_cert|unknown_ca).*");
         return describe(failure) + (isPlaintext(failure) ? ifNoTls : distrusted ? ifDistrusted : "");
+    }
+
+    /** Returns whether the failure only means that the peer has disconnected. */
+    public static boolean isDisconnect(Throwable failure) {
+        return failure instanceof ClosedChannelException || failure.getCause() instanceof ClosedChannelException;
     }
 
     private static boolean isPlaintext(@Nullable Throwable failure) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
+import java.nio.channels.ClosedChannelException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -63,5 +65,13 @@ class TlsErrorFormatterTest {
         assertThat(validationError(-1, -2))
                 .startsWith(
                         "the certificate of CN=db presented by the peer is not valid yet, or the local clock is wrong: it");
+    }
+
+    @Test
+    void failed_write_to_a_closed_connection_is_a_disconnect() {
+        assertThat(TlsErrorFormatter.isDisconnect(new SSLException("write failed", new ClosedChannelException())))
+                .isTrue();
+        assertThat(TlsErrorFormatter.isDisconnect(new SSLException("bad record")))
+                .isFalse();
     }
 }

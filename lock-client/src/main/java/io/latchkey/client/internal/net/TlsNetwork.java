@@ -64,7 +64,7 @@ public final class TlsNetwork implements Network {
                     timeoutFactor = Math.min(TIMEOUT_FACTOR_MAX, 2 * timeoutFactor);
                     secure.close();
                     fail("TLS handshake timed out after " + timeoutMillis
-                            + " ms; check that TLS is enabled on this port");
+                            + " ms; the server is overloaded or frozen, or TLS is not enabled on this port");
                 }
             });
         }
