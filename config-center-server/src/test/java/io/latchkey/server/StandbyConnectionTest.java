@@ -79,7 +79,7 @@ class StandbyConnectionTest {
     private void crowdLeaderUntilStandbyOn(FaultProxy proxy) throws Exception {
         proxy.heal();
         LogCapture log = closing(new LogCapture(ZkSession.class));
-        for (int i = 0; i < 100; i++) {
+        for (int i = 0; i < 32; i++) {
             closing(LockClient.connect("127.0.0.1:" + nodes.clientPort(leader)));
         }
         EmbeddedNodes.until(

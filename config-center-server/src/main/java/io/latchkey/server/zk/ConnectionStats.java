@@ -80,7 +80,7 @@ final class ConnectionStats {
         latencyNanos.reset();
     }
 
-    ClientConnection snapshot(String address, String user) {
+    ClientConnection snapshot(String address, String user, boolean standby) {
         return new ClientConnection(
                 sessionId,
                 address,
@@ -91,7 +91,8 @@ final class ConnectionStats {
                 establishedMs,
                 (int) stats.get(LAST_XID),
                 stats.get(LAST_ZXID),
-                user);
+                user,
+                standby);
     }
 
     /** Returns the statistics that ZooKeeper's tools show. */

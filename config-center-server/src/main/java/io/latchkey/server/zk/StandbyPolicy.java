@@ -11,8 +11,8 @@ import java.util.Set;
  * Confined to its event loop.
  */
 final class StandbyPolicy {
-    /** One core computes this many handshakes in about a second, even before the JIT compiler has run. */
-    private static final int CONNECTIONS_WITHOUT_STANDBY = 100;
+    /** After a freeze, all handshakes must fit into a sixth of the session timeout, even on a busy machine. */
+    private static final int CONNECTIONS_WITHOUT_STANDBY = 32;
 
     /** The time after which a standby connection without a renewal is closed. */
     static final int TIMEOUT_MS = 2 * ProtocolExtension.STANDBY_RENEWAL_MS;

@@ -62,7 +62,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     final RequestProcessor processor;
     final ConnectionMemory memory;
 
-    private State state = State.NEW;
+    private volatile State state = State.NEW; // Other threads read it for statistics.
     private boolean sessionRequested; // Whether the client has requested a session.
     private boolean turnDue;
     private boolean touched;
@@ -122,7 +122,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** Thread-safe. */
     ClientConnection snapshot() {
-        return stats.snapshot(addressAndPort(), ClientAuthenticator.nameOf(processor.caller()));
+        return stats.snapshot(addressAndPort(), ClientAuthenticator.nameOf(processor.caller()), isStandby());
     }
 
     /** Thread-safe. */

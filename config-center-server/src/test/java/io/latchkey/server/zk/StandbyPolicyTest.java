@@ -67,8 +67,12 @@ class StandbyPolicyTest {
         requestStandby(session);
         requestStandby(session);
         primary.call(OpCode.EXISTS, new ExistsRequest("/none", false));
+        assertThat(node.server().connections())
+                .filteredOn(ClientConnection::standby)
+                .hasSize(1);
 
         assertThat(resume(password)).isEqualTo(session);
+        assertThat(node.server().connections()).noneMatch(ClientConnection::standby);
         primary.expectClosed();
     }
 

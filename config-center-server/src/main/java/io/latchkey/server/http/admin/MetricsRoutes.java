@@ -21,6 +21,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.webhook.WebhookHealth;
+import io.latchkey.server.zk.ClientConnection;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.runtime.EngineStatus;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
@@ -66,6 +67,7 @@ public final class MetricsRoutes {
         EngineStatus status = loop.engine().status();
         ServerState state = status.state();
         var disk = status.disk();
+        var clients = loop.dependencies().clients().get();
         long rejections = loop.dependencies().rejections().getAsLong();
         text.gauge("latchkey_serving", "1 if this server is serving clients.", state.serving())
                 .gauge("latchkey_leading", "1 if this server is the leader.", state.role() == Role.LEADING)
@@ -85,10 +87,11 @@ public final class MetricsRoutes {
                 .gauge("latchkey_pending", "Writes accepted but not yet committed.", status.pending())
                 .gauge("latchkey_journal_bytes", "Size of the journal on disk, in bytes.", status.journalBytes())
                 .gauge("latchkey_sessions", "Open sessions.", tree.sessions().size())
+                .gauge("latchkey_connections", "Client connections to this server.", clients.size())
                 .gauge(
-                        "latchkey_connections",
-                        "Client connections to this server.",
-                        loop.dependencies().clients().get().size())
+                        "latchkey_standby_connections",
+                        "Standby connections of clients whose session is on another server. Included in the client connections.",
+                        clients.stream().filter(ClientConnection::standby).count())
                 .counter(
                         "latchkey_client_rejections_total",
                         "Rejected client connections and requests. The log contains the reasons.",
