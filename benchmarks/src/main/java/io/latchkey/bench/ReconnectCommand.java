@@ -158,7 +158,7 @@ final class ReconnectCommand extends MeasuringCommand {
                 elections);
     }
 
-    /** Waits, and returns the shortest remaining validity that any lease had meanwhile, in milliseconds. */
+    /** Waits, and returns the shortest remaining validity of any lease during the wait, in milliseconds. */
     private static long observeMargin(List<LockLease> leases, long millis) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long margin = Long.MAX_VALUE;

@@ -32,7 +32,8 @@ final class AuthBackoff {
         if (firstRejectionNanos == null) {
             firstRejectionNanos = clock.nanos();
         }
-        long millis = Math.min(PAUSE_MILLIS_MAX, (clock.nanos() - firstRejectionNanos) / 1_000_000 - graceMillis);
+        long rejectedMillis = (clock.nanos() - firstRejectionNanos) / 1_000_000;
+        long millis = Math.min(PAUSE_MILLIS_MAX, (rejectedMillis - graceMillis) / 2);
         if (millis <= 1) {
             return false;
         }

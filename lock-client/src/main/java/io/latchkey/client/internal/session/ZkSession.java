@@ -620,13 +620,18 @@ public final class ZkSession {
         if (++authFailures == 1) {
             log.warn("{} rejected {}: {}", by.server(), config.signIn(), REFUSED);
         }
-        broken(REFUSED);
+        broken(REFUSED, true);
         if (authFailures >= AUTH_FAILURES_MAX) {
             onAuthFailure.run();
         }
     }
 
     private void broken(String reason) {
+        broken(reason, link != null && link.isAuthenticating());
+    }
+
+    /** @param authFailed whether authentication failed with no other credentials left to try */
+    private void broken(String reason, boolean authFailed) {
         // After too many failures, servers close the connection without responding.
         boolean refused = isAuthRejected();
         lastError = (link == null ? "" : link.server() + ": ") + (refused ? REFUSED : reason);
@@ -656,7 +661,7 @@ public final class ZkSession {
         if (refused) {
             queue.takeUnscoped().forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
         }
-        if (refused && state == ConnectionState.CONNECTING && authBackoff.pauseAfterRejection()) {
+        if (authFailed && refused && state == ConnectionState.CONNECTING && authBackoff.pauseAfterRejection()) {
             abandonUnusedSession();
         } else {
             dial();

@@ -31,10 +31,10 @@ class AuthBackoffTest {
             () -> network.nowMillis() * 1_000_000);
 
     @BeforeEach
-    void rejectForAMinute() {
+    void rejectForTwoMinutes() {
         session.addListener((state, about) -> states.add(state));
         session.start();
-        while (network.nowMillis() < 60_000) {
+        while (network.nowMillis() < 120_000) {
             network.awaitNewLink().rejectCredentials();
         }
     }
@@ -49,6 +49,12 @@ class AuthBackoffTest {
     @Test
     void client_retries_rejected_credentials_rarely() {
         assertThat(millisUntilConnected()).isBetween(15_000L, 31_000L);
+    }
+
+    @Test
+    void restored_server_that_lags_behind_the_client_causes_no_pause() {
+        network.awaitNewLink().reportBehind();
+        assertThat(millisUntilConnected()).isLessThan(2_000);
     }
 
     @Test

@@ -149,6 +149,10 @@ final class ScriptedNetwork implements Network {
             sendReply(Xid.SIGN_IN);
         }
 
+        void reportBehind() {
+            sendHandshake(0, 0, ProtocolExtension.BEHIND);
+        }
+
         void rejectCredentials() {
             sendHandshake(TIMEOUT_MS, 1, 0);
             send(new int[] {ErrorCode.AUTH_FAILED.code()}, out -> {
