@@ -37,7 +37,7 @@ final class ReconnectCommand extends MeasuringCommand {
     private static final int CONCURRENT_STARTS = 4;
     private static final int CONCURRENT_CLOSES = 1_000;
     private static final long POLL_MS = 100;
-    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long GIVE_UP_NANOS = TimeUnit.SECONDS.toNanos(45);
 
     /** Exceeds the default session timeout. */
     private static final long SETTLE_MS = 12_000;

@@ -101,9 +101,13 @@ public abstract class ThreeServerTestBase {
                 .getInteger("leader");
     }
 
+    protected final ZabServer engine(int id) {
+        return Objects.requireNonNull(nodes.node(id).engine());
+    }
+
     /** Returns the server's committed tree. */
     protected final DataTree tree(int id) {
-        ZabServer engine = Objects.requireNonNull(nodes.node(id).engine());
+        ZabServer engine = engine(id);
         CompletableFuture<DataTree> tree = new CompletableFuture<>();
         Subscriber subscriber = batch -> tree.complete(batch.tree());
         engine.subscribe(subscriber);

@@ -74,14 +74,16 @@ record ConnectFrame(
         return Math.max(0, Math.min(in.int32(), ProtocolExtension.VERSION));
     }
 
-    /**
-     * Writes the response that binds the session to this connection.
-     *
-     * @param waitedMs see {@link ProtocolExtension#WAITED}; the client's locks are unsafe if it is too high
-     */
-    void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs, int waitedMs) {
-        int[] fields = waitedMs > 0 ? new int[] {ProtocolExtension.WAITED, waitedMs} : new int[] {0};
-        writeResponse(out, id, itsPassword, itsTimeoutMs, false, fields);
+    /** Writes the response that binds the session to this connection. */
+    void accept(JuteWriter out, long id, byte[] itsPassword, int itsTimeoutMs) {
+        writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
+    }
+
+    /** @param clientNanos see {@link ProtocolExtension#RENEWED}; the client's locks are unsafe if it is too late */
+    void writeRenewed(JuteWriter out, long clientNanos) {
+        writeResponse(
+                out, 0, NO_PASSWORD, 0, false, ProtocolExtension.RENEWED, (int) (clientNanos >> Integer.SIZE), (int)
+                        clientNanos);
     }
 
     void acceptAsStandby(JuteWriter out, int serverId) {

@@ -171,7 +171,7 @@ final class RequestSequencer {
             return taken;
         }
         if (one.request() instanceof ClientRequest.Ping) {
-            loop.reportHeartbeat(processor);
+            loop.reportHeartbeat(processor.sessionId());
             boolean taken = loop.view().sync(one);
             pendingPings += taken ? 1 : 0;
             return taken;

@@ -13,15 +13,12 @@ final class SessionEstablisher implements ReplyHandle {
     private final ZkConnection connection;
     private final ZkLoop loop;
     private final ConnectFrame handshake;
-    private final int waitedMs;
     private int tries;
 
-    /** @param waitedMs how long the handshake has waited so far */
-    SessionEstablisher(ZkConnection connection, ZkLoop loop, ConnectFrame handshake, int waitedMs) {
+    SessionEstablisher(ZkConnection connection, ZkLoop loop, ConnectFrame handshake) {
         this.connection = connection;
         this.loop = loop;
         this.handshake = handshake;
-        this.waitedMs = waitedMs;
     }
 
     void start() {
@@ -45,7 +42,7 @@ final class SessionEstablisher implements ReplyHandle {
     @Override
     public void onCommitted(Committed committed) {
         if (committed.result() instanceof Result.Attached r) {
-            connection.opened(r.session(), handshake, waitedMs);
+            connection.opened(r.session(), handshake);
         } else if (handshake.sessionId() == 0 && tries < TRIES_MAX) {
             start();
         } else {

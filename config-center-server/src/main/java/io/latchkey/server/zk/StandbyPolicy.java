@@ -53,10 +53,9 @@ final class StandbyPolicy {
     }
 
     /** Also decides on each renewal, so that standby connections yield their capacity to sessions. */
-    boolean accepts(String address, long sessionId) {
+    boolean accepts(String address) {
         return !loop.isDraining()
                 && loop.view().state().serving()
-                && loop.view().tree().session(sessionId) != null
                 && loop.server.admission.isAtMostHalfFull(address)
                 && !loop.server.memory.clients.isUnderPressure();
     }

@@ -20,7 +20,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.security.MessageDigest;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -71,8 +70,6 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     /** The unanswered request to resume a session on this former standby connection, or null. */
     private @Nullable ConnectFrame promotion;
-
-    private long promotionArrivedNanos;
 
     /** @param certificate the client certificate, or null */
     ZkConnection(ZkLoop loop, Channel channel, String address, int port, @Nullable ClientCertificate certificate) {
@@ -220,7 +217,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
             ConnectFrame request = ConnectFrame.decode(reader);
             sessionRequested = true;
             loop.onHalfOpenEnded();
-            onConnectRequest(request);
+            onConnectRequest(request, reader);
             return true;
         }
         if (!frames.next(reader)) {
@@ -230,7 +227,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (state == State.REVOKED) {
             onFrameAfterRevocation(reader);
         } else if (state == State.STANDBY) {
-            onConnectRequest(ConnectFrame.decode(reader));
+            onConnectRequest(ConnectFrame.decode(reader), reader);
         } else {
             processor.onFrame(reader);
         }
@@ -273,28 +270,45 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     // Sessions.
 
-    private void onConnectRequest(ConnectFrame request) {
+    private void onConnectRequest(ConnectFrame request, JuteReader rest) {
         if (request.seeksStandby()) {
-            becomeStandby(request);
+            becomeStandby(request, rest);
             return;
         }
         if (state == State.STANDBY) {
             promotion = request;
-            promotionArrivedNanos = loop.standbyThrottle.onPromoted(channel.pipeline());
+            loop.standbyThrottle.onPromoted(channel.pipeline());
             loop.setDeadline(this);
         }
         handshake(request);
     }
 
-    private void becomeStandby(ConnectFrame request) {
-        if (loop.standbys.accepts(address, request.sessionId())) {
+    private void becomeStandby(ConnectFrame request, JuteReader rest) {
+        Session session = sessionOf(request.sessionId(), rest.buffer());
+        long clientOffsetNanos = rest.int64() - loop.standbyThrottle.arrivalNanos(channel.pipeline());
+        if (session != null && loop.standbys.accepts(address)) {
             state = State.STANDBY;
-            loop.standbyThrottle.add(channel.pipeline());
+            loop.standbyThrottle.add(
+                    channel.pipeline(), new StandbyHeartbeat(loop, this, request, session, clientOffsetNanos));
             loop.setDeadline(this, StandbyPolicy.TIMEOUT_MS);
             request.acceptAsStandby(replies.writer(), loop.server.config.serverId());
             replies.sent(0);
         } else {
             close("this server does not accept the standby connection");
+        }
+    }
+
+    /** Returns null if the session is unknown or the password is incorrect. */
+    private @Nullable Session sessionOf(long id, byte @Nullable [] password) {
+        Session session = loop.view().tree().session(id);
+        return session != null && MessageDigest.isEqual(session.password(), password) ? session : null;
+    }
+
+    void notifyRenewed(ConnectFrame request, long clientNanos) {
+        if (isStandby() && replies.isWritable()) {
+            request.writeRenewed(replies.writer(), clientNanos);
+            replies.sent(0);
+            replies.flush();
         }
     }
 
@@ -379,10 +393,8 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
      * request, after which the session need not wait for its timeout.
      */
     private void rejectRevokedSession(ConnectFrame request) {
-        Session session = loop.view().tree().session(request.sessionId());
-        if (request.extension() == 0
-                || session == null
-                || !MessageDigest.isEqual(session.password(), request.password())) {
+        Session session = sessionOf(request.sessionId(), request.password());
+        if (request.extension() == 0 || session == null) {
             rejectSession(request);
             return;
         }
@@ -409,8 +421,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (request.sessionId() != 0 && request.password().length != ConnectFrame.PASSWORD_BYTES) {
             rejectSession(request);
         } else {
-            long waitedNanos = promotion == null ? 0 : System.nanoTime() - promotionArrivedNanos;
-            new SessionEstablisher(this, loop, request, (int) TimeUnit.NANOSECONDS.toMillis(waitedNanos)).start();
+            new SessionEstablisher(this, loop, request).start();
         }
     }
 
@@ -487,7 +498,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** Binds the session to this connection. */
-    void opened(Session session, ConnectFrame request, int waitedMs) {
+    void opened(Session session, ConnectFrame request) {
         if (state != State.OPENING) {
             return; // The client has disconnected. The session waits for it or times out.
         } else if (isRevoked(request.sessionId())) {
@@ -502,7 +513,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         if (request.extension() > 0 && channel.pipeline().get(SslHandler.class) != null) {
             loop.standbys.addCandidate(this);
         }
-        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs(), waitedMs);
+        request.accept(replies.writer(), session.id(), session.password(), session.timeoutMs());
         replies.sent(session.attachment());
         loop.scheduleTurnEnd(this);
         processor.auth.bindCertificate();

@@ -65,7 +65,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final AccessStore access = new AccessStore();
     final StandbyPolicy standbys = new StandbyPolicy(this);
     final StandbyThrottle standbyThrottle = new StandbyThrottle(
-            () -> view().onThisLoop(view().sync()), () -> view().state().leading());
+            () -> view().onThisLoop(view().sync()), () -> view().state().leading(), System::nanoTime);
     final LockEntries lockEntries = new LockEntries();
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
     final ReadAuditCache readAuditCache;
@@ -412,8 +412,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     }
 
     /** Reports the session's heartbeat to the leader before this event loop's next sync completes. */
-    void reportHeartbeat(RequestProcessor processor) {
-        server.engine.touch(new long[] {processor.sessionId()});
+    void reportHeartbeat(long sessionId) {
+        server.engine.touch(new long[] {sessionId});
     }
 
     void waitForCapacity(ZkConnection connection) {

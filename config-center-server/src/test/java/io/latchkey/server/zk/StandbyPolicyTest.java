@@ -1,9 +1,7 @@
 package io.latchkey.server.zk;
 
-import static io.latchkey.protocol.ProtocolExtension.SEEKS_STANDBY;
 import static io.latchkey.protocol.ProtocolExtension.STANDBY;
 import static io.latchkey.protocol.ProtocolExtension.VERSION;
-import static io.latchkey.protocol.ProtocolExtension.WAITED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,7 +50,8 @@ class StandbyPolicyTest {
     }
 
     private void requestStandby(long id) throws IOException {
-        ByteBuffer response = ByteBuffer.wrap(standby.connectExtended(0, id, new byte[0], VERSION, SEEKS_STANDBY));
+        standby.sendStandbyRequest(id, password, 0);
+        ByteBuffer response = ByteBuffer.wrap(standby.readFrame());
         assertThat(response.getLong(SESSION_AT)).isZero();
         assertThat(response.getInt(response.capacity() - 2 * Integer.BYTES)).isEqualTo(STANDBY);
     }
@@ -77,12 +76,11 @@ class StandbyPolicyTest {
     }
 
     @Test
-    void standby_connection_outlasts_a_long_election_and_reports_the_wait() throws IOException {
+    void standby_connection_outlasts_a_long_election() throws IOException {
         requestStandby(session);
         server.reportState(new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1, false));
         primary.expectClosed();
         standby.socket().setSoTimeout(200);
-        long sent = System.nanoTime();
         assertThatThrownBy(() -> resume(password)).isInstanceOf(SocketTimeoutException.class);
         try (RawClient later = new RawClient(node.port())) { // Once it is rejected, the server has read the request.
             assertThatThrownBy(() -> later.connectExtended(0, 0, password, VERSION, 0))
@@ -92,11 +90,7 @@ class StandbyPolicyTest {
         standby.socket().setSoTimeout(0);
 
         server.reportState(new ServerState(1, Role.FOLLOWING, Phase.BROADCAST, 2, 2));
-        ByteBuffer response = ByteBuffer.wrap(standby.readFrame());
-        int elapsedMs = (int) ((System.nanoTime() - sent) / 1_000_000);
-        assertThat(response.getLong(SESSION_AT)).isEqualTo(session);
-        assertThat(response.getInt(response.capacity() - 2 * Integer.BYTES)).isEqualTo(WAITED);
-        assertThat(response.getInt(response.capacity() - Integer.BYTES)).isBetween(1, elapsedMs);
+        assertThat(ByteBuffer.wrap(standby.readFrame()).getLong(SESSION_AT)).isEqualTo(session);
     }
 
     @Test
@@ -127,6 +121,12 @@ class StandbyPolicyTest {
     void request_without_the_flag_leaves_the_session_alone_as_on_an_earlier_release() throws IOException {
         assertThat(resume(new byte[0])).isZero();
         primary.call(OpCode.EXISTS, new ExistsRequest("/none", false));
+    }
+
+    @Test
+    void standby_connection_requires_the_password() throws IOException {
+        standby.sendStandbyRequest(session, new byte[16], 0);
+        standby.expectClosed();
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param extension the negotiated version of Latchkey's extension, or 0 if unsupported
  * @param flags see {@link #isRedirectToLeader} and {@link #isServerBehind}
  * @param standbyServerId the ID of the server if it accepts a standby connection, otherwise null
- * @param waitedMillis how long the request waited on the server before it renewed the session, or 0 if unknown
+ * @param renewedNanos when the server renewed the session if the final response is still to come, otherwise null
  */
 record HandshakeReply(
         int timeoutMillis,
@@ -23,7 +23,7 @@ record HandshakeReply(
         int extension,
         int flags,
         @Nullable Integer standbyServerId,
-        int waitedMillis) {
+        @Nullable Long renewedNanos) {
     private static final int PASSWORD_BYTES = 16;
 
     static HandshakeReply read(FieldReader in) {
@@ -34,7 +34,7 @@ record HandshakeReply(
         int extension = readExtension(in);
         int flags = in.remaining() >= Integer.BYTES ? in.readInt() : 0;
         Integer standbyServerId = (flags & ProtocolExtension.STANDBY) == 0 ? null : in.readInt();
-        int waitedMillis = (flags & ProtocolExtension.WAITED) == 0 ? 0 : in.readInt();
+        Long renewedNanos = (flags & ProtocolExtension.RENEWED) == 0 ? null : in.readLong();
         return new HandshakeReply(
                 timeoutMillis,
                 sessionId,
@@ -42,7 +42,7 @@ record HandshakeReply(
                 extension,
                 flags,
                 standbyServerId,
-                waitedMillis);
+                renewedNanos);
     }
 
     private static int readExtension(FieldReader in) {
@@ -67,12 +67,21 @@ record HandshakeReply(
             byte[] password,
             RequestedFeatures offer) {
         int flags = offer == RequestedFeatures.LEADER ? ProtocolExtension.SEEKS_LEADER : 0;
+        int frame = out.beginFrame();
         write(out, lastZxid, timeoutMillis, sessionId, password, offer != RequestedFeatures.STOCK, flags);
+        out.endFrame(frame);
     }
 
-    /** Omits the password, so that a server without standby connections rejects the request and leaves the session alone. */
-    static void writeStandbyRequest(FieldWriter out, long sessionId) {
-        write(out, 0, 0, sessionId, new byte[0], true, ProtocolExtension.SEEKS_STANDBY);
+    /**
+     * Moves the password to the end, so that a server without standby connections rejects the request and leaves the
+     * session alone.
+     */
+    static void writeStandbyRequest(FieldWriter out, ServerSession session) {
+        int frame = out.beginFrame();
+        write(out, 0, 0, session.id(), new byte[0], true, ProtocolExtension.SEEKS_STANDBY);
+        out.writeBuffer(session.password);
+        out.writeLong(session.clock.nanos());
+        out.endFrame(frame);
     }
 
     private static void write(
@@ -83,7 +92,6 @@ record HandshakeReply(
             byte[] password,
             boolean extended,
             int flags) {
-        int frame = out.beginFrame();
         out.writeInt(0);
         out.writeLong(lastZxid);
         out.writeInt(timeoutMillis);
@@ -95,7 +103,6 @@ record HandshakeReply(
             out.writeInt(ProtocolExtension.VERSION);
             out.writeInt(flags);
         }
-        out.endFrame(frame);
     }
 
     /** Returns whether the server redirects the client to the leader, leaving the session unchanged. */

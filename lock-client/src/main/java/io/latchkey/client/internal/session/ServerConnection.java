@@ -263,15 +263,7 @@ final class ServerConnection {
             return;
         }
         if (!attached) {
-            HandshakeReply reply = HandshakeReply.read(in);
-            if (reply.standbyServerId() != null) {
-                return; // The response to the last renewal of a former standby connection.
-            }
-            attached = true;
-            extension = reply.extension();
-            handshakeNanos += Math.min(reply.waitedMillis() * 1_000_000L, lastReceivedNanos - handshakeNanos);
-            lastSentNanos = handshakeNanos;
-            listener.onHandshake(this, reply);
+            onHandshakeReply(HandshakeReply.read(in));
             return;
         }
         int xid = in.readInt();
@@ -286,6 +278,19 @@ final class ServerConnection {
             case Xid.SIGN_IN -> checkAuthResult(error);
             case Xid.SET_WATCHES -> checkWatchesSet(error);
             default -> onReply(xid, zxid, error, in);
+        }
+    }
+
+    /** Skips the response to the last standby request, if this was a standby connection. */
+    private void onHandshakeReply(HandshakeReply reply) {
+        Long renewedNanos = reply.renewedNanos();
+        if (renewedNanos != null) {
+            lastSentNanos = Math.min(renewedNanos, lastReceivedNanos);
+            listener.onAcknowledged(this, lastSentNanos);
+        } else if (reply.standbyServerId() == null) {
+            attached = true;
+            extension = reply.extension();
+            listener.onHandshake(this, reply);
         }
     }
 

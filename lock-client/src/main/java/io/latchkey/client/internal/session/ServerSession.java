@@ -15,11 +15,13 @@ public final class ServerSession {
 
     private final long id;
     final byte[] password;
+    final MonotonicClock clock;
     private final int timeoutMillis;
     private final SessionDeadline deadline;
     private int delayedLocks;
 
     ServerSession(MonotonicClock clock, HandshakeReply reply, long sentNanos) {
+        this.clock = clock;
         this.id = reply.sessionId();
         this.password = reply.password();
         this.timeoutMillis = reply.timeoutMillis();

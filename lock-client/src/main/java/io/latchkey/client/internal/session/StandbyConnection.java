@@ -70,8 +70,9 @@ final class StandbyConnection {
     private void onConnected(Connection opened) {
         connection = opened;
         var frames = new ServerConnection.FrameSplitter(frame -> {
-            if (connection == opened) {
-                onResponse(opened, HandshakeReply.read(frame).standbyServerId());
+            HandshakeReply reply = HandshakeReply.read(frame);
+            if (connection == opened && reply.renewedNanos() == null) {
+                onResponse(opened, reply.standbyServerId());
             }
         });
         opened.listen(
@@ -89,7 +90,7 @@ final class StandbyConnection {
     private void sendRequest(Connection on) {
         setTimer(loop.after(session.timeoutMillis(), () -> onFailure("no response")));
         FieldWriter out = new FieldWriter();
-        HandshakeReply.writeStandbyRequest(out, session.id());
+        HandshakeReply.writeStandbyRequest(out, session);
         on.write(out.take());
     }
 

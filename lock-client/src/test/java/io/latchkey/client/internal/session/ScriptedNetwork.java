@@ -141,8 +141,13 @@ final class ScriptedNetwork implements Network {
             acceptCredentials();
         }
 
-        void acceptHandshakeThatWaited(int millis) {
-            sendHandshake(TIMEOUT_MS, 1, ProtocolExtension.WAITED, millis);
+        void acceptHandshake() {
+            sendHandshake(TIMEOUT_MS, 1, 0);
+        }
+
+        void reportRenewed(long millisAgo) {
+            long nanos = (nowMillis - millisAgo) * 1_000_000;
+            sendHandshake(0, 0, ProtocolExtension.RENEWED, (int) (nanos >> Integer.SIZE), (int) nanos);
         }
 
         void acceptCredentials() {

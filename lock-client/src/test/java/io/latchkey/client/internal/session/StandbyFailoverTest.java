@@ -85,15 +85,20 @@ class StandbyFailoverTest {
     }
 
     @Test
-    void client_stays_with_a_standby_server_that_responds_slowly() {
+    void session_survives_a_queue_that_outlasts_its_timeout() {
         ServerSession before = session.serverSession();
         standby.acceptStandby(2);
 
+        standby.awaitRequest();
+        standby.reportRenewed(0);
+        standby.acceptStandby(2);
+
         primary.disconnect();
-        network.advance(5_000);
-        standby.acceptHandshakeThatWaited(4_900);
-        network.advance(6_000);
-        standby.acceptCredentials();
+        for (int i = 0; i < 10; i++) {
+            network.advance(4_000);
+            standby.reportRenewed(100);
+        }
+        standby.acceptSession();
         network.advance(ScriptedNetwork.TIMEOUT_MS);
 
         assertThat(session.state()).isEqualTo(ConnectionState.CONNECTED);
@@ -101,13 +106,13 @@ class StandbyFailoverTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 5333", "2000, 7333", "60000, 8333"})
-    void renewal_counts_from_the_end_of_the_reported_wait_but_never_from_the_future(int waited, long remaining) {
+    @CsvSource({"3000, 5333", "1000, 7333", "-60000, 8333"})
+    void renewal_counts_from_the_reported_time_but_never_from_the_future(int millisAgo, long remaining) {
         standby.acceptStandby(2);
         primary.disconnect();
         network.advance(3_000);
 
-        standby.acceptHandshakeThatWaited(waited);
+        standby.reportRenewed(millisAgo);
 
         assertThat(session.serverSession().remainingNanos() / 1_000_000).isEqualTo(remaining);
     }
@@ -117,7 +122,7 @@ class StandbyFailoverTest {
         ServerSession before = session.serverSession();
         standby.acceptStandby(2);
         primary.disconnect();
-        standby.acceptHandshakeThatWaited(0);
+        standby.acceptHandshake();
 
         network.awaitNewLink().acceptSession();
 
