@@ -88,7 +88,7 @@
     <archunit.version>1.5.1</archunit.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <curator.version>5.9.0</curator.version>
-    <h2.version>2.5.252</h2.version>
+    <h2.version>2.6.260</h2.version>
     <selenium.version>4.55.0</selenium.version>
 
     <errorprone.version>2.42.0</errorprone.version>
@@ -372,7 +372,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -395,7 +395,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.6.1</version>
           <configuration>
             <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>

@@ -26,6 +26,13 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.apache.zookeeper:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      # Later versions require Maven 3.9.
+      - dependency-name: "org.apache.maven.plugins:maven-enforcer-plugin"
+        versions: ["[3.8,)"]
+      - dependency-name: "org.apache.maven.plugins:maven-source-plugin"
+        versions: ["[3.5,)"]
+      - dependency-name: "org.codehaus.mojo:exec-maven-plugin"
+        versions: ["[3.8,)"]
       # Later versions do not run on JDK 17.
       - dependency-name: "com.google.errorprone:error_prone_core"
         versions: ["[2.43,)"]

@@ -15,8 +15,8 @@
 
   <properties>
     <vertx-openapi.version>5.2.3</vertx-openapi.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <prometheus.version>1.7.0</prometheus.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <prometheus.version>1.10.0</prometheus.version>
   </properties>
 
   <dependencies>
@@ -189,7 +189,7 @@
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.12</version>
+      <version>1.1.10.13</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -270,7 +270,6 @@
         <dependency>
           <groupId>com.fasterxml.jackson.datatype</groupId>
           <artifactId>jackson-datatype-jsr310</artifactId>
-          <version>2.21.6</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -21,7 +21,7 @@
     <spring-integration-7.version>7.1.2</spring-integration-7.version>
     <!-- The version in Spring Boot 3. -->
     <micrometer-3.version>1.15.12</micrometer-3.version>
-    <shedlock.version>7.7.0</shedlock.version>
+    <shedlock.version>7.10.1</shedlock.version>
     <spring-cloud.version>4.3.0</spring-cloud.version>
     <!-- for Spring Boot 4 -->
     <spring-cloud-5.version>5.0.0</spring-cloud-5.version>

@@ -71,7 +71,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
-      <version>7.7.0</version>
+      <version>7.10.1</version>
       <scope>test</scope>
     </dependency>
     <dependency>
