@@ -372,7 +372,8 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <!-- Surefire and Failsafe 3.6 also apply runOrder to methods, and some tests rely on JUnit's default order. -->
+          <version>3.5.6</version>
           <configuration>
             <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -395,7 +396,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.5.6</version>
           <configuration>
             <argLine>${test.jvm.compiler} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
