@@ -4,6 +4,7 @@ import static io.latchkey.server.http.HttpTestServer.bytes;
 import static io.latchkey.server.http.HttpTestServer.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.EmbeddedNodes;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -15,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,13 +60,15 @@ class ClusterApiTest {
     }
 
     @Test
-    void cluster_endpoint_reports_the_leader_and_each_servers_state() {
+    void cluster_endpoint_reports_the_leader_and_each_servers_state() throws TimeoutException {
+        Waiting.until(
+                "the next tick has refreshed the status",
+                () -> Long.parseLong(json(server.get("/api/v1/cluster")).getString("committedZxid")) > 0);
         JsonObject cluster = json(server.get("/api/v1/cluster"));
         assertThat(cluster.getBoolean("serving")).isTrue();
         assertThat(cluster.getInteger("serverId")).isEqualTo(1);
         assertThat(cluster.getInteger("leader")).isEqualTo(1);
         assertThat(cluster.getString("role")).isEqualTo("LEADING");
-        assertThat(Long.parseLong(cluster.getString("committedZxid"))).isPositive();
         assertThat(cluster.getInteger("sessions")).isEqualTo(2);
         JsonArray servers = cluster.getJsonArray("servers");
         assertThat(servers).hasSize(1);

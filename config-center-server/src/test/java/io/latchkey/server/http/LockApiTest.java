@@ -637,10 +637,10 @@ class LockApiTest {
         assertThat(token(held(acquire("monthly", request)))).isEqualTo(token(hold));
         assertThat(json(release("monthly", lease, hold.getString("token"))).getBoolean("released"))
                 .isTrue();
-        held(acquire("expiring", withLease(lease(SHORT_MS)).put("minHoldMs", monthMs)));
+        held(acquire("abandoned-monthly", withLease(lease(SHORT_MS)).put("minHoldMs", monthMs)));
         awaitTree(tree -> tree.tombstones().size() == 2);
 
-        for (String lock : List.of("monthly", "expiring")) {
+        for (String lock : List.of("monthly", "abandoned-monthly")) {
             JsonObject holder = json(acquire(lock, request.put("waitMs", 1))).getJsonObject("holder");
             assertThat(holder.getLong("minHoldUntilMs") - holder.getLong("sinceMs"))
                     .isBetween(monthMs / 2, monthMs);
