@@ -18,7 +18,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Dubbo binds to loopback only through a host name. The hosts file defines one, and disables all other name lookups. -->
     <test.jvm.args>-Xmx1g -Duser.home=${project.build.directory} -Djdk.net.hosts.file=${project.build.testOutputDirectory}/hosts</test.jvm.args>
-    <dubbo.version>3.3.7</dubbo.version>
+    <!-- 3.3.7 does not start without the MCP SDK, which it does not pull in. -->
+    <dubbo.version>3.3.6</dubbo.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-cloud-zookeeper.version>4.3.0</spring-cloud-zookeeper.version>
   </properties>
