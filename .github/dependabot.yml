@@ -26,6 +26,11 @@ updates:
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
       - dependency-name: "org.apache.zookeeper:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]
+      # Later versions change the order of test methods.
+      - dependency-name: "org.apache.maven.plugins:maven-surefire-plugin"
+        versions: ["[3.6,)"]
+      - dependency-name: "org.apache.maven.plugins:maven-failsafe-plugin"
+        versions: ["[3.6,)"]
       # Later versions require Maven 3.9.
       - dependency-name: "org.apache.maven.plugins:maven-enforcer-plugin"
         versions: ["[3.8,)"]
