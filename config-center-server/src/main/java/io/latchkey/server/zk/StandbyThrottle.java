@@ -29,7 +29,7 @@ final class StandbyThrottle {
 
     static final int READS_PER_BATCH = 64;
 
-    /** Their approximate relative cost. Heartbeats get at most seven eighths of a batch, so that the queue advances. */
+    /** This many heartbeats count as one read. An eighth of each batch is left to reads, so that the queue advances. */
     static final int HEARTBEATS_PER_READ = 8;
 
     /** A client that has left a frozen server arrives with half of its timeout, and needs its first heartbeat early. */
