@@ -181,7 +181,7 @@ enum ServerMutations implements SourceMutation {
             "a server responds to a heartbeat that the leader has not received",
             server(
                     "zk/RequestSequencer",
-                    "loop.reportHeartbeat(processor);",
+                    "loop.reportHeartbeat(processor.sessionId());",
                     "pendingPings++; loop.view().runLater(() -> { one.onSynced(); connection.endTurn(); }); if (true) return true;")),
     ANSWERS_HELD_BACK(
             35,
