@@ -28,8 +28,8 @@ public record SourceEdit(Path file, String correct, String wrong) {
         compile(List.of(this), classPath, output);
     }
 
-    /** Applies several edits, possibly to the same file, and compiles the results together. */
-    public static void compile(List<SourceEdit> edits, String classPath, Path output) throws IOException {
+    /** Returns the edited text of each file. Several edits may apply to the same file. */
+    public static Map<Path, String> apply(List<SourceEdit> edits) throws IOException {
         Map<Path, String> sources = new LinkedHashMap<>();
         for (SourceEdit edit : edits) {
             String source = sources.containsKey(edit.file) ? sources.get(edit.file) : Files.readString(edit.file);
@@ -38,6 +38,12 @@ public record SourceEdit(Path file, String correct, String wrong) {
             }
             sources.put(edit.file, source.replace(edit.correct, edit.wrong));
         }
+        return sources;
+    }
+
+    /** Applies several edits and compiles the results together. */
+    public static void compile(List<SourceEdit> edits, String classPath, Path output) throws IOException {
+        Map<Path, String> sources = apply(edits);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new IOException("planting a bug requires a JDK, but this Java runtime has no compiler");

@@ -30,15 +30,18 @@ final class MutatedClassLoader extends ClassLoader {
 
     /** @throws UncheckedIOException if an edit no longer applies to the source code */
     static MutatedClassLoader with(SourceMutation bug) {
-        Path root = repositoryRoot();
-        List<SourceEdit> edits = bug.edits().stream()
-                .map(edit -> new SourceEdit(root.resolve(edit.file()), edit.right(), edit.wrong()))
-                .toList();
         try {
-            return new MutatedClassLoader(compile(edits));
+            return new MutatedClassLoader(compile(editsOf(bug)));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot plant " + bug, e);
         }
+    }
+
+    static List<SourceEdit> editsOf(SourceMutation bug) {
+        Path root = repositoryRoot();
+        return bug.edits().stream()
+                .map(edit -> new SourceEdit(root.resolve(edit.file()), edit.right(), edit.wrong()))
+                .toList();
     }
 
     private static Path repositoryRoot() {
