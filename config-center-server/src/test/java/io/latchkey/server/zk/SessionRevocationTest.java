@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.apache.zookeeper.CreateMode;
@@ -292,7 +293,9 @@ class SessionRevocationTest extends ThreeServerTestBase {
 
     private static final class OverloadedServer extends DelegatingServer {
         final Set<Long> touched = ConcurrentHashMap.newKeySet();
+        final CompletableFuture<Void> syncsReleased = new CompletableFuture<>();
         volatile boolean recovered;
+        volatile boolean syncAccepted;
         volatile boolean syncRequested;
 
         OverloadedServer(ZabServer real) {
@@ -302,7 +305,12 @@ class SessionRevocationTest extends ThreeServerTestBase {
         @Override
         public boolean sync(ReplyTo pending) {
             syncRequested = true;
-            return recovered && super.sync(pending);
+            if (!recovered) {
+                return false;
+            }
+            syncsReleased.thenRun(() -> super.sync(pending));
+            syncAccepted = true;
+            return true;
         }
 
         @Override
@@ -324,9 +332,11 @@ class SessionRevocationTest extends ThreeServerTestBase {
                 .await();
         int timeoutMs = LONG_MS / 2;
         ConnectResponse revoked = abandonedSession(timeoutMs, addUser("queued"));
+        ConnectResponse revokedDuringSync = abandonedSession(timeoutMs, addUser("syncing"));
         ConnectResponse valid = abandonedSession(timeoutMs, OWNER);
         try (RawClient first = new RawClient(server.port());
-                RawClient second = new RawClient(server.port())) {
+                RawClient second = new RawClient(server.port());
+                RawClient third = new RawClient(server.port())) {
             for (int i = 0; i <= StandbyThrottle.READS_PER_BATCH; i++) {
                 first.sendStandbyRequest(revoked.getSessionId(), revoked.getPasswd(), 0);
                 first.readFrame();
@@ -334,13 +344,20 @@ class SessionRevocationTest extends ThreeServerTestBase {
             long origin = System.nanoTime();
             second.sendStandbyRequest(valid.getSessionId(), valid.getPasswd(), 0);
             second.readFrame();
+            third.sendStandbyRequest(revokedDuringSync.getSessionId(), revokedDuringSync.getPasswd(), 0);
+            third.readFrame();
             setDisabled("queued", true);
 
             first.sendStandbyRequest(revoked.getSessionId(), revoked.getPasswd(), 0);
             until("the first request is queued", () -> engine.syncRequested);
             second.sendStandbyRequest(valid.getSessionId(), valid.getPasswd(), 0);
+            third.sendStandbyRequest(revokedDuringSync.getSessionId(), revokedDuringSync.getPasswd(), 0);
+            until("the third session is renewed", () -> engine.touched.contains(revokedDuringSync.getSessionId()));
             until("the second session is renewed", () -> engine.touched.contains(valid.getSessionId()));
             engine.recovered = true;
+            until("the sync is in flight", () -> engine.syncAccepted);
+            setDisabled("syncing", true);
+            engine.syncsReleased.complete(null);
 
             ByteBuffer notice = ByteBuffer.wrap(second.readFrame());
             int flagsAt = notice.capacity() - Long.BYTES - Integer.BYTES;
@@ -348,6 +365,7 @@ class SessionRevocationTest extends ThreeServerTestBase {
             assertThat(notice.getLong(flagsAt + Integer.BYTES))
                     .isBetween(timeoutMs / 12 * 1_000_000L, System.nanoTime() - origin);
             assertThat(ByteBuffer.wrap(first.readFrame()).getInt(flagsAt)).isEqualTo(ProtocolExtension.STANDBY);
+            assertThat(ByteBuffer.wrap(third.readFrame()).getInt(flagsAt)).isEqualTo(ProtocolExtension.STANDBY);
             assertThat(engine.touched).doesNotContain(revoked.getSessionId());
         } finally {
             server.close().await();

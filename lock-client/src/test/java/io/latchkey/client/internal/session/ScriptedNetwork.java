@@ -129,6 +129,12 @@ final class ScriptedNetwork implements Network {
         private Consumer<byte[]> reader;
         private Consumer<String> broken;
         private int requests;
+        private byte[] lastRequest;
+
+        /** Returns the client's time in the last request, which must be a standby request. */
+        long standbyClockNanos() {
+            return ByteBuffer.wrap(lastRequest).getLong(lastRequest.length - Long.BYTES);
+        }
 
         /** Returns the milliseconds until the next request. */
         long awaitRequest() {
@@ -220,6 +226,7 @@ final class ScriptedNetwork implements Network {
         @Override
         public void write(byte[] bytes) {
             requests++;
+            lastRequest = bytes;
             if (ByteBuffer.wrap(bytes).getInt(Integer.BYTES) == Xid.PING) {
                 offer(() -> sendReply(Xid.PING));
             }

@@ -105,6 +105,15 @@ class StandbyFailoverTest {
         assertThat(session.serverSession()).isSameAs(before);
     }
 
+    @Test
+    void standby_request_carries_the_time_on_the_session_clock() {
+        standby.acceptStandby(2);
+
+        standby.awaitRequest();
+
+        assertThat(standby.standbyClockNanos()).isEqualTo(network.nowMillis() * 1_000_000);
+    }
+
     @ParameterizedTest
     @CsvSource({"3000, 5333", "1000, 7333", "-60000, 8333"})
     void renewal_counts_from_the_reported_time_but_never_from_the_future(int millisAgo, long remaining) {
