@@ -70,6 +70,22 @@ class HttpReadTrackerTest {
     }
 
     @Test
+    void waiter_may_advance_the_view_while_another_one_is_due() {
+        exposedZxid.set(engine.status().committedZxid() + 1);
+        Future<DataTree> second = onLoop(() -> {
+            reads.tree().onSuccess(tree -> {
+                commit();
+                view.catchUp();
+            });
+            Future<DataTree> waiting = reads.tree();
+            commit();
+            view.catchUp();
+            return waiting;
+        });
+        assertThat(second.succeeded()).isTrue();
+    }
+
+    @Test
     void exposed_zxid_never_decreases() {
         reads.beforeExpose(7);
         reads.beforeExpose(5);

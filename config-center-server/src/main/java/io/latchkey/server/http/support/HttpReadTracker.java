@@ -126,7 +126,7 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
         for (Waiter waiter : List.copyOf(waiters.values())) {
             if (waiter.condition().getAsBoolean()) {
                 cancel(waiter.promise().future());
-                waiter.promise().complete();
+                waiter.promise().tryComplete(); // An earlier waiter may have reentered by advancing the view.
             }
         }
     }
