@@ -251,7 +251,7 @@ public final class HttpApi {
                     reads,
                     shared.keys(),
                     new AccessStore(),
-                    new AccessWriter(attached));
+                    new AccessWriter(attached, reads::beforeExpose));
             CompatAdapter others = shared.adapters().create(vertx, loop, shared.adapterPort());
             adapters = others;
             HttpServerOptions options = new HttpServerOptions()

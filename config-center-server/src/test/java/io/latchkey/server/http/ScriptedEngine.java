@@ -21,6 +21,7 @@ import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.WriteRule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -51,6 +52,9 @@ final class ScriptedEngine implements ZabServer {
     private final Semaphore accepted = new Semaphore(0);
     private volatile SubmissionOutcome outcome = SubmissionOutcome.COMMITTED;
     private @Nullable Hook<?> hook;
+    private final List<Runnable> delayedBatches = new ArrayList<>();
+    private boolean delaying;
+    private @Nullable Subscriber firstSubmitter;
     private volatile DiskStatus disk = DiskStatus.UNKNOWN;
 
     ScriptedEngine() {
@@ -148,8 +152,28 @@ final class ScriptedEngine implements ZabServer {
     }
 
     private void publish(List<Committed> committed) {
-        Batch batch = new Batch(tree, committed, state);
-        subscribers.forEach(subscriber -> subscriber.onBatch(batch));
+        deliver(new Batch(tree, committed, state));
+    }
+
+    private void deliver(Batch batch) {
+        for (Subscriber subscriber : subscribers) {
+            if (firstSubmitter == null || firstSubmitter == subscriber) {
+                subscriber.onBatch(batch);
+            } else {
+                delayedBatches.add(() -> subscriber.onBatch(batch));
+            }
+        }
+    }
+
+    /** Notifies only the next submitter, as if the engine's thread were preempted between two subscribers. */
+    synchronized void delayOtherSubscribers() {
+        delaying = true;
+    }
+
+    synchronized void deliverDelayedBatches() {
+        firstSubmitter = null;
+        delayedBatches.forEach(Runnable::run);
+        delayedBatches.clear();
     }
 
     @Override
@@ -158,6 +182,10 @@ final class ScriptedEngine implements ZabServer {
             return false;
         }
         accepted.release();
+        if (delaying) {
+            delaying = false;
+            firstSubmitter = pending.owner();
+        }
         Hook<?> due = hook;
         if (due != null && due.type().isInstance(submission.request())) {
             hook = null;
@@ -176,8 +204,7 @@ final class ScriptedEngine implements ZabServer {
         }
         accepted.release();
         if (outcome == SubmissionOutcome.COMMITTED) {
-            Batch batch = new Batch(tree, List.of(), List.of(pending), state);
-            subscribers.forEach(subscriber -> subscriber.onBatch(batch));
+            deliver(new Batch(tree, List.of(), List.of(pending), state));
         }
         return true;
     }

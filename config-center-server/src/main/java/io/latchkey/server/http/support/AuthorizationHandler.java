@@ -66,8 +66,26 @@ public final class AuthorizationHandler {
         }
     }
 
-    /** Passes the request on or rejects it, before its body is read. */
+    /**
+     * Passes the request on or rejects it, before its body is read. The decision reflects every access change that this
+     * server has acknowledged, on any event loop.
+     */
     public void check(RoutingContext context, Endpoint endpoint) {
+        Future<?> caughtUp = loop.withTimeout(loop.reads().tree());
+        if (caughtUp.isComplete()) { // Includes a server without a leader, which must still serve diagnostics.
+            authorize(context, endpoint);
+            return;
+        }
+        context.request().pause();
+        caughtUp.andThen(done -> context.request().resume())
+                .map(tree -> {
+                    authorize(context, endpoint);
+                    return tree;
+                })
+                .onFailure(failure -> reject(context, ProblemException.of(failure, false)));
+    }
+
+    private void authorize(RoutingContext context, Endpoint endpoint) {
         if (credentials.policy().isOpen()) {
             if (!loop.view().hasServed() && !isDiagnostic(context.request(), endpoint)) {
                 Responses.fail(context, ProblemException.notServing()); // The cluster may have users.

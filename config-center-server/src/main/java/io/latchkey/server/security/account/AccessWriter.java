@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.LongConsumer;
 
 /**
  * Applies changes to users, roles and tokens. Confined to one event loop.
@@ -30,6 +31,7 @@ public final class AccessWriter {
     private static final int ATTEMPTS_MAX = 20;
 
     private final LocalTreeView view;
+    private final LongConsumer beforeExpose;
     /** Queued changes by caller, in the order of the callers' next turns. */
     private final Map<String, Queue<Change>> queues = new LinkedHashMap<>();
 
@@ -39,7 +41,13 @@ public final class AccessWriter {
     private record Change(RequestAttribution by, AccessChange.Plan plan, Promise<DataTree> result) {}
 
     public AccessWriter(LocalTreeView view) {
+        this(view, zxid -> {});
+    }
+
+    /** @param beforeExpose receives the zxid of each change before its caller learns of it */
+    public AccessWriter(LocalTreeView view, LongConsumer beforeExpose) {
         this.view = view;
+        this.beforeExpose = beforeExpose;
     }
 
     /**
@@ -78,6 +86,10 @@ public final class AccessWriter {
         }
         view.sync()
                 .compose(tree -> attempt(change.by(), change.plan(), tree, 1))
+                .map(tree -> {
+                    beforeExpose.accept(tree.zxid());
+                    return tree;
+                })
                 .onComplete(change.result())
                 .onComplete(done -> view.runLater(this::runNext));
     }
