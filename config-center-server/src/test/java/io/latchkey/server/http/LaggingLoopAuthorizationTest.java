@@ -27,8 +27,8 @@ class LaggingLoopAuthorizationTest {
 
     private final ScriptedEngine engine = ScriptedEngine.serving();
     private final StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine);
-    private final HttpClient operator = HttpClient.newHttpClient();
-    private final HttpClient application = HttpClient.newHttpClient();
+    private final HttpClient operator = CheckedHttpClient.create();
+    private final HttpClient application = CheckedHttpClient.create();
 
     @BeforeEach
     void connectToDifferentLoops() {
