@@ -182,7 +182,8 @@ class TokenFileTest {
         environment.putAll(Map.of("LATCHKEY_API", server.api(), "HOME", dir.toString(), "LATCHKEY_TOKEN", first));
         assertSucceeds("users list", "tokens create by-admin-key --role admin", "lock job --session 40s -- true");
 
-        Files.delete(dir.resolve("data/admin.key"));
+        // The server keeps its key while the file is unusable. It would regenerate a deleted file.
+        Files.writeString(dir.resolve("data/admin.key"), "");
         assertSucceeds("get shop/first", "users list --admin-key-file " + key);
         CliRun.assertFails(run("users list"), ExitCode.FAILED, "administer");
 
