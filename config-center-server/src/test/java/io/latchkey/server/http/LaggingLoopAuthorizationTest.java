@@ -65,6 +65,24 @@ class LaggingLoopAuthorizationTest {
         assertThat(statusAfter(ROLE, role("read billing/"), read())).isEqualTo(403);
     }
 
+    @Test
+    void loop_that_missed_an_election_serves_only_diagnostics() {
+        createUsers("read billing/");
+        engine.delayOtherSubscribers();
+        change(ROLE, role("read orders/"));
+        engine.loseLeader();
+        engine.deliverDelayedBatches();
+        engine.serve();
+        change(ROLE, role("write orders/"));
+
+        assertThat(server.send(application, write()).statusCode()).isEqualTo(503);
+        assertThat(server.send(application, server.request("/livez")).statusCode())
+                .isEqualTo(200);
+
+        engine.stopDelaying();
+        assertThat(server.send(application, write()).statusCode()).isEqualTo(200);
+    }
+
     private void createUsers(String rule) {
         change(USERS + "operator", user("admin"));
         change(ROLE, role(rule));
@@ -96,7 +114,7 @@ class LaggingLoopAuthorizationTest {
     private int statusAfter(String path, JsonObject body, HttpRequest.Builder request) {
         engine.delayOtherSubscribers();
         change(path, body);
-        CompletableFuture.delayedExecutor(LAG_MS, TimeUnit.MILLISECONDS).execute(engine::deliverDelayedBatches);
+        CompletableFuture.delayedExecutor(LAG_MS, TimeUnit.MILLISECONDS).execute(engine::stopDelaying);
         return server.send(application, request).statusCode();
     }
 }

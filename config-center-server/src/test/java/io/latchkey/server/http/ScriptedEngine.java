@@ -170,8 +170,13 @@ final class ScriptedEngine implements ZabServer {
         delaying = true;
     }
 
-    synchronized void deliverDelayedBatches() {
+    synchronized void stopDelaying() {
         firstSubmitter = null;
+        deliverDelayedBatches();
+    }
+
+    /** Later batches are still delayed. */
+    synchronized void deliverDelayedBatches() {
         delayedBatches.forEach(Runnable::run);
         delayedBatches.clear();
     }

@@ -68,11 +68,11 @@ public final class AuthorizationHandler {
 
     /**
      * Passes the request on or rejects it, before its body is read. The decision reflects every access change that this
-     * server has acknowledged, on any event loop.
+     * server has acknowledged, on any event loop. A loop that lags and has no leader serves only diagnostics.
      */
     public void check(RoutingContext context, Endpoint endpoint) {
         Future<?> caughtUp = loop.withTimeout(loop.reads().tree());
-        if (caughtUp.isComplete()) { // Includes a server without a leader, which must still serve diagnostics.
+        if (caughtUp.succeeded() || (caughtUp.failed() && isDiagnostic(context.request(), endpoint))) {
             authorize(context, endpoint);
             return;
         }
