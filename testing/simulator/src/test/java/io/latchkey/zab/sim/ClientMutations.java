@@ -20,7 +20,7 @@ enum ClientMutations implements SourceMutation {
             "a client treats read responses as proof that its session is alive",
             edit("session/ServerConnection", "error == 0 && pending.request.ordered", "error == 0")),
     VALID_FROM_RECEIPT(
-            23,
+            71,
             "a client measures its session deadline from the receipt of a response",
             edit("session/ZkSession", "current.acknowledged(sentNanos);", "current.acknowledged(clock.nanos());")),
     VALID_WITHOUT_SESSION(
@@ -28,7 +28,7 @@ enum ClientMutations implements SourceMutation {
             "a lease does not expire with its session",
             edit("lock/HeldLock", "Math.min(ownerSession.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
     RELEASED_ONCE(
-            5,
+            6,
             "a release whose response was lost is assumed to have succeeded",
             edit("recipe/NodeRemoval", "maybeDone = true;\n                    sendDelete();", "end(true);")),
     WITHDRAWN_LEFT(
@@ -60,7 +60,7 @@ enum ClientMutations implements SourceMutation {
                     "case OK -> granted(",
                     "case OK -> granted((readerPath = reply.created(0).path()).isEmpty() ? 0 : ")),
     DOWNGRADED_ONCE(
-            7,
+            14,
             "a retried downgrade that had succeeded is treated as a failure",
             edit(
                     "lock/SingleLease",
@@ -75,7 +75,7 @@ enum ClientMutations implements SourceMutation {
                     "ownerSession.remainingNanos()"),
             edit("lock/HeldLock", "lose(LossReason.MAX_HOLD);", "")),
     WRITTEN_UNGUARDED(
-            2,
+            4,
             "a value is published after a local lease check, without the guard",
             edit("config/EditSender", "if (options.guard() != null)", "if (false)")),
     EVENT_COUNTED(
@@ -85,7 +85,7 @@ enum ClientMutations implements SourceMutation {
             // A semaphore's waiter also rechecks after a reconnect, which would hide the lost event.
             edit("lock/PermitAttempt", "queues.session().addListener(sessionListener);", "")),
     EVICTED_VERSION_GUESSED(
-            1,
+            2,
             "a publisher whose version has been evicted from the history reports the newest evicted one",
             edit(
                     "config/PublishOperation",

@@ -64,12 +64,12 @@ enum ServerMutations implements SourceMutation {
             "a request overtakes a deferred one of the same session",
             runtime("leader/Primary", "(!waiting.isEmpty() || !propose(", "(originNumber % 8 == 0 || !propose(")),
     REQUESTS_TAKEN_AGAIN(
-            8,
+            9,
             Runs.FLAPPING,
             "the leader accepts a forwarded request twice",
             runtime("leader/Primary", "leading && origins.isNew(from, forwarded)", "leading")),
     DUPLICATE_FILTER_KEPT(
-            4,
+            15,
             Runs.WITHOUT_LOCKS,
             "a re-elected leader ignores resubmissions as duplicates",
             runtime("leader/Primary", "origins.clear();", "")),
@@ -79,7 +79,7 @@ enum ServerMutations implements SourceMutation {
             "an expiry is proposed as a close, without the lock-delay",
             runtime("leader/Primary", "new Request.ExpireSession(id)", "new Request.CloseSession(id)")),
     TOMBSTONES_FORGOTTEN(
-            10,
+            13,
             Runs.WITH_LOCKS,
             "a new leader ignores the existing tombstones",
             runtime(
@@ -107,12 +107,12 @@ enum ServerMutations implements SourceMutation {
             "pending requests are not sent to the next leader",
             runtime("engine/SubmissionRouter", "mustResend = now.inBroadcast();", "")),
     HEARTBEATS_NOT_FORWARDED(
-            3,
+            60,
             Runs.WITH_LOCKS,
             "a follower does not report heartbeats to the leader",
             runtime("engine/SubmissionRouter", "links.touch(state.leader(), sessionIds);", "")),
     RESUBMITTED_AFTER_SNAP(
-            41,
+            49,
             Runs.FLAPPING,
             "requests and clients survive a snapshot that may contain their changes",
             runtime(
@@ -176,7 +176,7 @@ enum ServerMutations implements SourceMutation {
             "a read that waits behind a ping sees a later write of its session",
             server("zk/RequestSequencer", "&& pendingPings > 0", "&& false")),
     PINGS_ANSWERED_ALONE(
-            93,
+            165,
             Runs.WITH_LOCKS,
             "a server responds to a heartbeat that the leader has not received",
             server(
@@ -193,7 +193,7 @@ enum ServerMutations implements SourceMutation {
                     "while (connection.isOpen() && first != null",
                     "while (connection.isOpen() && connection.channel.isWritable() && first != null")),
     ANSWERS_OVERTAKE_EVENTS(
-            5,
+            20,
             Runs.WITHOUT_LOCKS,
             "responses do not wait behind queued events",
             server(
@@ -224,7 +224,7 @@ enum ServerMutations implements SourceMutation {
             "a one-shot watch fires repeatedly",
             server("zk/WatchTable", "entry.getValue() & ~WatchMode.ONE_SHOT.bit", "entry.getValue()")),
     TOLD_FOR_EACH_WATCH(
-            1,
+            9,
             Runs.WITHOUT_LOCKS,
             "a client with two matching watches receives the event twice",
             server(
@@ -278,7 +278,7 @@ enum ServerMutations implements SourceMutation {
                     "if (needsReset && state.serving()) {",
                     "if (needsReset && state.serving() && knownSinceMs == 0) {")),
     WRONG_DEADLOCK_VICTIM(
-            1,
+            3,
             Runs.WITH_LOCKS,
             "a deadlock is broken by failing a wait that does not allow it",
             server("lock/DeadlockBreaker", "VICTIM.matcher(wait.entry()).matches()", "true")),
@@ -291,7 +291,7 @@ enum ServerMutations implements SourceMutation {
                     "changes.changes().forEach(keys::add);",
                     "changes.changes().stream().limit(2).forEach(keys::add);")),
     MISSED_RELEASES_SKIPPED(
-            3,
+            17,
             Runs.WITH_LOCKS,
             "a reconnecting subscriber does not receive the releases that it missed",
             server(
