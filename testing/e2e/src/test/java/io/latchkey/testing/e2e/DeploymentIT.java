@@ -184,6 +184,8 @@ class DeploymentIT {
                 .replace("id: 1", "id: " + (HOSTS.indexOf(host) + 1))
                 .replace(" -g latchkey", "")
                 .replaceAll("(?<= )/(etc|var)/", root + "/$1/")
+                // these servers run without the optimizing compiler, where the default costs seconds per password
+                .replace("\nhttp:\n", "\nhttp:\n  passwordRounds: 10000\n")
                 // a busy test machine must not look like a failed peer
                 .replace("\nEND\n", "\nengine: {syncLimitMs: 20000}\nEND\n");
         run(root, host, local);

@@ -56,6 +56,7 @@ final class Deployment implements Closeable {
                     client: {port: none, tlsPort: %4$d, signInRequired: true}
                     http:
                       port: %5$d
+                      passwordRounds: 10000 # The default costs seconds per sign-in without the optimizing compiler.
                       tlsCertificate: "%2$s/server-%1$d/server.crt"
                       tlsKey: "%2$s/server-%1$d/server.key"
                       auditFile: "%2$s/server-%1$d/audit.json"
