@@ -120,7 +120,8 @@ networkPolicy:
 # The following resources require the Prometheus Operator.
 podMonitor:
   enabled: false
-  # Secret with a Latchkey access token under the key 'token'. The role 'viewer' is sufficient.
+  # Secret with a Latchkey access token under the key 'token'. Give it a role with only the rules 'read server' and
+  # 'read lock:', which reads no values.
   tokenSecret: ""
   labels: {}
 
