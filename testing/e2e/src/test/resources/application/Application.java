@@ -15,7 +15,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 @SpringBootApplication
 public class Application {
     public static void main(String[] arguments) throws Exception {
-        try (ConfigurableApplicationContext context = SpringApplication.run(Application.class, "--server.port=0");
+        try (ConfigurableApplicationContext context =
+                        SpringApplication.run(Application.class, "--server.address=127.0.0.1", "--server.port=0");
                 LockClient client = LockClient.connect(arguments[0]);
                 CuratorFramework curator = CuratorFrameworkFactory.newClient(arguments[0], new RetryOneTime(100))) {
             String netty = io.netty.util.Version.identify().get("netty-common").artifactVersion();

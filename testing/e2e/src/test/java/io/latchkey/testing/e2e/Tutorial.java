@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -28,7 +27,6 @@ final class Tutorial implements AutoCloseable {
     private static final Pattern FILE = Pattern.compile("`~/(\\S+)`:\\s*$");
     private static final Pattern EXIT_CODE = Pattern.compile("exits\\s+with\\s+(\\d+)");
     private static final String ANY_LINES = "...";
-    private static final Duration BUILD = Duration.ofMinutes(30);
 
     /** @param instructions the prose since the previous block */
     private record Block(String instructions, String language, String text) {}
@@ -82,8 +80,14 @@ final class Tutorial implements AutoCloseable {
             return;
         }
         Matcher exitCode = EXIT_CODE.matcher(block.instructions());
-        try (Program program = workstation.start(block.text())) {
-            assertThat(program.awaitExit(BUILD))
+        String commands = block.text();
+        String install = Workstation.installCommand() + "\n";
+        if (commands.startsWith(install)) {
+            workstation.installLibraries();
+            commands = commands.substring(install.length());
+        }
+        try (Program program = workstation.start(commands)) {
+            assertThat(program.awaitExit(Workstation.BUILD))
                     .as("%s%s", block.text(), program.output())
                     .isEqualTo(exitCode.find() ? Integer.parseInt(exitCode.group(1)) : 0);
             if (hasNext() && blocks.element().language().equals("text")) {

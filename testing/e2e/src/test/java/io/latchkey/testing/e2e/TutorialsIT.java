@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.Repository;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.testing.e2e.browser.DocumentedSteps;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,19 +13,21 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the quick start and then the tutorials with the real tools, on one development server as a reader does. */
 @Tag("e2e")
+@SharedWorkstation
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TutorialsIT {
-    @AutoClose
     private static Workstation workstation;
 
+    @AutoClose
+    private static Program server;
+
     @BeforeAll
-    static void start(@TempDir Path home) throws Exception {
-        workstation = new Workstation(home);
-        workstation.awaitServer();
+    static void start(Workstation shared) {
+        workstation = shared;
+        server = workstation.startServer();
     }
 
     @Test

@@ -7,15 +7,22 @@ import io.latchkey.client.testing.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The machine of a reader of the tutorials: a home directory with its own Maven repository, a copy of the sources, and
- * {@code latchkey dev} on free ports.
+ * {@code latchkey dev} on free ports. {@link #close} deletes the home directory.
  */
 final class Workstation implements AutoCloseable {
+    static final Duration BUILD = Duration.ofMinutes(30);
+
     /** Reuses this build's jar and launcher, so that the first command does not build the server again. */
     private static final String COPY_SOURCES = """
             mkdir -p "$1/distribution/target"
@@ -38,7 +45,7 @@ final class Workstation implements AutoCloseable {
     private final int clientPort = Ports.free();
     private final int httpPort = Ports.free();
     private final Path home;
-    private final Program server;
+    private boolean installed;
 
     Workstation(Path home) throws IOException, InterruptedException {
         this.home = home;
@@ -52,12 +59,63 @@ final class Workstation implements AutoCloseable {
                 Files.createDirectory(home.resolve(".m2")).resolve("settings.xml"),
                 SETTINGS.formatted("<id>cache</id><url>" + cache.toUri()
                         + "</url><snapshots><enabled>false</enabled></snapshots>"));
-        server = start(
-                "exec bin/latchkey dev --data-dir .latchkey --client-port " + clientPort + " --http-port " + httpPort);
     }
 
-    void awaitServer() {
-        server.awaitOutput("Try these in another terminal");
+    /** Starts {@code latchkey dev} and waits until it serves. The caller closes it. */
+    Program startServer() {
+        Program server = start(
+                "exec bin/latchkey dev --data-dir .latchkey --client-port " + clientPort + " --http-port " + httpPort);
+        try {
+            server.awaitOutput("Try these in another terminal");
+            return server;
+        } catch (AssertionError e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    Path home() {
+        return home;
+    }
+
+    Path localRepository() {
+        return home.resolve(".m2/repository");
+    }
+
+    /** Returns the shared repository to which {@link #installLibraries} deploys. */
+    Path sharedRepository() {
+        return home.resolve("deployed");
+    }
+
+    /** Returns the manual's command that installs the Java libraries from a clone. */
+    static String installCommand() throws IOException {
+        return findInManual("(?m)^mvn .* install$").group();
+    }
+
+    private static Matcher findInManual(String regex) throws IOException {
+        Path page = Repository.ROOT.resolve("docs/use/java-applications.md");
+        Matcher matcher = Pattern.compile(regex).matcher(Files.readString(page));
+        assertThat(matcher.find()).as("%s contains %s", page, regex).isTrue();
+        return matcher;
+    }
+
+    /** Builds the Java libraries once, with the manual's variant of {@link #installCommand} that also deploys them. */
+    void installLibraries() throws IOException, InterruptedException {
+        if (!installed) {
+            Matcher deploy = findInManual("`(deploy -D\\S+=)ID(::\\S*)URL`");
+            String goal = deploy.group(1) + "deployed" + deploy.group(2) + "file://$HOME/"
+                    + home.relativize(sharedRepository());
+            maven(installCommand().replaceFirst("install$", "-B -ntp -q ") + goal);
+            installed = true;
+        }
+    }
+
+    /** Runs a Maven command, which must succeed without logging an error. */
+    void maven(String command) throws InterruptedException {
+        try (Program build = start(command)) {
+            assertThat(build.awaitExit(BUILD)).as(build::output).isZero();
+            assertThat(build.output()).doesNotContain("[ERROR]");
+        }
     }
 
     String api() {
@@ -75,7 +133,7 @@ final class Workstation implements AutoCloseable {
 
     /** Starts shell commands in the copy of the sources. The first failure terminates them. */
     Program start(String commands) {
-        // The JVM ignores $HOME. No tutorial needs the Javadoc jars, which are slow to build.
+        // The JVM ignores $HOME.
         String options = "-Duser.home=" + home + " -XX:TieredStopAtLevel=1";
         String script =
                 "cd ~/latchkey\n" + localize(commands).replaceAll("(?m)(?<=^|exec |\\| )java ", "java \\$JVM_FLAGS ");
@@ -85,8 +143,7 @@ final class Workstation implements AutoCloseable {
                 "JVM_FLAGS",
                 options,
                 "MAVEN_OPTS",
-                options + " -XX:+UseSerialGC -Dmaven.javadoc.skip=true -Dmaven.repo.local="
-                        + home.resolve(".m2/repository"),
+                options + " -XX:+UseSerialGC -XX:ReservedCodeCacheSize=240m -Dmaven.repo.local=" + localRepository(),
                 "MAVEN_ARGS",
                 "",
                 "MAVEN_SKIP_RC",
@@ -113,7 +170,11 @@ final class Workstation implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        server.close();
+    public void close() throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
     }
 }
