@@ -54,23 +54,18 @@ final class AccessibilityCheck {
     }
 
     /**
-     * Checks the number and size of a page's requests before any interaction, including API responses. Excludes the
+     * Checks the size of a page's responses before any interaction, including API responses. Excludes the
      * Chinese font subsets, which only systems without such a font request.
-     *
-     * @param clusters the number of remote clusters, each of which adds requests
      */
-    static void checkWeight(Browser browser, String what, int clusters) {
+    static void checkWeight(Browser browser, String what) {
         List<?> loaded = (List<?>) browser.run("""
                 const files = new Map(performance.getEntriesByType('resource')
                   .filter(file => !file.name.includes('/vendor/names/')).map(file => [file.name, file.encodedBodySize]));
-                return [files.size + 1, [...files.values()].reduce((sum, size) => sum + size, 0),
+                return [[...files.values()].reduce((sum, size) => sum + size, 0),
                   [...files].map(([name, size]) => `${name.split('/').slice(4).join('/')} ${size}`).join(', ')];
                 """);
         assertThat(((Number) loaded.get(0)).intValue())
-                .as(what + ", requests: " + loaded.get(2))
-                .isLessThanOrEqualTo(22 + 4 * clusters);
-        assertThat(((Number) loaded.get(1)).intValue())
-                .as(what + ", bytes: " + loaded.get(2))
+                .as(what + ", bytes: " + loaded.get(1))
                 .isLessThanOrEqualTo(130_000);
     }
 

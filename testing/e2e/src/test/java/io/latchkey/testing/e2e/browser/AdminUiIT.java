@@ -58,6 +58,7 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void editors_of_one_key_on_different_servers_see_each_other() throws Exception {
         others.publish("both", "pool", "1");
         openKey("both", "pool");
@@ -303,6 +304,7 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void the_header_reports_a_failed_server_a_new_leader_an_outage_and_a_full_disk() throws Exception {
         others.publish("health", "key", "before");
         int leader = cluster.leader();

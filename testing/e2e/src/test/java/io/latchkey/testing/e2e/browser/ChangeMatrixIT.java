@@ -93,21 +93,20 @@ class ChangeMatrixIT extends FleetTestBase {
         return all.stream();
     }
 
-    /** One case for each write and policy. Each write has one with latency, and the other dimensions alternate. */
+    /** Each write once, and each policy with a good and a bad change. */
     private static Stream<Case> sample() {
-        return all().filter(one -> {
-            int write = one.write().ordinal();
-            int policy = one.policy().ordinal();
-            Case wanted = new Case(
-                    one.write(),
-                    one.policy(),
-                    (write + policy) % 2 == 1,
-                    write % 3 == 1,
-                    write % 4 == policy ? LATENCY_MS : 0);
-            return one.bad() == wanted.bad()
-                    && one.override() == wanted.overrides()
-                    && one.latencyMs() == wanted.latencyMs();
-        });
+        return Stream.of(
+                new Case(Write.EDITOR, Policy.REVIEW, false, false, LATENCY_MS),
+                new Case(Write.ROW, Policy.ROLLOUT, false, false, 0),
+                new Case(Write.IMPORT, Policy.SCHEMA, true, false, 0),
+                new Case(Write.COPY, Policy.ROLLOUT, true, false, 0),
+                new Case(Write.RENAME, Policy.SCHEMA, false, false, 0),
+                new Case(Write.DELETE, Policy.REVIEW, true, true, 0),
+                new Case(Write.ROLLBACK, Policy.NONE, false, false, 0),
+                new Case(Write.RESTORE_VERSION, Policy.NONE, true, false, 0),
+                new Case(Write.RESTORE_AS_OF, Policy.ROLLOUT, false, false, 0),
+                new Case(Write.DRAFT, Policy.REVIEW, false, false, 0),
+                new Case(Write.GRAY_PROMOTION, Policy.NONE, false, false, 0));
     }
 
     @BeforeAll

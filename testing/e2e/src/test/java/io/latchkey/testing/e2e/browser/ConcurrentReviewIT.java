@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
 
 /** A second user acts between each pair of steps of a review. The reviewer sees a conflict, or publishes the whole request as displayed. */
-@Tag("e2e")
+@Tag("long")
 class ConcurrentReviewIT extends FleetTestBase {
     private static final String CONFLICT = "dialog .banner.bad";
 

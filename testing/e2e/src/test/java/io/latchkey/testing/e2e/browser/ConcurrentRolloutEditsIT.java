@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A second user saves a draft, publishes or deletes a key between the steps of a schedule and of a retry. Neither
  * user's work is lost or published in part without a visible conflict.
  */
-@Tag("e2e")
+@Tag("long")
 class ConcurrentRolloutEditsIT extends FleetTestBase {
     private static final String FILE = "app.yaml";
     private static final String POOL = "pool.max";

@@ -203,6 +203,7 @@ class ConfirmationsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_gray_release_that_matches_no_instance_requires_confirmation() throws Exception {
         subscribe("unmatched", "pool.max", "10");
         openKey("unmatched", "pool.max");
@@ -221,6 +222,7 @@ class ConfirmationsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void merging_an_outdated_draft_keeps_its_targets_and_comment_and_publishing_removes_it() throws Exception {
         subscribe("merged", "pool", "max=1\nmin=1\n");
         openKey("merged", "pool");
@@ -252,6 +254,7 @@ class ConfirmationsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void history_includes_gray_releases_and_a_restore_lists_those_that_are_still_active() throws Exception {
         subscribe("past", "pool.max", "10");
         startGrayRelease("pool.max", "55", "pod-1");
@@ -364,6 +367,7 @@ class ConfirmationsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void inline_edits_are_published_as_one_release_and_do_not_overwrite_unseen_versions() throws Exception {
         subscribe("rows", "a", "1", "b", "2", "c", "3");
         open("config/rows");
@@ -400,6 +404,7 @@ class ConfirmationsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void the_table_is_sorted_across_pages_and_select_all_covers_only_filtered_rows() throws Exception {
         others.publishTogether(
                 "paged", IntStream.range(0, 230).mapToObj(i -> "item-" + i).toList());
@@ -423,6 +428,7 @@ class ConfirmationsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void search_finds_a_lock_by_fencing_token_and_waiter_removal_is_not_a_force_release() throws Exception {
         try (LockClient holder = TolerantClients.lockClient(cluster.server(1));
                 LockClient waiter = TolerantClients.lockClient(cluster.server(1));

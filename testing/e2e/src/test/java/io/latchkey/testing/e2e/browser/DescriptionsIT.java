@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-@Tag("e2e")
+@Tag("long")
 class DescriptionsIT extends BrowserTestBase {
     DescriptionsIT() {
         super(1, "");

@@ -167,6 +167,7 @@ class EditingIT extends BrowserTestBase {
     /** A browser opens at most six connections per server, so seven tabs with a stream each would stall. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("long")
     void all_tabs_receive_changes_when_tabs_exceed_the_browser_connection_limit(boolean sharedWorkers)
             throws Exception {
         if (sharedWorkers) {
@@ -333,6 +334,7 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void the_key_tree_renders_only_visible_rows() throws Exception {
         createManyKeys();
         open("config/many");

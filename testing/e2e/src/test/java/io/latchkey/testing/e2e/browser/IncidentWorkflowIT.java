@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The steps of an operator during a production incident. */
-@Tag("e2e")
+@Tag("long")
 class IncidentWorkflowIT extends BrowserTestBase {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int INSTANCES = 10;

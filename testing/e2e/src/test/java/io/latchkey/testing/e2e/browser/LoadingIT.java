@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** The UI behind a proxy, when a response is missing or late. Each test has a new origin, and so an empty cache. */
-@Tag("e2e")
+@Tag("long")
 class LoadingIT extends BrowserTestBase {
     private static final String EDITOR = "/vendor/editor.js";
 

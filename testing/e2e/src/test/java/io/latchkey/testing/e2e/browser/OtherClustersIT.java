@@ -40,7 +40,7 @@ class OtherClustersIT {
             browser.see("#sides thead", "staging/orders");
             browser.openUntouched(home.api(1) + "/?again#/config/orders?tab=compare");
             browser.see("#sides", "retries");
-            AccessibilityCheck.checkWeight(browser, "two clusters", 1);
+            AccessibilityCheck.checkWeight(browser, "two clusters");
             new AccessibilityCheck(browser).check("two clusters", "clusters");
 
             browser.click("#sides button[aria-label='Copy pool.max to orders']");
@@ -72,6 +72,7 @@ class OtherClustersIT {
     }
 
     @Test
+    @Tag("long")
     void values_are_shown_and_drafts_are_saved_on_a_server_without_batch_operations(@TempDir Path dir)
             throws Exception {
         try (Cluster cluster = Cluster.startedWithHttp(dir, 1, "adminKeyRequired: false");

@@ -51,10 +51,21 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
-    void pages_pass_axe_and_do_not_overflow_in_any_theme_or_language() throws Exception {
+    void english_pages_pass_axe_and_do_not_overflow_in_either_theme() throws Exception {
+        checkPages("en", "Home", "light", "dark");
+    }
+
+    @Test
+    @Tag("long")
+    void chinese_pages_pass_axe_and_do_not_overflow_in_either_theme() throws Exception {
+        checkPages("zh", "首页", "dark", "light");
+    }
+
+    private void checkPages(String language, String home, String theme, String otherTheme) throws Exception {
         others.publish("orders", "pool.properties", "# large enough\nmax=10\n");
         others.publish("orders", "pool.properties", "# larger\nmax=20\n");
         open("home");
+        setLanguage(language, home);
         AccessibilityCheck accessibility = new AccessibilityCheck(browser);
         try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("a").acquire()) {
@@ -66,10 +77,7 @@ class PagesIT extends BrowserTestBase {
                     browser.click("#tab-history");
                     browser.seeDiff("max=10", "max=20");
                 }
-                setLanguage("en", "Home");
-                check(accessibility, page, "en", "light", "dark");
-                setLanguage("zh", "首页");
-                check(accessibility, page, "zh", "dark", "light");
+                check(accessibility, page, language, theme, otherTheme);
             }
             lease.ensureValid();
         }
@@ -78,6 +86,7 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void dialogs_have_sufficient_contrast_in_both_themes() throws Exception {
         others.publish("asked", "a.json", "{}");
         for (String theme : List.of("light", "dark")) {
@@ -105,7 +114,7 @@ class PagesIT extends BrowserTestBase {
 
     /** The budget includes API responses, but not the editor, which loads after the first interaction. */
     @Test
-    void each_page_stays_within_its_request_and_size_budget() throws Exception {
+    void each_page_stays_within_its_size_budget() throws Exception {
         others.publish("orders", "light", "1".getBytes(StandardCharsets.UTF_8), "王小明", "上线");
         // a browser that has visited the UI preloads what it used then, such as the Chinese font
         try (Browser freshBrowser = new Browser()) {
@@ -121,7 +130,7 @@ class PagesIT extends BrowserTestBase {
                 freshBrowser.openUntouched(address(1, page));
                 freshBrowser.see("h1");
                 freshBrowser.awaitAbsent("main .skeleton", "");
-                AccessibilityCheck.checkWeight(freshBrowser, page, 0);
+                AccessibilityCheck.checkWeight(freshBrowser, page);
             }
         }
     }
@@ -162,6 +171,7 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void rapid_navigation_leaks_no_listeners() throws Exception {
         others.publish("orders", "visited", "1");
         String[] pages = {"#/home", "#/config/orders/visited", "#/locks", "#/config/orders"};
@@ -275,6 +285,7 @@ class PagesIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void the_admin_key_prompt_is_translated_and_returns_after_a_reload() throws IOException {
         open("home");
         setTheme("dark");

@@ -112,6 +112,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_failed_rollout_is_edited_retried_and_promoted_after_its_gate() throws Exception {
         subscribe("retried");
         startRollout("retried", KEY, "500", "'steps': ['1', 'gate', '50%', 'gate'], 'holdMs': 1000");
@@ -139,6 +140,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void rejected_inline_edit_can_be_rolled_back_from_the_delivery_status() throws Exception {
         subscribe("undone");
         open("config/undone");
@@ -156,6 +158,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_release_after_which_an_instance_crashed_is_rolled_back_from_home() throws Exception {
         ann.publish("fatal", KEY, "10");
         String path = "namespaces/fatal/subscriptions";
@@ -176,6 +179,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void publishing_values_that_the_server_already_has_shows_their_delivery_status() throws Exception {
         subscribe("repeated");
         open("config/repeated");
@@ -191,6 +195,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_key_is_not_shown_as_rejected_because_of_another_key_in_its_release() throws Exception {
         subscribe("siblings");
         ann.send(
@@ -205,6 +210,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_release_is_rolled_back_after_a_later_change_only_with_confirmation() throws Exception {
         ann.publish("later", "a", "0");
         ann.publishTogether("later", List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n"));
@@ -260,6 +266,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void required_rollout_plan_is_configured_in_the_settings_and_enforced_on_publish() throws Exception {
         subscribe("shop");
         open("config/shop");
@@ -295,6 +302,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void scheduled_changes_are_collapsed_so_that_the_key_table_stays_visible() throws Exception {
         ann.publish("planned", KEY, "10");
         for (int day = 1; day <= 4; day++) {
@@ -313,6 +321,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void inline_edit_preserves_pasted_line_breaks_and_is_syntax_checked() throws Exception {
         ann.publish("pasted", "cert", "none");
         ann.publish("pasted", "rates.json", "{}");
@@ -329,6 +338,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void an_http_subscriber_is_found_by_the_search_and_listed_as_a_client() throws Exception {
         ann.publish("polled", KEY, "10");
         open("home");
@@ -347,6 +357,7 @@ class PendingWorkIT extends FleetTestBase {
     }
 
     @Test
+    @Tag("long")
     void link_to_a_missing_namespace_shows_a_not_found_page() {
         open("config/misspelled");
 

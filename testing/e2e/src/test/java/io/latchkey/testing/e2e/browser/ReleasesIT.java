@@ -8,6 +8,7 @@ import io.latchkey.client.ConfigValue;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
+import io.latchkey.testing.e2e.TolerantClients;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Releases, gray releases, drafts and imports with real instances, on three servers. */
-@Tag("e2e")
+@Tag("long")
 class ReleasesIT extends BrowserTestBase {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final int INSTANCES = 10;
@@ -160,7 +161,7 @@ class ReleasesIT extends BrowserTestBase {
     @Test
     void the_search_finds_keys_locks_and_actions() throws Exception {
         others.publish("shop", "half/remembered", "needle in a haystack");
-        try (LockClient client = LockClient.connect(cluster.server(1));
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
                 LockLease lease = client.lock("haystack/7").acquire()) {
             open("home");
             browser.see("h1", "3 of 3 servers up to date");

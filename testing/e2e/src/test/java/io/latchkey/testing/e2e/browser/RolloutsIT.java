@@ -111,6 +111,7 @@ class RolloutsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void rollout_without_instances_is_shown_as_unverified() throws Exception {
         others.publish("idle", KEY, "10");
         openKey("idle", KEY);
@@ -184,6 +185,7 @@ class RolloutsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void rollout_of_inline_edits_can_be_paused_resumed_and_aborted_with_the_keyboard() throws Exception {
         subscribe("rows");
         open("config/rows");
@@ -230,6 +232,7 @@ class RolloutsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void resuming_after_an_automatic_pause_requires_confirmation_and_a_publish_ends_the_rollout() throws Exception {
         subscribe("frozen");
         openPublishDialog("frozen", "500");
@@ -257,6 +260,7 @@ class RolloutsIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_scheduled_release_waits_and_is_cancelled_by_another_change() throws Exception {
         subscribe("later");
         openPublishDialog("later", "20");
@@ -277,6 +281,7 @@ class RolloutsIT extends BrowserTestBase {
 
     @Test
     @Order(Integer.MAX_VALUE) // creates users
+    @Tag("long")
     void the_reviewer_sees_the_plan_and_publishing_the_draft_starts_the_rollout() throws Exception {
         subscribe("reviewed");
         others.createAdministrator("ann", PASSWORD);

@@ -23,7 +23,7 @@ import org.openqa.selenium.Keys;
  * Runs the setup commands of {@code docs/run/security.md} in a terminal, with the packaged distribution and three
  * servers. Only paths and URLs are replaced.
  */
-@Tag("e2e")
+@Tag("long")
 class SecurityPageIT {
     private static final String PASSWORD = "correct horse";
     private static final int SERVERS = 3;

@@ -120,6 +120,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void removing_a_user_lists_the_users_schedules_and_can_abort_them() throws Exception {
         putUser("leaver", PASSWORD, "publisher");
         String schedule = "{\"changes\": [{\"key\": \"later\", \"value\": \"1\"}], \"steps\": [], \"at\": \"%s\"}"
@@ -166,6 +167,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void disabling_reviews_requires_two_users() throws Exception {
         putUser("bea", PASSWORD, "admin");
         assertThat(send("PUT", "namespaces/bank", "{}", administrator())).isEqualTo(201);
@@ -182,6 +184,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_user_changes_their_own_password() throws Exception {
         putUser("pat", PASSWORD, "viewer");
         openAs("pat", PASSWORD, "home");
@@ -226,6 +229,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_new_user_is_granted_write_access_to_one_namespace() throws Exception {
         openAs("ann", PASSWORD, "access/users");
         browser.click("#new-user");
@@ -296,6 +300,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void anonymous_access_to_the_client_port_is_disabled_and_enabled_again() throws Exception {
         openAs("ann", PASSWORD, "home");
         browser.see("#open-port", "unauthenticated clients can change all data");
@@ -328,6 +333,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_user_without_cluster_permission_sees_only_their_namespaces() throws Exception {
         putUser("sam", PASSWORD, "service");
         openAs("sam", PASSWORD, "home");
@@ -362,6 +368,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_rotated_token_accepts_both_secrets_until_the_overlap_is_ended() throws Exception {
         String key = "namespaces/orders/keys/pool.max";
         openAs("ann", PASSWORD, "access/tokens");
@@ -393,6 +400,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void sign_out_covers_linked_accounts_and_their_remaining_tokens_are_listed() throws Exception {
         putUser("sid", PASSWORD, "viewer");
         putUser("sid-adm", PASSWORD, "viewer");
@@ -421,6 +429,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void unpublished_edits_survive_session_expiry() throws Exception {
         putUser("eva", PASSWORD, "editor");
         openAs("eva", PASSWORD, "config/orders/pool.max");
@@ -452,6 +461,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void a_removed_user_can_download_unpublished_edits() throws Exception {
         putUser("tom", PASSWORD, "editor");
         openAs("tom", PASSWORD, "config/orders/pool.max");
@@ -490,6 +500,7 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    @Tag("long")
     void audit_filters_by_action_and_time_survive_a_reload() throws Exception {
         putUser("yan", PASSWORD, "editor");
         assertThat(send("DELETE", "access/users/yan", "", administrator())).isEqualTo(204);
@@ -532,23 +543,28 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
-    void the_sign_in_and_access_pages_pass_axe() throws IOException {
+    void english_sign_in_and_access_pages_pass_axe() throws IOException {
+        checkPages("en", "Sign in", "light", "dark");
+    }
+
+    @Test
+    @Tag("long")
+    void chinese_sign_in_and_access_pages_pass_axe() throws IOException {
+        checkPages("zh", "登录", "dark", "light");
+    }
+
+    private void checkPages(String language, String title, String theme, String otherTheme) throws IOException {
         browser.forgetCookies();
         open("access/users");
-        browser.see(".door h1", "Sign in");
-        checkInBothThemes("sign in, en", "door-en", "light", "dark", SIGN_IN_PAGE);
-        browser.choose(SIGN_IN_PAGE + " select[name=language]", "zh");
-        browser.see(".door h1", "登录");
-        checkInBothThemes("sign in, zh", "door-zh", "dark", "light", SIGN_IN_PAGE);
+        browser.choose(SIGN_IN_PAGE + " select[name=language]", language);
+        browser.see(".door h1", title);
+        checkInBothThemes("sign in, " + language, "door-" + language, theme, otherTheme, SIGN_IN_PAGE);
         signIn("ann", PASSWORD);
         browser.see("#account", "ann");
         for (String part : PARTS) {
             browser.run("location.hash = '#/access/' + args[0];", part);
             browser.see(".tabs a[aria-current][href$='" + part + "']");
-            setLanguage("en", "Home");
-            checkInBothThemes(part + ", en", "access-" + part + "-en", "light", "dark", "header");
-            setLanguage("zh", "首页");
-            checkInBothThemes(part + ", zh", "access-" + part + "-zh", "dark", "light", "header");
+            checkInBothThemes(part + ", " + language, "access-" + part + "-" + language, theme, otherTheme, "header");
         }
         setLanguage("en", "Home");
         setTheme("auto");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
 /** Unpublished edits keep their target and survive conflicts, and names are displayed and filtered correctly. */
-@Tag("e2e")
+@Tag("long")
 class UnsavedEditsIT extends BrowserTestBase {
     UnsavedEditsIT() {
         super(1, "");
