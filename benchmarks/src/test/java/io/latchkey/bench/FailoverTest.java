@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the benchmarks that kill servers against three Apache ZooKeeper servers. */
-@Tag("e2e")
+@Tag("long")
 class FailoverTest {
     @TempDir
     Path dir;

@@ -1,9 +1,11 @@
 package io.latchkey.testing.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.latchkey.cli.CliRun;
 import io.latchkey.test.LatchkeyServer;
+import io.latchkey.testing.e2e.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -14,7 +16,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("e2e")
 class DeliveryStatusIT {
-    private static final long SETTLED_SECONDS_MAX = 60;
+
     private static final int PROGRESS_STEPS = 100;
     private static final String NAMESPACE = "/api/v1/namespaces/truth";
     private static final List<String> KEYS = List.of("pool.max", "pool.min", "greeting", "limits.soft");
@@ -49,7 +49,7 @@ class DeliveryStatusIT {
     private Path directory;
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final long seed = Long.getLong("truth.seed", 20261223);
+    private final long seed = Long.getLong("truth.seed", Long.getLong("test.seed", 20261223));
     private final Random random = new Random(seed);
     private final Map<String, RunningInstance> running = new TreeMap<>();
     /** Killed, and not yet replaced. */
@@ -68,7 +68,7 @@ class DeliveryStatusIT {
 
     /** Returns the number of random steps. */
     int steps() {
-        return Integer.getInteger("truth.steps", 30);
+        return Integer.getInteger("truth.steps", 15);
     }
 
     @BeforeEach
@@ -104,7 +104,7 @@ class DeliveryStatusIT {
     private HttpResponse<String> send(String method, String path, JsonObject body) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(server.httpUrl() + NAMESPACE + path))
                 .header("Content-Type", "application/json")
-                .timeout(Duration.ofMinutes(1))
+                .timeout(Waiting.DEADLINE)
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body.encode()))
                 .build();
         return http.send(request, BodyHandlers.ofString());
@@ -271,7 +271,13 @@ class DeliveryStatusIT {
     }
 
     @Test
-    void reported_delivery_status_matches_the_values_that_instances_use() throws Exception {
+    void reported_delivery_status_matches_the_values_that_instances_use() {
+        assertThatCode(this::runSteps)
+                .as("seed %d; replay it with -Dtruth.seed=%d", seed, seed)
+                .doesNotThrowAnyException();
+    }
+
+    private void runSteps() throws Exception {
         settle();
         for (int i = 1; i <= steps(); i++) {
             step();
@@ -321,7 +327,7 @@ class DeliveryStatusIT {
      * does not use, even briefly.
      */
     private void settle() throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLED_SECONDS_MAX);
+        long deadline = System.nanoTime() + Waiting.DEADLINE.toNanos();
         List<String> mismatches;
         do {
             mismatches = new ArrayList<>();

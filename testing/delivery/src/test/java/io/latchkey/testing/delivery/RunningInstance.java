@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** One process of {@link ReportingApplication}. */
 final class RunningInstance {
-    private static final long START_SECONDS_MAX = 120;
+    private static final long START_SECONDS_MAX = 300;
     /** The class path without the CLI and the browser driver, which applications do not have. */
     static final String CLASS_PATH = Stream.of(
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))

@@ -42,6 +42,7 @@ class ServiceDiscoveryIT {
     }
 
     @Test
+    @Tag("long")
     void dubbo_and_spring_cloud_discovery_survive_server_kills_with_500_instances() throws Exception {
         try (Cluster cluster = Cluster.startedWithHeap(dir, 3, "", HEAP_MIB);
                 Fleet fleet = new Fleet();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills a server repeatedly while clients publish, and rotates its audit file as a log collector does. */
-@Tag("e2e")
+@Tag("long")
 class AuditFileIT {
     private static final String KEY = "the administrator's own key";
     private static final int WRITERS = 4;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the command line as a shell uses it. Each command runs as a process at least once, and in-process for further
  * cases.
  */
+@Tag("e2e")
 class CommandsIT {
     @TempDir
     static Path dir;
@@ -300,7 +301,7 @@ class CommandsIT {
                     .isEqualTo(3);
             assertThat(holder.running()).isTrue();
             String printed;
-            try (LockClient client = LockClient.connect(cluster.server(1))) {
+            try (LockClient client = TolerantClients.lockClient(cluster.server(1))) {
                 printed = client.lock("it/forced")
                         .inspect()
                         .holder()

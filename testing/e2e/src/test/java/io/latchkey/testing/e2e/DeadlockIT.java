@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * changes.
  */
 @ThreeServerTestBase
-@Tag("e2e")
+@Tag("long")
 class DeadlockIT {
     private static final AcquireOptions FAIL_ON_DEADLOCK =
             AcquireOptions.waitForever().withFailOnDeadlock(true);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of the production deployment page, and then those for replacing a failed host. Each host is a
  * directory with its own ports, and this test stands in for apt and systemd, which the package tests cover.
  */
-@Tag("e2e")
+@Tag("long")
 class DeploymentIT {
     private static final Path PAGE = Repository.ROOT.resolve("docs/run/deployment.md");
     private static final Path OPERATIONS = Repository.ROOT.resolve("docs/run/operations.md");

@@ -51,9 +51,16 @@ class DocumentationCommandsIT {
         return ManualPages.all();
     }
 
-    /** Pages whose commands need a running server. Chinese pages repeat them; the excluded pages have their own tests. */
-    static List<Path> manual() throws IOException {
+    static List<Path> mainPages() {
+        return Stream.of("command-line", "locks")
+                .map(name -> Repository.ROOT.resolve("docs/use/" + name + ".md"))
+                .toList();
+    }
+
+    /** The other pages whose commands need a running server. Chinese pages repeat them; the excluded pages have their own tests. */
+    static List<Path> otherPages() throws IOException {
         return ManualPages.all().stream()
+                .filter(page -> !mainPages().contains(page))
                 .filter(
                         page -> page.toString()
                                 .matches(
@@ -106,8 +113,19 @@ class DocumentationCommandsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("manual")
-    void documented_commands_succeed_in_page_order(Path page) throws Exception {
+    @MethodSource("mainPages")
+    void commands_of_the_main_pages_succeed_in_order(Path page) throws Exception {
+        runCommands(page);
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherPages")
+    @Tag("long")
+    void commands_of_the_other_pages_succeed_in_order(Path page) throws Exception {
+        runCommands(page);
+    }
+
+    private void runCommands(Path page) throws Exception {
         Stream.of("curl", "git", "jq", "openssl", "python3").forEach(Tools::require);
         Path key = Files.writeString(dir.resolve("apollo.key"), "only this server knows it");
         String adapterSettings = "clientsOf: [nacos, apollo, spring-cloud-config]\n  apolloKeyFile: " + key

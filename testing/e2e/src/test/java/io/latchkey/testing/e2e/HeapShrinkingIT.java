@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The heap of a server that runs with the shipped JVM options. */
-@Tag("e2e")
+@Tag("long")
 class HeapShrinkingIT {
-    private static final int ZNODES = 1_500;
+    private static final int ZNODES_MIN = 1_500;
     private static final int ZNODE_BYTES = 100 << 10;
     private static final int SMALL_HEAP_MIB = 128;
     private static final Pattern HEAP_AFTER_COLLECTION = Pattern.compile("M\\((\\d+)M\\)");
@@ -28,15 +28,19 @@ class HeapShrinkingIT {
                 Program server = start(dir.resolve("output"), cluster.configFile(1))) {
             server.awaitOutput("is accepting clients");
             try (ZooKeeper client = StockClients.connect(cluster.server(1))) {
-                for (int i = 0; i < ZNODES; i++) {
+                // The log reports the heap size only at a collection, so write until one has seen a large heap.
+                int znodes = 0;
+                while (znodes < ZNODES_MIN || heapMib(server) <= SMALL_HEAP_MIB) {
                     client.create(
-                            "/burst-" + i, new byte[ZNODE_BYTES], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+                            "/burst-" + znodes++,
+                            new byte[ZNODE_BYTES],
+                            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.PERSISTENT);
                 }
                 // Caches of the read path must not retain the full tree.
                 assertThat(client.getData("/burst-0", false, null)).hasSize(ZNODE_BYTES);
-                assertThat(heapMib(server)).isGreaterThan(SMALL_HEAP_MIB);
 
-                for (int i = 0; i < ZNODES; i++) {
+                for (int i = 0; i < znodes; i++) {
                     client.delete("/burst-" + i, -1);
                 }
 

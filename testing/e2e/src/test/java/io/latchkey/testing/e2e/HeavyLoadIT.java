@@ -37,36 +37,4 @@ class HeavyLoadIT {
             return 200;
         }
     }
-
-    @Nested
-    class MixedKinds extends MixedLockTypesIT {
-        @Override
-        int holdsPerStep() {
-            return 40;
-        }
-    }
-
-    @Nested
-    class SmallHeaps extends SmallHeapIT {
-        @Override
-        int seeds() {
-            return 100;
-        }
-    }
-
-    @Nested
-    class Floods extends MemoryHarnessIT {
-        @Override
-        int seeds() {
-            return 100;
-        }
-    }
-
-    @Nested
-    class FullEpochs extends ZxidRolloverIT {
-        @Override
-        int epochs() {
-            return 40;
-        }
-    }
 }

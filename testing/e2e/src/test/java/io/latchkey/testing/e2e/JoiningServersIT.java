@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds servers to a cluster of three. */
-@Tag("e2e")
+@Tag("long")
 class JoiningServersIT {
     private static final int WRITES = 50;
 

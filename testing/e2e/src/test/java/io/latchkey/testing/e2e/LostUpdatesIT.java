@@ -176,20 +176,14 @@ class LostUpdatesIT {
     }
 
     @Test
-    @Tag("trap-17")
-    void fenced_updates_survive_holder_pauses_and_leader_crashes() throws Exception {
-        addUnderFaults("random", 3);
-    }
-
-    @Test
     @Tag("long")
-    void fenced_updates_survive_many_rounds_of_pauses_and_leader_crashes() throws Exception {
-        addUnderFaults("rounds", 20);
+    @Tag("trap-17")
+    void fenced_updates_survive_holder_pauses_and_leader_crashes() {
+        Seeds.run("test.seed", Seeds.first(), () -> addUnderFaults("random", 20, Seeds.first()));
     }
 
     /** Every second round kills the leader. */
-    private void addUnderFaults(String test, int rounds) throws Exception {
-        long seed = System.nanoTime();
+    private void addUnderFaults(String test, int rounds, long seed) throws Exception {
         Random random = new Random(seed);
         createTexts(test);
         for (int i = 0; i < ADDERS; i++) {
@@ -219,7 +213,7 @@ class LostUpdatesIT {
         for (Program adder : adders) {
             adder.kill();
         }
-        System.out.println("seed " + seed);
+
         for (Place place : Place.values()) {
             check(test, place);
             String lock = "/locks/" + place.in(test);

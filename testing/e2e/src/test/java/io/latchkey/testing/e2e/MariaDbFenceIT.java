@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-@Tag("e2e")
+@Tag("long")
 class MariaDbFenceIT extends JdbcFenceContract {
     @Override
     DatabaseServer start(Path dir) throws Exception {

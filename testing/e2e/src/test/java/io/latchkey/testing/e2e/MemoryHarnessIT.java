@@ -17,11 +17,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dmemory.seeds=1-5,17} runs other seeds.
  */
 @Tag("e2e")
-@TestInstance(Lifecycle.PER_CLASS)
 class MemoryHarnessIT {
     private static final int FLOODS_PER_SEED = 6;
     private static final int[] NAME_LENGTHS = {0, 400, 3_500};
@@ -42,10 +39,6 @@ class MemoryHarnessIT {
 
     /** Consecutive seeds would otherwise produce similar first random numbers. */
     private static final long MIXER = 0x9e37_79b9_7f4a_7c15L;
-
-    int seeds() {
-        return 2;
-    }
 
     private static List<RequestType> types() throws IOException {
         List<RequestType> types = new ArrayList<>(ProtocolRequests.all());
@@ -104,6 +97,7 @@ class MemoryHarnessIT {
         "adminUi, STALLED, 0, 10",
         "SET_WATCHES2, VOLUME, 3500, 10"
     })
+    @Tag("long")
     void server_survives_floods_that_previously_exhausted_it(
             String name, Flood.Style style, int nameLength, int valueLength, @TempDir Path dir) throws Exception {
         try (MemoryHarness harness = new MemoryHarness(dir, 1, 128)) {
@@ -127,14 +121,20 @@ class MemoryHarnessIT {
         }
     }
 
-    IntStream selectedSeeds() {
-        return Seeds.of("memory.seeds", seeds());
+    /** Enough seeds to flood with every request type once. */
+    static LongStream selectedSeeds() throws IOException {
+        return Seeds.of("memory.seeds", (types().size() + FLOODS_PER_SEED - 1) / FLOODS_PER_SEED);
     }
 
     /** Consecutive seeds take the types in turn, and each pass over all types uses the next style. */
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("selectedSeeds")
-    void no_request_type_exhausts_a_server(int seed, @TempDir Path dir) throws Exception {
+    @Tag("long")
+    void no_request_type_exhausts_a_server(long seed, @TempDir Path dir) {
+        Seeds.run("memory.seeds", seed, () -> floodAtRandom(seed, dir));
+    }
+
+    private static void floodAtRandom(long seed, Path dir) throws Exception {
         Random random = new Random(seed * MIXER);
         int heapMib = seed % 10 == 0 ? MemoryHarness.Container.ofManifest().heapMib() : seed % 5 == 0 ? 256 : 128;
         int servers = seed % 10 == 2 ? 3 : 1;
@@ -148,9 +148,10 @@ class MemoryHarnessIT {
                 if (i == fillBefore) {
                     harness.fill();
                 }
-                int turn = (seed - 1) * FLOODS_PER_SEED + i;
-                int index = turn % types.size();
-                Flood.Style style = Flood.Style.values()[(index + turn / types.size()) % Flood.Style.values().length];
+                long turn = (seed - 1) * FLOODS_PER_SEED + i;
+                int index = Math.floorMod(turn, types.size());
+                Flood.Style style =
+                        Flood.Style.values()[Math.floorMod(index + turn / types.size(), Flood.Style.values().length)];
                 int nameLength = NAME_LENGTHS[random.nextInt(NAME_LENGTHS.length)];
                 int valueLength =
                         style == Flood.Style.PARTIAL ? 900_000 : VALUE_LENGTHS[random.nextInt(VALUE_LENGTHS.length)];

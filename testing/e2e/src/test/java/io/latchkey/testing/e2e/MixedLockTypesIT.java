@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * protocol extensions, and Curator. They use all three servers, some of which are killed.
  */
 @ThreeServerTestBase
-@Tag("e2e")
+@Tag("long")
 class MixedLockTypesIT {
     private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
     /**
@@ -46,6 +46,9 @@ class MixedLockTypesIT {
     private static final int READERS_MAX = 1000;
     private static final int PERMITS = 3;
 
+    /** The number of successful holds per runner between two faults. */
+    private static final int HOLDS_PER_STEP = 40;
+
     private Cluster cluster;
     private final List<LockClient> latchkeyClients = new ArrayList<>();
     private final List<CuratorFramework> curators = new ArrayList<>();
@@ -53,11 +56,6 @@ class MixedLockTypesIT {
     private final HoldHistory pages = new HoldHistory(READERS_MAX);
     private final HoldHistory both = new HoldHistory(1);
     private final HoldHistory permits = new HoldHistory(PERMITS);
-
-    /** The number of successful holds per runner between two faults. */
-    int holdsPerStep() {
-        return 3;
-    }
 
     @BeforeEach
     void start(Cluster shared) {
@@ -303,7 +301,7 @@ class MixedLockTypesIT {
 
     private void awaitMore() {
         int[] target =
-                runners.stream().mapToInt(r -> r.held.get() + holdsPerStep()).toArray();
+                runners.stream().mapToInt(r -> r.held.get() + HOLDS_PER_STEP).toArray();
         Waiting.until(
                 "each client acquires more locks",
                 this::summary,

@@ -56,6 +56,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /**
  * Revokes the tokens of lock holders at random times while the leader of three TLS servers is killed. No lock may
@@ -136,26 +138,29 @@ class RevocationIT {
         }
     }
 
+    /** Other tests share the CPU, so this allows for pauses. A holder that was not revoked would keep its lock. */
     @Test
-    void revoked_holders_lose_their_locks_during_leader_kills() throws Exception {
-        run(3);
+    void revoked_holders_lose_their_locks_during_a_leader_kill() {
+        Seeds.run("test.seed", Seeds.first(), () -> run(1, 3, Seeds.first()));
     }
 
+    /** Runs alone, because it measures time. */
     @Test
     @Tag("long")
-    void revoked_holders_lose_their_locks_in_many_rounds() throws Exception {
-        run(20);
+    @ResourceLock(Resources.GLOBAL)
+    void revoked_holders_lose_their_locks_within_the_documented_bound_in_many_rounds() {
+        Seeds.run("test.seed", Seeds.first(), () -> run(20, 1, Seeds.first()));
     }
 
-    private void run(int rounds) throws Exception {
-        long seed = new Random().nextLong();
+    /** @param tolerance multiplies the bound and the timeout of the sessions that must survive */
+    private void run(int rounds, int tolerance, long seed) throws Exception {
         Random random = new Random(seed);
         String validToken = token().getString("token");
-        LockClient successor = javaClient(servers(), validToken, VALID_TIMEOUT_MS);
+        LockClient successor = javaClient(servers(), validToken, tolerance * VALID_TIMEOUT_MS);
         resources.add(successor);
         Map<Kind, Holder> valid = new EnumMap<>(Kind.class);
         for (Kind kind : List.of(Kind.CONNECTED, Kind.STOCK, Kind.LEASE)) {
-            valid.put(kind, hold(kind, "valid/" + kind, validToken, VALID_TIMEOUT_MS));
+            valid.put(kind, hold(kind, "valid/" + kind, validToken, tolerance * VALID_TIMEOUT_MS));
         }
 
         Map<Kind, Long> slowestMs = new EnumMap<>(Kind.class);
@@ -175,18 +180,17 @@ class RevocationIT {
                 Handoff handoff = Waiting.get(victim.handoff());
                 long ms = NANOSECONDS.toMillis(
                         handoff.nanos() - Math.max(revocations.get(i).get(), elected));
-                String what = victim.kind() + " in round " + round + ", seed " + seed;
+                String what = victim.kind() + " in round " + round;
                 assertThat(handoff.overlapped()).as("overlap: " + what).isFalse();
-                assertThat(ms).as("release time: " + what).isLessThan(BOUND_MS);
+                assertThat(ms).as("release time: " + what).isLessThan((long) tolerance * BOUND_MS);
                 slowestMs.merge(victim.kind(), ms, Math::max);
                 victim.holder().client().close();
             }
             cluster.startMissing();
         }
 
-        valid.forEach((kind, holder) -> assertThat(holder.alive().getAsBoolean())
-                .as("valid " + kind + ", seed " + seed)
-                .isTrue());
+        valid.forEach((kind, holder) ->
+                assertThat(holder.alive().getAsBoolean()).as("valid " + kind).isTrue());
         for (Kind kind : valid.keySet()) {
             assertThat(successor.lock("valid/" + kind).tryAcquire()).isEmpty();
         }

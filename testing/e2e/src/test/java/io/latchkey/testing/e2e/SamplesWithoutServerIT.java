@@ -34,6 +34,7 @@ class SamplesWithoutServerIT {
     }
 
     @Test
+    @Tag("long")
     void server_crash_makes_holders_lose_their_locks_and_others_resume_on_restart() throws Exception {
         cluster.startAll();
         // one at a time, because each has only a few seconds to connect, even on a busy machine

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Kills servers while ZooKeeper clients write through all of them. No acknowledged write may be lost. */
 @ThreeServerTestBase
+@Tag("e2e")
 class ServerCrashIT {
     private Cluster cluster;
 
@@ -49,7 +50,6 @@ class ServerCrashIT {
     }
 
     @Test
-    @Tag("e2e")
     void crash_of_all_servers_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "all-killed")) {
             load.awaitMore(writesPerStep());
@@ -71,7 +71,6 @@ class ServerCrashIT {
      * Restarts as in a rolling upgrade: from the last server to the first, each after the previous one serves again.
      */
     @Test
-    @Tag("e2e")
     void rolling_restart_under_load_loses_no_acknowledged_write() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "rolled-out")) {
             for (int serverId = cluster.size(); serverId >= 1; serverId--) {
@@ -87,7 +86,6 @@ class ServerCrashIT {
     }
 
     @Test
-    @Tag("e2e")
     void restarted_follower_catches_up_with_the_leader() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "follower-away")) {
             load.awaitMore(writesPerStep());
@@ -102,7 +100,6 @@ class ServerCrashIT {
     }
 
     @Test
-    @Tag("e2e")
     void server_with_a_wiped_disk_resynchronizes_and_is_readmitted_to_the_quorum() throws Exception {
         try (WriteLoad load = new WriteLoad(cluster, "disk-wiped")) {
             load.awaitMore(writesPerStep());

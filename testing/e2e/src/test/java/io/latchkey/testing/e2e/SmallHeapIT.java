@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,32 +18,26 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>{@code -Dheap.seeds=1-5,17} runs other seeds.
  */
-@Tag("e2e")
-@TestInstance(Lifecycle.PER_CLASS)
+@Tag("long")
 class SmallHeapIT {
     private static final List<Integer> HEAPS_MIB = List.of(128, 160, 256, 384, 512, 1_024);
 
-    private static final int SHORT_SEEDS = 3;
+    private static final int SEEDS = 12;
     /** Consecutive seeds would otherwise produce similar first random numbers. */
     private static final long MIXER = 0x9e37_79b9_7f4a_7c15L;
 
-    int seeds() {
-        return SHORT_SEEDS;
-    }
-
-    IntStream selectedSeeds() {
-        return Seeds.of("heap.seeds", seeds());
+    static LongStream selectedSeeds() {
+        return Seeds.of("heap.seeds", SEEDS);
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("selectedSeeds")
-    void server_restarts_with_all_accepted_data_in_the_same_heap(int seed, @TempDir Path dir) throws Exception {
-        boolean allHeaps = seeds() > SHORT_SEEDS; // Short runs use only the heaps that fill quickly.
+    void server_restarts_with_all_accepted_data_in_the_same_heap(long seed, @TempDir Path dir) {
         Random random = new Random(seed * MIXER);
         int size = random.nextInt(3) == 0 ? 3 : 1;
-        int heap = HEAPS_MIB.get(random.nextInt(allHeaps ? HEAPS_MIB.size() : 2));
+        int heap = HEAPS_MIB.get(random.nextInt(HEAPS_MIB.size()));
         try (Cluster cluster = new Cluster(dir, size)) {
-            run("seed " + seed + ", " + size + " with " + heap + " MiB", cluster, heap, random);
+            Seeds.run("heap.seeds", seed, () -> run(size + " with " + heap + " MiB", cluster, heap, random));
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher's training runs, which create the class archives on the first start of an installation. */
-@Tag("e2e")
+@Tag("long")
 class TrainingRunIT {
     @TempDir
     Path dir;

@@ -41,12 +41,14 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Exhausts the zxid counter repeatedly, at values that overflow an int. The epoch changes must be invisible to clients.
  */
-@Tag("e2e")
+@Tag("long")
 class ZxidRolloverIT {
     /** The value before the first counter of a short epoch. */
     private static final long COUNTER_START = 0xffff_ff00L;
 
     private static final long COUNTER_MAX = 0xffff_ffffL;
+    private static final int EPOCHS = 40;
+    private static final int TURNS = EPOCHS + 2;
 
     private static final int CURATORS_SESSION_MS = (int) TolerantClients.SESSION.toMillis();
     private static final String KEY = "/api/v1/namespaces/it/keys/counted";
@@ -61,14 +63,6 @@ class ZxidRolloverIT {
     private final List<ConnectionState> curatorStates = new CopyOnWriteArrayList<>();
     private final List<CountingClient> counting = new ArrayList<>();
     private final HttpClient http = HttpClient.newHttpClient();
-
-    int epochs() {
-        return 4;
-    }
-
-    private int turns() {
-        return epochs() + 2;
-    }
 
     @BeforeAll
     static void start() {
@@ -229,11 +223,11 @@ class ZxidRolloverIT {
         EventReader reader = opened(new EventReader(http, URI.create(cluster.api(2) + "/api/v1/namespaces/it/events")));
         reader.open();
         countOnAll("busy");
-        awaitEpochs(epochs() / 2, repeating, turns() / 2);
+        awaitEpochs(EPOCHS / 2, repeating, TURNS / 2);
         reader.close();
-        awaitEpochs(epochs() / 2 + 2, repeating, turns() / 2 + 2);
+        awaitEpochs(EPOCHS / 2 + 2, repeating, TURNS / 2 + 2);
         reader.open();
-        awaitEpochs(epochs(), repeating, turns());
+        awaitEpochs(EPOCHS, repeating, TURNS);
 
         assertEveryWriteDoneOnce();
         for (RepeatingTask one : repeating) {

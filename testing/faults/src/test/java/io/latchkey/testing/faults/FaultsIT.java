@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the command as a process, against servers from the distribution. */
 @Tag("e2e")
@@ -29,6 +31,9 @@ import org.junit.jupiter.api.Timeout;
 class FaultsIT {
     /** Kept after the test, because it contains the evidence of a failure. */
     private static final Path RESULTS = Path.of("target", "test-output").toAbsolutePath();
+
+    /** New in each run of {@code bin/test --long}, and fixed in CI. The output of a run names its seed. */
+    private static final long SEED = Long.getLong("test.seed", 1);
 
     private Path directory;
     private Process process;
@@ -43,7 +48,7 @@ class FaultsIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 FaultsCommand.class.getName(),
-                "--seed=1",
+                "--seed=" + SEED,
                 "--output=" + directory,
                 "--recovery-timeout=" + Waiting.BOUND.toSeconds()));
         if (Stream.of(args).noneMatch(arg -> arg.startsWith("--jvm-options"))) {
@@ -78,9 +83,9 @@ class FaultsIT {
 
     @Test
     void a_cluster_survives_a_kill_a_pause_and_a_partition() throws Exception {
-        assertThat(run(FaultsCommand.VALID, "--duration=1")).contains("Verdict: valid (seed 1)");
+        assertThat(run(FaultsCommand.VALID, "--duration=1")).contains("Verdict: valid (seed " + SEED + ")");
 
-        Path results = directory.resolve("3-servers-seed-1");
+        Path results = directory.resolve("3-servers-seed-" + SEED);
         Set<String> types = new HashSet<>();
         ObjectMapper json = new ObjectMapper();
         for (String line : Files.readAllLines(results.resolve("history.jsonl"))) {
@@ -92,8 +97,15 @@ class FaultsIT {
                 .parse(results.resolve("timeline.svg").toFile())
                 .getDocumentElement()
                 .getTextContent();
-        assertThat(timeline).contains("Seed 1, 3 servers: valid", "kill", "pause", "partition", "server 3");
+        assertThat(timeline).contains("Seed " + SEED + ", 3 servers: valid", "kill", "pause", "partition", "server 3");
         assertThat(results.resolve("data")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    @Tag("long")
+    void a_cluster_survives_overlapping_faults(int servers) throws Exception {
+        run(FaultsCommand.VALID, "--servers=" + servers, "--seeds=2", "--duration=12");
     }
 
     /** The first partition normally reveals a bug. On a loaded machine, the clients can miss it, so the run repeats. */
@@ -108,6 +120,7 @@ class FaultsIT {
     }
 
     @Test
+    @Tag("long")
     void planted_early_acknowledgment_gives_an_invalid_verdict() throws Exception {
         // The former leader also exits when it must truncate committed writes, which may be noticed first.
         assertThat(findPlantedBug(PlantedBug.EARLY_ACK, Fault.ISOLATE_LEADER))
@@ -116,6 +129,7 @@ class FaultsIT {
     }
 
     @Test
+    @Tag("long")
     void planted_stale_synced_read_gives_an_invalid_verdict() throws Exception {
         assertThat(findPlantedBug(PlantedBug.STALE_SYNC, Fault.ISOLATE_MINORITY))
                 .containsPattern("invalid +linearizability")
@@ -125,11 +139,12 @@ class FaultsIT {
     @Test
     void cluster_that_fails_to_start_gives_an_unknown_verdict() throws Exception {
         assertThat(run(FaultsCommand.UNKNOWN, "--jvm-options=-Xmx1k"))
-                .contains("the cluster did not start", "Verdict: unknown (seed 1)");
+                .contains("the cluster did not start", "Verdict: unknown (seed " + SEED + ")");
     }
 
     /** SIGTERM runs the same cleanup as Ctrl-C, and unlike SIGINT it is not ignored in a background build. */
     @Test
+    @Tag("long")
     void termination_leaves_no_process_behind() throws Exception {
         start("--faults=pause-leader", "--duration=600");
         Waiting.until("a server is paused", () -> output().contains("pause-leader") || !process.isAlive());

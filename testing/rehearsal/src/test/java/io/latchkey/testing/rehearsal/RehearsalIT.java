@@ -7,14 +7,30 @@ import io.latchkey.client.testing.Tools;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("e2e")
 class RehearsalIT {
-    /** The wait is generous, because the speed of the machine is not the subject. */
     @Test
-    void applications_survive_a_full_disk_a_denial_a_rolling_restart_and_a_restore() throws Exception {
+    void applications_survive_a_denial_and_a_rolling_restart() throws Exception {
+        rehearse(6, List.of(Operation.REMOVE_READ_RULE, Operation.RESTART_SERVERS));
+    }
+
+    /** Omits the upgrade, which builds an earlier commit and so requires the Git history. */
+    @Test
+    @Tag("long")
+    void applications_survive_every_operation_in_a_random_order() throws Exception {
+        long seed = Long.getLong("test.seed", 6);
+        List<Operation> operations = Operation.plan(new Random(seed));
+        operations.remove(Operation.UPGRADE);
+        rehearse(seed, operations);
+    }
+
+    /** The wait is generous, because the speed of the machine is not the subject. */
+    private static void rehearse(long seed, List<Operation> operations) throws Exception {
         List.of("curl", "node", "openssl", "promtool", "python3", "unshare").forEach(Tools::require);
         Path results = Files.createDirectories(Path.of("target", "test-output").toAbsolutePath());
         Path output = results.resolve("rehearsal.txt");
@@ -27,8 +43,9 @@ class RehearsalIT {
                         "-Dlatchkey.home=" + Repository.ROOT,
                         "--class-path=" + System.getProperty("java.class.path"),
                         RehearsalCommand.class.getName(),
-                        "--seed=6",
-                        "--operations=fill-disk,remove-read-rule,restart-servers,start-empty",
+                        "--seed=" + seed,
+                        "--operations="
+                                + operations.stream().map(Operation::toString).collect(Collectors.joining(",")),
                         "--wait-max=30",
                         "--output=" + results)
                 .redirectErrorStream(true)
@@ -36,7 +53,9 @@ class RehearsalIT {
                 .start();
         try {
             int exitCode = process.waitFor();
-            assertThat(Files.readString(output)).contains("Verdict: valid");
+            assertThat(Files.readString(output))
+                    .as("seed %d, operations %s", seed, operations)
+                    .contains("Verdict: valid");
             assertThat(exitCode).isZero();
         } finally {
             process.destroy();
