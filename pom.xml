@@ -98,9 +98,15 @@
     <!-- Quick builds skip the SBOM, which takes several seconds. -->
     <cyclonedx.skip>true</cyclonedx.skip>
     <shade.skip>false</shade.skip>
+    <!-- When the source jars, the SBOM, the archive and the Debian package are built, and when the Javadoc jars are. Builds that need
+         none of them set the phase to none, because Maven downloads a plugin even to skip it. -->
+    <packages.phase>package</packages.phase>
+    <javadoc.phase>verify</javadoc.phase>
 
     <!-- Run by options of bin/test. Its default tier also excludes the tag e2e. -->
     <test.groups.excluded>disk,long</test.groups.excluded>
+    <!-- What the e2e tier runs in a module. The modules of the default tier narrow it to the tag e2e. -->
+    <test.e2e.groups>any() | none()</test.e2e.groups>
     <test.output.file>true</test.output.file>
     <!-- JVMs per module. Each additional one loads and compiles the same code again. -->
     <test.forks>1</test.forks>
@@ -330,16 +336,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.assertj</groupId>
-      <artifactId>assertj-core</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -385,9 +381,10 @@
             </systemPropertyVariables>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <properties>
-              <!-- Far longer than any test takes; it identifies a test that hangs. -->
+              <!-- Far longer than any test takes; it identifies a test that hangs. A test that JUnit would ignore fails the run. -->
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = 10 m
+                junit.platform.discovery.issue.severity.critical = warning
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.classes.at.once}
               </configurationParameters>
             </properties>
@@ -413,6 +410,7 @@
               <!-- Identifies a test that hangs. Some tests build the project, which can take ten minutes beside other tests. -->
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = 30 m
+                junit.platform.discovery.issue.severity.critical = warning
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${test.its.at.once}
               </configurationParameters>
             </properties>
@@ -427,6 +425,16 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
+          <executions>
+            <execution>
+              <!-- For each module that declares this plugin. -->
+              <id>sources</id>
+              <phase>${packages.phase}</phase>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -446,7 +454,7 @@
             <execution>
               <!-- For each module that declares this plugin, in the last phase before install. bin/test skips it. -->
               <id>javadoc</id>
-              <phase>verify</phase>
+              <phase>${javadoc.phase}</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -545,6 +553,7 @@
         <executions>
           <execution>
             <id>enforce</id>
+            <inherited>false</inherited>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -556,14 +565,6 @@
                 <requireJavaVersion>
                   <version>[17,)</version>
                 </requireJavaVersion>
-                <requirePluginVersions/>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>net.openhft:chronicle-analytics</exclude>
-                    <exclude>com.hazelcast:*</exclude>
-                    <exclude>log4j:log4j</exclude>
-                  </excludes>
-                </bannedDependencies>
               </rules>
             </configuration>
           </execution>
@@ -574,6 +575,60 @@
 
   <profiles>
     <profile>
+      <!-- bin/latchkey builds with -Dprogram: only the jars, without the tests and their dependencies. -->
+      <id>program</id>
+      <activation>
+        <property>
+          <name>program</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <packages.phase>none</packages.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Every module that bin/latchkey builds has its test dependencies in such a profile. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!program</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.assertj</groupId>
+          <artifactId>assertj-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>e2e-tier</id>
+      <properties>
+        <groups>${test.e2e.groups}</groups>
+      </properties>
+    </profile>
+    <profile>
       <!-- The source and Javadoc jars that Maven Central requires. Activated by bin/release. -->
       <id>release</id>
       <build>
@@ -581,14 +636,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -645,6 +692,30 @@
                       <version>${nullaway.version}</version>
                     </path>
                   </annotationProcessorPaths>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>dependencies</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requirePluginVersions/>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>net.openhft:chronicle-analytics</exclude>
+                        <exclude>com.hazelcast:*</exclude>
+                        <exclude>log4j:log4j</exclude>
+                      </excludes>
+                    </bannedDependencies>
+                  </rules>
                 </configuration>
               </execution>
             </executions>

@@ -13,6 +13,10 @@
   <name>Latchkey admin UI</name>
   <description>The web UI as a jar of static files</description>
 
+  <properties>
+    <test.e2e.groups>e2e</test.e2e.groups>
+  </properties>
+
   <build>
     <resources>
       <resource>

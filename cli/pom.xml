@@ -15,6 +15,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.e2e.groups>e2e</test.e2e.groups>
   </properties>
 
   <dependencies>
@@ -75,18 +76,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- bin/latchkey builds with -Dprogram, which skips the tests and their dependencies. -->
-      <id>program</id>
-      <activation>
-        <property>
-          <name>program</name>
-        </property>
-      </activation>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-    </profile>
     <profile>
       <id>tests</id>
       <activation>

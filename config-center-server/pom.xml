@@ -17,6 +17,7 @@
     <vertx-openapi.version>5.2.3</vertx-openapi.version>
     <micrometer.version>1.18.1</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <test.e2e.groups>e2e</test.e2e.groups>
   </properties>
 
   <dependencies>
@@ -126,95 +127,12 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
-      <!-- Spring Boot's parser, as the reference for YAML 1.1 scalars. -->
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <version>2.4</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>zab-engine</artifactId>
-      <scope>test</scope>
-      <type>test-jar</type>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>api-baseline</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>lock-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The client's test suites, which also run against this server. -->
-      <groupId>io.latchkey</groupId>
-      <artifactId>lock-client</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.zookeeper</groupId>
-      <artifactId>zookeeper</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.zookeeper</groupId>
-      <artifactId>zookeeper-jute</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Generates test certificates in process. -->
-      <groupId>io.netty</groupId>
-      <artifactId>netty-pkitesting</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.dropwizard.metrics</groupId>
-      <artifactId>metrics-core</artifactId>
-      <version>4.1.12.1</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial.snappy</groupId>
-      <artifactId>snappy-java</artifactId>
-      <version>1.1.10.13</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.curator</groupId>
-      <artifactId>curator-recipes</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- The reference implementation, which verifies webhook signatures in tests. -->
-      <groupId>com.standardwebhooks</groupId>
-      <artifactId>standardwebhooks</artifactId>
-      <version>1.3.0</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Validates openapi.yaml against OpenAPI 3.1. Not published for every Vert.x version. -->
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-openapi</artifactId>
-      <version>${vertx-openapi.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -257,6 +175,99 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!program</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <!-- Spring Boot's parser, as the reference for YAML 1.1 scalars. -->
+          <groupId>org.yaml</groupId>
+          <artifactId>snakeyaml</artifactId>
+          <version>2.4</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>zab-engine</artifactId>
+          <scope>test</scope>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>api-baseline</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>lock-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The client's test suites, which also run against this server. -->
+          <groupId>io.latchkey</groupId>
+          <artifactId>lock-client</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.zookeeper</groupId>
+          <artifactId>zookeeper</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.zookeeper</groupId>
+          <artifactId>zookeeper-jute</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Generates test certificates in process. -->
+          <groupId>io.netty</groupId>
+          <artifactId>netty-pkitesting</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.dropwizard.metrics</groupId>
+          <artifactId>metrics-core</artifactId>
+          <version>4.1.12.1</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.xerial.snappy</groupId>
+          <artifactId>snappy-java</artifactId>
+          <version>1.1.10.13</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.curator</groupId>
+          <artifactId>curator-recipes</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- The reference implementation, which verifies webhook signatures in tests. -->
+          <groupId>com.standardwebhooks</groupId>
+          <artifactId>standardwebhooks</artifactId>
+          <version>1.3.0</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <!-- Validates openapi.yaml against OpenAPI 3.1. Not published for every Vert.x version. -->
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-openapi</artifactId>
+          <version>${vertx-openapi.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- For the long tests: clients generated from openapi.yaml by the most widely used generators. -->
       <id>generated-clients</id>

@@ -94,7 +94,7 @@
         <executions>
           <execution>
             <id>inside</id>
-            <phase>prepare-package</phase>
+            <phase>${packages.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -213,7 +213,7 @@
         <executions>
           <execution>
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${packages.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>
@@ -239,7 +239,7 @@
         <executions>
           <execution>
             <id>debian</id>
-            <phase>package</phase>
+            <phase>${packages.phase}</phase>
             <goals>
               <goal>jdeb</goal>
             </goals>
@@ -311,21 +311,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- bin/latchkey builds with -Dprogram, which skips the packages. -->
-      <id>program</id>
-      <activation>
-        <property>
-          <name>program</name>
-        </property>
-      </activation>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <assembly.skipAssembly>true</assembly.skipAssembly>
-        <jdeb.skip>true</jdeb.skip>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -14,6 +14,10 @@
   <name>Latchkey certificates</name>
   <description>Certificate and private key parsing for the server, client and CLI</description>
 
+  <properties>
+    <test.e2e.groups>e2e</test.e2e.groups>
+  </properties>
+
   <build>
     <resources>
       <resource>
@@ -28,14 +32,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>sources</id>
-            <goals>
-              <goal>jar-no-fork</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -14,6 +14,11 @@
   <name>Latchkey config center adapters</name>
   <description>Adapters for unmodified Spring Cloud Config, Apollo and Nacos clients, loaded by the server if present</description>
 
+  <properties>
+    <!-- The default tier of bin/test builds this module without the profile e2e-tests. -->
+    <maven.test.skip>true</maven.test.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.latchkey</groupId>
@@ -36,35 +41,51 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>config-center-server</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>zab-engine</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>lock-client</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.latchkey</groupId>
-      <artifactId>lock-client</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-grpc-client</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>e2e-tests</id>
+      <activation>
+        <property>
+          <name>!program</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>config-center-server</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>zab-engine</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>lock-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.latchkey</groupId>
+          <artifactId>lock-client</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.vertx</groupId>
+          <artifactId>vertx-grpc-client</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

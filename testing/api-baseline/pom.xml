@@ -16,6 +16,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <test.e2e.groups>e2e</test.e2e.groups>
   </properties>
 
   <build>
