@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,7 @@ class CliTest {
     }
 
     @Test
+    @Tag("e2e")
     void unreachable_http_url_in_server_option_does_not_fall_back() throws IOException {
         String api = "http://127.0.0.1:" + Ports.free();
         CliRun run = CliRun.of("lock", "a", "--server", api, "--", "true");
@@ -162,6 +164,7 @@ class CliTest {
     }
 
     @Test
+    @Tag("e2e")
     void lock_and_elect_report_the_unreachable_server_address() throws IOException {
         String server = "127.0.0.1:" + Ports.free();
         for (String command : List.of("lock", "elect")) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,13 +143,14 @@ class LatchkeyCommandTest {
     }
 
     @Test
+    @Tag("e2e")
     void no_option_is_listed_twice() {
         for (CommandLine command : commands()) {
-            assertThat(command.getUsageMessage())
+            String usage = command.getUsageMessage();
+            assertThat(usage)
                     .as("usage must not repeat a list parameter, as picocli does by default")
                     .doesNotContain("...][,");
-            List<String> listed = command.getUsageMessage()
-                    .lines()
+            List<String> listed = usage.lines()
                     .filter(line -> line.matches(" {2,6}(-\\w, )?--[a-z].*"))
                     .map(line -> line.strip().replaceFirst("^-\\w, ", "").split("[ =,]")[0])
                     .toList();

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -49,6 +50,7 @@ class ReleasedCliTest {
     }
 
     @Test
+    @Tag("e2e")
     void no_released_metric_is_removed() throws Exception {
         SortedSet<String> lines = new TreeSet<>();
         try (EmbeddedServer server = new EmbeddedServer(dir)) {

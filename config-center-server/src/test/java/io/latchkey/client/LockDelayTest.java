@@ -137,6 +137,7 @@ class LockDelayTest {
 
     @Test
     @Tag("trap-12")
+    @Tag("e2e")
     void a_partitioned_holders_lock_is_free_only_after_the_delay() throws Exception {
         LockClient holder = bench.behindProxy(SHORT);
         LockLease lease = acquire(holder, DELAYED);

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.server.zk.LockTestServer;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Servers that restart without their data, or from an older backup. */
+@Tag("e2e")
 class LostDataTest {
     @Test
     void client_reports_its_lease_lost_and_reacquires_after_server_data_loss() throws Exception {

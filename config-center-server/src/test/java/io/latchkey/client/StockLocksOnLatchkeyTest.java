@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the lock client's mutex tests against a Latchkey server, with only the stock ZooKeeper protocol. */
+@Tag("e2e")
 class StockLocksOnLatchkeyTest {
     private static ClientTestBed stock() {
         return new ClientTestBed(new LockTestServer(), true);
@@ -21,7 +22,6 @@ class StockLocksOnLatchkeyTest {
     }
 
     @Nested
-    @Tag("e2e")
     class LostReplies extends LostRepliesTest {
         @Override
         ClientTestBed bench(Path home) {

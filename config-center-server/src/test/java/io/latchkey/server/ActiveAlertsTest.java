@@ -12,10 +12,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Persistent problems are not only logged, but also reported as alerts in the server's health. */
+@Tag("e2e")
 class ActiveAlertsTest {
     @TempDir
     Path dir;

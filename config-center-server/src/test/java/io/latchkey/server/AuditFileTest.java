@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The audit file contains each record once and in order, across restarts and changes to the file. */
 @Tag("access-60")
+@Tag("e2e")
 class AuditFileTest extends AuditTestBase {
     private Path file;
 

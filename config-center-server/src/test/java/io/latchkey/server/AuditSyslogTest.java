@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Forwarding of the audit log to a syslog collector over TLS, which is sometimes unavailable. */
 @Tag("access-62")
+@Tag("e2e")
 class AuditSyslogTest extends AuditTestBase {
     /** An RFC 5424 message, with its constant fields. */
     private static final Pattern MESSAGE = Pattern.compile(
@@ -144,7 +145,6 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void records_that_the_collector_never_read_are_reported_and_sent_again() throws Exception {
         AtomicBoolean crashing = new AtomicBoolean(true);
         AtomicInteger crashes = new AtomicInteger();
@@ -183,7 +183,6 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void a_collector_that_drops_connections_is_reported_until_records_arrive() throws Exception {
         AtomicInteger attempts = new AtomicInteger();
         NetServer dropping = collect(socket -> {
@@ -199,7 +198,6 @@ class AuditSyslogTest extends AuditTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void sent_records_are_not_resent_after_a_restart() throws Exception {
         collect();
         awaitAll();

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users on three servers, across leader changes and restarts. */
+@Tag("e2e")
 class ClusterUsersTest {
     private static final String KEY = "Bearer the administrator's own key";
     private static final String ANN =

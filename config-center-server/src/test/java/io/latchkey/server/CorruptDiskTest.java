@@ -24,10 +24,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Servers whose data was corrupted while they were down. */
+@Tag("e2e")
 class CorruptDiskTest {
     private static final String MEMBERS = "/latchkey/members";
     private static final List<String> PATHS = List.of("/first", "/damaged", "/last");

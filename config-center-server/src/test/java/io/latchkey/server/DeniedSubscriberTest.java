@@ -22,9 +22,11 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A key that a subscriber may no longer read is not a deleted key. */
+@Tag("e2e")
 class DeniedSubscriberTest extends HeldValuesTestBase {
     private static final String ROLE = "access/roles/shop";
 

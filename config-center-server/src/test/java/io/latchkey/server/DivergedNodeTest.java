@@ -41,10 +41,12 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three servers, one of which has a different tree on its disk than the others. */
+@Tag("e2e")
 class DivergedNodeTest {
     private static final HttpClient HTTP = CheckedHttpClient.create();
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Subscribers distinguish a cluster that has lost their keys from one in which users have deleted them. */
+@Tag("e2e")
 class EmptyClusterSubscriberTest extends HeldValuesTestBase {
     @BeforeEach
     void publishValues() throws Exception {
@@ -60,7 +61,6 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void subscribers_detect_a_loss_after_the_zxid_has_overtaken_theirs_and_follow_the_restore() throws Exception {
         Path backup = dir.resolve("backup");
         admin.ok("DELETE", SHOP + "/keys/limit", "");
@@ -89,7 +89,6 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void watch_based_view_keeps_its_values() throws Exception {
         try (ConfigClient client =
                 ConfigClient.connect(options().configRoot("/apps").build())) {

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A required amount of free space that no disk has stands in for a nearly full disk. */
+@Tag("e2e")
 class FullDiskFailoverTest {
     private static final String KEY = "/api/v1/namespaces/shop/keys/limit";
 

@@ -20,6 +20,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Servers on small disks that fill up. Mounting them requires root; otherwise the tests are skipped. */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "mounts a tmpfs")
+@Tag("e2e")
 class NearlyFullDiskTest {
     private static final long MIB = 1 << 20;
 

@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server stops gracefully while its clients publish continuously. */
+@Tag("e2e")
 class NodeDrainTest {
     private static final String KEYS = "/api/v1/namespaces/shop/keys/";
 

@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rolling upgrade with writes at each step. A server of the earlier release leads until it is the last one. */
+@Tag("e2e")
 class ReleasesAndUpgradesTest {
     private static final String KEY = "/api/v1/namespaces/orders/keys/a";
 

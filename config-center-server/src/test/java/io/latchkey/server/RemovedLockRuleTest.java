@@ -31,11 +31,13 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A role loses its lock rules while its clients hold locks or wait for them. */
+@Tag("e2e")
 class RemovedLockRuleTest {
     private final EmbeddedNodes nodes = EmbeddedNodes.standalone();
     private final ApiUser admin = new ApiUser(nodes, "admin");

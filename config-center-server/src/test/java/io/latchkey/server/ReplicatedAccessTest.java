@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Access control changes on one server apply on the others. All tests share three servers. */
+@Tag("e2e")
 class ReplicatedAccessTest extends ThreeServerTestBase {
     /** Failed sign-ins must not reveal which users exist. */
     @Test

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server with users and a {@code zoo.cfg}, and stock clients that are unaware of roles. */
+@Tag("e2e")
 class StockClientRolesTest {
     private static final String KEY = "the administrator's own key";
     private static final String BEN = "ben:correct horse";
@@ -202,7 +203,6 @@ class StockClientRolesTest {
     }
 
     @Test
-    @Tag("e2e")
     @Tag("access-30")
     void kazoo_connects_over_tls_and_acquires_only_the_locks_of_its_role() throws Exception {
         put("roles/anonymous", new JsonObject().put("rules", new JsonArray()));

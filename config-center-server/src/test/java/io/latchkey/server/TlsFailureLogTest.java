@@ -16,9 +16,11 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class TlsFailureLogTest {
     /** A handshake record of an unknown message type. */
     private static final byte[] MALFORMED = {22, 3, 1, 0, 5, 'h', 'e', 'l', 'l', 'o'};

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A client publishes numbers continuously during a rolling upgrade, each as a separate key so that none can hide
  * another. A server of the earlier release leads until it is the last one.
  */
+@Tag("e2e")
 class UpgradeUnderPublishingTest {
     private static final int NUMBERS_IN_BETWEEN = 20;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Upgrades from a release without users, and from a release with users. */
+@Tag("e2e")
 class UsersAndUpgradesTest {
     private static final String KEY = "the administrator's own key";
     private static final String PASSWORD = "correct horse";

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A wait that is aborted while any of its requests is in flight must fail and leave no entry or watch. */
+@Tag("e2e")
 class AbortedWaitsTest extends ClientTestBase {
     private static final AcquireOptions FOREVER = AcquireOptions.waitForever();
 
@@ -51,7 +52,6 @@ class AbortedWaitsTest extends ClientTestBase {
     @ParameterizedTest
     @EnumSource(Abort.class)
     @Tag("trap-38")
-    @Tag("e2e")
     void multi_lock_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
         assertAbortCleansUp(WaitTarget.MULTI_LOCK, abort);
     }
@@ -59,7 +59,6 @@ class AbortedWaitsTest extends ClientTestBase {
     @ParameterizedTest
     @EnumSource(Abort.class)
     @Tag("trap-07")
-    @Tag("e2e")
     void semaphore_wait_aborted_during_any_request_leaves_no_entry_or_watch(Abort abort) throws Exception {
         assertAbortCleansUp(WaitTarget.SEMAPHORE, abort);
     }

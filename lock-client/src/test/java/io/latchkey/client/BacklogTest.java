@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** More requests than a connection allows in flight. */
+@Tag("e2e")
 class BacklogTest extends ClientTestBase {
     private static final int REQUESTS = 2_000;
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(100);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Application callbacks that block. The client handles these on its own, independently of the server. */
+@Tag("e2e")
 class BlockedCallbacksTest extends ClientTestBase {
     private static final int BLOCKERS = 20;
 

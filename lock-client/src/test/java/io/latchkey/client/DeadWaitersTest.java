@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queues in which most waiters have crashed. */
+@Tag("e2e")
 class DeadWaitersTest extends ClientTestBase {
     /** Timeout of the sessions that are left to expire. */
     private static final Duration SHORT = Duration.ofSeconds(4);

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Double barrier members that lose responses, connections, sessions or their znode, or that time out. */
+@Tag("e2e")
 class DoubleBarrierLossTest extends ClientTestBase {
     /** A call that overruns its own timeout would wait for the session timeout or indefinitely. */
     private static final long TOO_LONG_MILLIS = ClientTestBed.LONG_SESSION_TIMEOUT.toMillis() / 2;

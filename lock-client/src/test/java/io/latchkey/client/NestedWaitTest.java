@@ -10,12 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A thread requests a lock that it already holds. Leases are not bound to threads, so it may legitimately be waiting
  * for another thread to release the lease.
  */
+@Tag("e2e")
 class NestedWaitTest extends ClientTestBase {
     private <T> Future<T> runOnNewThread(Callable<T> calls) {
         var thread = Executors.newSingleThreadExecutor();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that is partitioned from its leader still serves reads, but does not respond to pings. */
+@Tag("e2e")
 class PartitionedServerTest {
     private static final int DELETE = 2;
     private static final int EXISTS = 3;

@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Revoking a login lists the application tokens that survive it, or revokes them too. */
+@Tag("e2e")
 class RevokedLoginTest {
     private static final String KEY = "the admin key of this test";
 

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Long-running commands follow their token file, and {@code LATCHKEY_TOKEN} is the last credential. */
+@Tag("e2e")
 class TokenFileTest {
     @TempDir
     private Path dir;

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A bulk operation is checked before its first write, can be resumed, and is either reversible or reported as
  * irreversible.
  */
+@Tag("e2e")
 class BulkOperationsTest {
     /** Three such values fit into one release. */
     private static final int LARGE = 450_000;
@@ -91,7 +92,6 @@ class BulkOperationsTest {
     }
 
     @Test
-    @Tag("e2e")
     void undo_restores_all_keys_beyond_the_deleted_key_retention_limit() throws Exception {
         publishSmall("tenants", 10_500, "t/%d");
         String[] undo = undoCommand(server.runOk("rm", "tenants/t/", "-r", "--yes", "-o", "json"));
@@ -104,7 +104,6 @@ class BulkOperationsTest {
     }
 
     @Test
-    @Tag("e2e")
     void namespace_with_many_key_prefixes_is_deleted_and_restored() throws Exception {
         publishSmall("folders", 2_000, "f%d/key");
         String[] undo = undoCommand(server.runOk("rm", "folders", "-r", "--yes", "-o", "json"));
@@ -170,7 +169,6 @@ class BulkOperationsTest {
     }
 
     @Test
-    @Tag("e2e")
     void a_large_rollback_is_split_and_can_be_resumed() throws Exception {
         importLarge("shop", 'a', 7); // releases 1 to 3
         importLarge("shop", 'b', 7);

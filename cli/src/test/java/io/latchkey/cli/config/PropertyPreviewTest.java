@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every preview lists the affected properties, and ordinary mistakes do not remove them. */
+@Tag("e2e")
 class PropertyPreviewTest {
     private static final String KEY = "orders/app.yaml";
     private static final String ADMIN_KEY = "the admin key of this test";

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deletes key prefixes and whole namespaces, and restores them with the printed undo command. */
+@Tag("e2e")
 class RecursiveRmTest {
     @TempDir
     static Path dir;
@@ -102,7 +103,6 @@ class RecursiveRmTest {
     }
 
     @Test
-    @Tag("e2e")
     void large_deletion_is_split_into_releases_that_can_be_undone() {
         for (String key : new String[] {"a", "b", "c"}) {
             server.runOk("put", "big/" + key, key.repeat(900_000));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +133,7 @@ class DirectoryMirrorTest {
 
     /** Containers have bind-mounted files; root can create one in a private mount namespace. */
     @Test
+    @Tag("e2e")
     void bind_mounted_file_is_written_in_place() throws Exception {
         Path mountSource = Files.createFile(dir.resolve("theirs"));
         Path conf = Files.createDirectory(dir.resolve("conf"));

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No command treats a key as deleted because it is hidden, or because the cluster has lost it. */
+@Tag("e2e")
 class MissingKeysTest {
     private static final String KEY = "the admin key of this test";
 
@@ -165,14 +166,12 @@ class MissingKeysTest {
         assertThat(asAdmin("get", "shop/db/url")).contains("production");
     }
 
-    @Tag("e2e")
     @ParameterizedTest
     @ValueSource(strings = {"read other/", "read web/ui/"})
     void sync_and_watch_survive_a_denial(String remainingRule) throws Exception {
         survive(() -> grant(remainingRule), () -> grant("read web/"));
     }
 
-    @Tag("e2e")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void sync_and_watch_survive_an_empty_cluster(boolean secured) throws Exception {

@@ -7,6 +7,7 @@ import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lists that span namespaces or keys: pending work, HTTP instances and named values. */
@@ -66,6 +67,7 @@ class AttentionApiTest extends RolloutApiTestBase {
     }
 
     @Test
+    @Tag("e2e")
     void a_crash_is_listed_for_the_readers_of_its_release_until_the_key_changes() throws Exception {
         publish("fatal", "max", "1");
         String instance = "'id': 'subscription-2', 'instance': 'web-2', 'application': 'web', ";

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The streams of a client that uses HTTP/2 with prior knowledge and accepts no response bodies. */
+@Tag("e2e")
 class Http2StreamsTest {
     private final HttpTestServer server = new HttpTestServer();
     private final MemoryAccount account = server.ledger().httpClients;
@@ -53,7 +54,6 @@ class Http2StreamsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/livez", "/api/v1/namespaces", "no-leading-slash"})
-    @Tag("e2e")
     void unread_responses_are_bounded_by_the_memory_limit(String path) throws Exception {
         account.setLimit(1 << 20);
         AtomicBoolean closed = new AtomicBoolean();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many event streams and requests on one connection. */
+@Tag("e2e")
 class Http2Test {
     private static final String EVENTS = "/api/v1/namespaces/app/events";
     private static final int STREAMS_MAX = 12;
@@ -147,7 +148,6 @@ class Http2Test {
 
     /** A slow reader costs the server no more than over HTTP/1.1. */
     @Test
-    @Tag("e2e")
     void slow_reader_gets_coalesced_events_that_end_with_the_latest_value() throws Exception {
         Vertx vertx = Vertx.vertx();
         HttpClientOptions options = new HttpClientOptions()

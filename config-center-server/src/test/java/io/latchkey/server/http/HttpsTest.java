@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP API and the metrics over TLS. */
+@Tag("e2e")
 class HttpsTest {
     private static final String PASSWORD = "correct horse";
     private static final String ADMIN =

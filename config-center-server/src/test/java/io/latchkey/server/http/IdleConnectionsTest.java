@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that connect to the HTTP port and send neither a request nor a TLS handshake. */
+@Tag("e2e")
 class IdleConnectionsTest {
     private static final int CONNECTIONS_MAX = 3;
 

@@ -16,9 +16,11 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** HTTP responses while the server has no leader or cannot respond in time. */
+@Tag("e2e")
 class LeaderlessTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/key";
 

@@ -220,6 +220,7 @@ class LockApiTest {
     }
 
     @Test
+    @Tag("e2e")
     void keep_alive_extends_a_lease_beyond_its_ttl() {
         String lease = lease(SHORT_MS);
         JsonObject hold = held(acquire("kept", withLease(lease)));
@@ -339,6 +340,7 @@ class LockApiTest {
 
     @Test
     @Tag("trap-06")
+    @Tag("e2e")
     void entry_of_a_disconnected_waiter_is_withdrawn() throws Exception {
         String first = lease();
         JsonObject hold = held(acquire("left", withLease(first)));
@@ -629,6 +631,7 @@ class LockApiTest {
     }
 
     @Test
+    @Tag("e2e")
     void minimum_hold_outlasts_the_release_and_the_lease() throws TimeoutException {
         long monthMs = 31 * 86_400_000L;
         String lease = lease();

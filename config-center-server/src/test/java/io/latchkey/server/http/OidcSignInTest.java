@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OIDC sign-in against an in-process provider. The test acts as the browser. */
+@Tag("e2e")
 class OidcSignInTest {
     private static final String CLIENT = "latchkey";
     private static final String PASSWORD = "correct horse";

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** OIDC users, with and without a local account. The test acts as the browser. */
+@Tag("e2e")
 class OidcUsersTest extends AuthenticatedServerTestBase {
     private static final String TILL = "/api/v1/namespaces/till";
 

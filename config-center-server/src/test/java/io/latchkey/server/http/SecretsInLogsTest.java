@@ -26,11 +26,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** No logger repeats the content of a request, however malformed it is and whichever port receives it. */
+@Tag("e2e")
 class SecretsInLogsTest {
     private static final AtomicInteger COUNT = new AtomicInteger();
     /** The level at which a server logs library messages. */

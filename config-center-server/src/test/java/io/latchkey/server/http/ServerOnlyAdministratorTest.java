@@ -16,9 +16,11 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A user who administers the servers, but may neither read keys nor acquire locks. */
+@Tag("e2e")
 class ServerOnlyAdministratorTest extends AuthenticatedServerTestBase {
     private static final String ROLES = "/api/v1/access/roles";
     private static final String ANONYMOUS = ROLES + "/anonymous";

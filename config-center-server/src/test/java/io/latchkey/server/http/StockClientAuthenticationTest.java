@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock clients authenticate with SASL or digest, and are notified if authentication fails. */
+@Tag("e2e")
 class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
     private static final int SESSION_MS = 30_000;
 

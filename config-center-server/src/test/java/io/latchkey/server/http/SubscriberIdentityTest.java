@@ -20,11 +20,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reports count only for the identity that sent them, and only for the keys that it may read and was sent. */
+@Tag("e2e")
 class SubscriberIdentityTest extends AuthenticatedServerTestBase {
     private static final String API = "/api/v1/namespaces/";
 

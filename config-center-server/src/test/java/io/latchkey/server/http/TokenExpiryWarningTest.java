@@ -17,9 +17,11 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an administrator and a metrics scraper learn about expiring access tokens. */
+@Tag("e2e")
 class TokenExpiryWarningTest extends AuthenticatedServerTestBase {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String VALUE = "/api/v1/namespaces/orders/keys/pool.max";

@@ -12,11 +12,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Under review, a request is approved and published as a whole, even if it changes in between. */
+@Tag("e2e")
 class WholeRequestApiTest extends RolloutApiTestBase {
     private static final String RENAME = "'changes': [{'key': 'new', 'value': '1'}, {'key': 'old', 'delete': true}]";
 

@@ -27,11 +27,13 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One table of writes has the same outcomes as single Java writes, as Java releases and over HTTP. */
+@Tag("e2e")
 class WriteParityTest extends AuthenticatedServerTestBase {
     private static final int ANY = -2;
     private static final int ABSENT = -1;

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Servers join, leave and move in a running cluster. Each pair has one link, whichever side knows the other's address.
  */
+@Tag("e2e")
 class ChangingPeersTest extends PeerSocketTestBase {
     private static final PeerCredentials TRUST = new PeerCredentials("blue", "right", null, false);
 

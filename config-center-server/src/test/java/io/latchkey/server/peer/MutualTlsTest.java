@@ -16,10 +16,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Peer links over mutual TLS. */
+@Tag("e2e")
 class MutualTlsTest extends PeerSocketTestBase {
     private static final Predicate<String> REJECTED =
             line -> line.contains("does not trust the certificate presented to it");

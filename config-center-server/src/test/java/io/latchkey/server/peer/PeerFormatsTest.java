@@ -104,7 +104,7 @@ class PeerFormatsTest {
             int part = Math.min(1 + random.nextInt(900), stream.readableBytes());
             decoder.feed(stream.readSlice(part), collecting(seen));
         }
-        assertThat(seen).usingRecursiveComparison().isEqualTo(frames);
+        assertThat(seen).containsExactlyElementsOf(frames);
     }
 
     /** The socket's buffers are pooled and reused. */
@@ -133,7 +133,7 @@ class PeerFormatsTest {
             for (int at = 0; at < stream.readableBytes(); at += part) {
                 decoder.feed(stream.slice(at, Math.min(part, stream.readableBytes() - at)), collecting(seen));
             }
-            assertThat(seen).usingRecursiveComparison().isEqualTo(frames);
+            assertThat(seen).containsExactlyElementsOf(frames);
         }
         FrameDecoder decoder = new FrameDecoder(0);
         decoder.configure(300, 0, FrameMac.with(nonce(9)));

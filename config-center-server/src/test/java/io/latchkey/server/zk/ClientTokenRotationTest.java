@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Java client with a token file or supplier. */
+@Tag("e2e")
 class ClientTokenRotationTest extends ThreeServerTestBase {
     private ClientOptions.Builder options() {
         return ClientOptions.builder("127.0.0.1:" + clientPort(2)).sessionTimeout(Duration.ofSeconds(30));
@@ -111,7 +112,6 @@ class ClientTokenRotationTest extends ThreeServerTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void unusable_tokens_do_not_even_suspend_the_session() throws Exception {
         JsonObject token = token("steady", "lock shop/");
         String other = token("unrelated", "read other").getString("token");
@@ -144,7 +144,6 @@ class ClientTokenRotationTest extends ThreeServerTestBase {
     }
 
     @Test
-    @Tag("e2e")
     void supplier_that_throws_and_then_hangs_is_called_again_and_interrupted_on_close() throws Exception {
         JsonObject token = token("supplied", "lock shop/");
         AtomicReference<String> text = new AtomicReference<>(token.getString("token"));

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Client port permissions that are granted on one server and enforced on the others. */
+@Tag("e2e")
 class ClusterClientPermissionsTest extends ThreeServerTestBase {
     private static final String TOKEN = "latchkey";
     private static final byte[] ONE = {1};

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Misbehaving clients are throttled or disconnected without affecting other clients. */
+@Tag("e2e")
 class MisbehavingClientsTest {
     private static final ZkLimits DEFAULT_LIMITS = ZkLimits.DEFAULT;
 
@@ -113,7 +114,6 @@ class MisbehavingClientsTest {
     }
 
     @Test
-    @Tag("e2e")
     void client_that_does_not_read_responses_gets_backpressure() throws IOException {
         try (TestNode node = TestNode.start(TestNode.config(Set.of(), 0, DEFAULT_LIMITS, 1));
                 RawClient other = RawClient.opened(node.port());

@@ -17,9 +17,11 @@ import org.apache.zookeeper.ZooKeeper.States;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server without a leader, and clients that do or do not accept read-only mode. */
+@Tag("e2e")
 class ReadOnlyModeTest {
     private static final ServerState LEADERLESS = new ServerState(1, Role.LOOKING, Phase.ELECTION, 1, -1);
     private static final ServerState LEADING = new ServerState(1, Role.LEADING, Phase.BROADCAST, 2, 1);

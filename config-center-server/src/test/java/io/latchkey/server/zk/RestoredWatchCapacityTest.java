@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A lock waiter that also has other watches reconnects to a server whose memory for watches is exhausted. */
+@Tag("e2e")
 class RestoredWatchCapacityTest {
     private static final SetWatches WATCHES =
             new SetWatches(Long.MAX_VALUE, List.of("/"), List.of("/absent"), List.of());
@@ -83,7 +84,6 @@ class RestoredWatchCapacityTest {
     }
 
     @Test
-    @Tag("e2e")
     void curator_waiter_does_not_block_the_queue() throws Exception {
         try (TestNode node = TestNode.start(TestNode.shortSessionConfig());
                 FaultProxy proxy = new FaultProxy(node.port());

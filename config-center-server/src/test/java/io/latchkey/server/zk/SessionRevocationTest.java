@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Client port sessions are bound to their credentials on every server, whether or not the client is connected. */
+@Tag("e2e")
 class SessionRevocationTest extends ThreeServerTestBase {
     private static final int SHORT_MS = 4_000;
     private static final int LONG_MS = 40_000;

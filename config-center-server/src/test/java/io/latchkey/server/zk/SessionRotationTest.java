@@ -12,9 +12,11 @@ import java.net.http.HttpResponse;
 import java.util.Objects;
 import org.apache.zookeeper.proto.AuthPacket;
 import org.apache.zookeeper.proto.ConnectResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A session outlasts a token's previous secret exactly if it has presented a newer one. */
+@Tag("e2e")
 class SessionRotationTest extends ThreeServerTestBase {
     private static final int SESSION_MS = 40_000;
 

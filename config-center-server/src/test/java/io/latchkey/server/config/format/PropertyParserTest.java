@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -81,6 +82,7 @@ class PropertyParserTest {
     }
 
     @Test
+    @Tag("e2e")
     void expansion_is_bounded() {
         String ten = "a: &a [1,1,1,1,1,1,1,1,1,1]\n";
         String aliases = ten + "b: &b [" + "*a,".repeat(50) + "]\nc: [" + "*b,".repeat(50) + "]\n---\n";

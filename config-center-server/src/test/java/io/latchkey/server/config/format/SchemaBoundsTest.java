@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each of these validations would not finish in years, or would overflow the stack, without its bound. */
+@Tag("e2e")
 class SchemaBoundsTest {
     private static final String HOST = "^([a-z0-9]+\\.?){1,20}$";
     private static final String BAD_HOST = "ordersdatabaseprimaryreplica01.eucentral1.internal.example.com:5432";

@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,6 +65,7 @@ class KeyJoinerTest {
     /** The JDK writes the first file and reads the last one. */
     @ParameterizedTest
     @EnumSource(FileFormat.class)
+    @Tag("e2e")
     void a_split_followed_by_an_export_preserves_every_property(FileFormat format) throws IOException {
         List<String> levels = format == FileFormat.ENV
                 ? ENV_LEVELS

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * OIDC sign-in works whichever servers the browser reaches; the test acts as the browser. Server 3 cannot reach the
  * provider. All three servers require client authentication.
  */
+@Tag("e2e")
 class OidcClusterTest extends ThreeServerTestBase {
     private FakeOidcProvider idp;
 

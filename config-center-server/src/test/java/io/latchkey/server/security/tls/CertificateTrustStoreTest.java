@@ -15,10 +15,12 @@ import java.time.Instant;
 import java.util.List;
 import javax.net.ssl.SSLEngine;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The TLS provider chooses which overload of the trust manager to call, so all of them must enforce the same rules. */
+@Tag("e2e")
 class CertificateTrustStoreTest {
     private static final String AUTH_TYPE = "ECDHE_ECDSA";
 

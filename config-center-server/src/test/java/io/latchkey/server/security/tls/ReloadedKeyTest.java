@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificate and key files in common formats, and their replacement at runtime. */
+@Tag("e2e")
 class ReloadedKeyTest {
     @TempDir
     private static Path dir;
@@ -74,7 +75,6 @@ class ReloadedKeyTest {
 
     /** The format of {@code openssl genrsa -traditional}: PKCS#8 without its 26-byte header. */
     @Test
-    @Tag("e2e")
     void pkcs1_rsa_key_is_parsed() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);

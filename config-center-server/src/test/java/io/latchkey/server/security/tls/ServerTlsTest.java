@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A TLS port whose files are replaced while clients are connected. */
+@Tag("e2e")
 class ServerTlsTest {
     @TempDir
     private Path dir;

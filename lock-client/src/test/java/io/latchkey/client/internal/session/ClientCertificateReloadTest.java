@@ -13,10 +13,12 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running application must pick up a renewed client certificate. */
+@Tag("e2e")
 class ClientCertificateReloadTest {
     @TempDir
     private Path dir;
