@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
@@ -13,28 +15,39 @@ import org.w3c.dom.NodeList;
 
 /**
  * Summarizes the Surefire and Failsafe reports of all modules: failures with the end of their logs, skipped tests with
- * their reasons, and totals. Exits with 1 if a test failed or none passed.
+ * their reasons, the modules that did not run, and totals. Exits with 1 if a test failed or none passed. With the
+ * environment variable {@code LATCHKEY_TEST_TIMINGS}, it also lists the slowest classes.
  *
- * <p>Usage, from the project root: {@code java .ci/TestSummary.java ELAPSED_SECONDS NOT_RUN_DESCRIPTION}
+ * <p>Usage, from the project root: {@code java .ci/TestSummary.java MAVEN_LOG ELAPSED_SECONDS NOT_RUN_DESCRIPTION SEED},
+ * where the seed is empty outside the long tier.
  */
 final class TestSummary {
     private static final int DETAILED_FAILURES_MAX = 5;
     private static final int MESSAGE_LINES_MAX = 12;
     private static final int LOG_LINES_MAX = 25;
+    private static final int BUILD_ERROR_LINES_MAX = 30;
+    private static final int SLOWEST_CLASSES = 15;
     private static final int COLUMNS_MAX = 180;
+    private static final Pattern SKIPPED_MODULE = Pattern.compile("\\[INFO] (.+?)(?: \\d\\S*)? \\.* ?SKIPPED");
 
-    private record Failure(String test, String trace, Path log) {}
+    private record Failure(String test, String command, String trace, Path log) {}
 
     private final List<Failure> failures = new ArrayList<>();
     private final Map<String, Integer> skippedByReason = new TreeMap<>();
+    private final Map<String, Double> secondsByClass = new TreeMap<>();
+    private final String seed;
     private int passed;
 
+    private TestSummary(String seed) {
+        this.seed = seed;
+    }
+
     public static void main(String[] arguments) throws Exception {
-        TestSummary summary = new TestSummary();
+        TestSummary summary = new TestSummary(arguments[3]);
         for (Path report : reports()) {
             summary.read(report);
         }
-        summary.print(arguments[0], arguments[1]);
+        summary.print(lines(Path.of(arguments[0])), arguments[1], arguments[2]);
         System.exit(summary.failures.isEmpty() && summary.passed > 0 ? 0 : 1);
     }
 
@@ -55,17 +68,37 @@ final class TestSummary {
         for (int i = 0; i < tests.getLength(); i++) {
             Element test = (Element) tests.item(i);
             String className = test.getAttribute("classname");
+            String time = test.getAttribute("time").replace(",", "");
+            secondsByClass.merge(simpleName(className), time.isEmpty() ? 0 : Double.parseDouble(time), Double::sum);
             List<Element> problems = children(test, "failure", "error");
             List<Element> skips = children(test, "skipped");
             if (!problems.isEmpty()) {
                 String name = className + " > " + test.getAttribute("name");
-                failures.add(new Failure(name, problems.get(0).getTextContent(), log(report, className)));
+                String command = command(className, test.getAttribute("name"));
+                failures.add(new Failure(name, command, problems.get(0).getTextContent(), log(report, className)));
             } else if (!skips.isEmpty()) {
                 skippedByReason.merge(className.replaceFirst(".*\\.", "") + ": " + reason(skips.get(0)), 1, Integer::sum);
             } else {
                 passed++;
             }
         }
+    }
+
+    /** Reports of a repeat on another class path append its name, as in {@code a.b.Outer$Nested(spring-boot-4)}. */
+    private static String simpleName(String className) {
+        return className.replaceFirst("[$(].*", "").replaceFirst(".*\\.", "");
+    }
+
+    /** The name is empty if the class failed outside a method, and a parameterized test appends its arguments. */
+    private String command(String className, String name) {
+        String method = name.replaceFirst("(?s)\\W.*", "");
+        return "bin/test " + simpleName(className) + (method.isEmpty() ? "" : "#" + method)
+                + (className.contains("(") ? " -Dtest.variants.skip=false" : "")
+                + (seed.isEmpty() ? "" : " -Dtest.seed=" + seed);
+    }
+
+    private static List<String> lines(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
     }
 
     private static List<Element> children(Element parent, String... names) {
@@ -92,25 +125,76 @@ final class TestSummary {
         return Files.exists(own) ? own : report.resolveSibling(topLevelClass + "-output.txt");
     }
 
-    private void print(String elapsedSeconds, String notRun) throws IOException {
+    private void print(List<String> mavenLog, String elapsedSeconds, String notRun) throws IOException {
+        printBuildErrors(mavenLog);
         for (int i = 0; i < failures.size(); i++) {
             System.out.println("\nFAILED: " + failures.get(i).test());
             if (i < DETAILED_FAILURES_MAX) {
                 printDetails(failures.get(i));
             }
         }
+        if (System.getenv("LATCHKEY_TEST_TIMINGS") != null) {
+            printSlowestClasses();
+        }
         System.out.println("\nTest summary (" + elapsedSeconds + " s)");
         skippedByReason.forEach((reason, count) -> System.out.println("Skipped " + count + " in " + reason));
         System.out.println("Not run: " + notRun);
+        printSkippedModules(mavenLog);
+        if (passed == 0 && failures.isEmpty()) {
+            System.out.println("No test ran. A name must match a class or a method exactly.");
+        }
+        failures.stream()
+                .map(Failure::command)
+                .distinct()
+                .forEach(command -> System.out.println("Repeat with: " + command));
         int skipped = skippedByReason.values().stream().mapToInt(Integer::intValue).sum();
         System.out.println(passed + " passed, " + failures.size() + " failed, " + skipped + " skipped");
+    }
+
+    /** Prints the goals that failed for another reason than a test, such as a compilation error or a crashed JVM. */
+    private static void printBuildErrors(List<String> mavenLog) {
+        List<String> errors = new ArrayList<>();
+        boolean relevant = mavenLog.stream().noneMatch(line -> line.matches("\\[INFO] BUILD (SUCCESS|FAILURE)"));
+        for (String line : mavenLog) {
+            if (line.startsWith("[ERROR] Failed to execute goal")) {
+                relevant = !line.contains("There are test failures");
+            } else if (line.startsWith("[ERROR] To see the full stack trace")) {
+                break;
+            }
+            if (relevant && !line.matches("\\[ERROR] ?")) {
+                errors.add(line);
+            }
+        }
+        if (!errors.isEmpty()) {
+            System.out.println("\nThe build failed:");
+            errors.stream().limit(BUILD_ERROR_LINES_MAX).forEach(line -> System.out.println("  " + line));
+        }
+    }
+
+    private static void printSkippedModules(List<String> mavenLog) {
+        List<String> modules = mavenLog.stream()
+                .map(SKIPPED_MODULE::matcher)
+                .filter(Matcher::matches)
+                .map(match -> match.group(1))
+                .toList();
+        if (!modules.isEmpty()) {
+            System.out.println("Modules that did not run because of the failure: " + String.join(", ", modules));
+        }
+    }
+
+    private void printSlowestClasses() {
+        System.out.println("\nSlowest classes");
+        secondsByClass.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .limit(SLOWEST_CLASSES)
+                .forEach(entry -> System.out.printf("%5.0f s  %s%n", entry.getValue(), entry.getKey()));
     }
 
     private static void printDetails(Failure failure) throws IOException {
         printIndented(failure.trace().lines().takeWhile(line -> !line.startsWith("\tat ")).limit(MESSAGE_LINES_MAX));
         printIndented(failure.trace().lines().filter(line -> line.startsWith("\tat io.latchkey.")).limit(2));
         if (Files.exists(failure.log())) {
-            List<String> log = new String(Files.readAllBytes(failure.log()), StandardCharsets.UTF_8).lines().toList();
+            List<String> log = lines(failure.log());
             System.out.println("  End of " + failure.log() + ":");
             printIndented(log.stream().skip(Math.max(0, log.size() - LOG_LINES_MAX)));
         }

@@ -11,6 +11,41 @@ permissions:
   contents: read
 
 jobs:
+  long:
+    name: long-${{ matrix.part }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [simulator, model, browser, processes, applications, units]
+    # The same container and tools as in ci.yml.
+    container:
+      image: node:24-bookworm
+      options: --init --cap-add SYS_ADMIN --security-opt apparmor=unconfined
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - name: Install the JDK and Maven
+        run: |
+          apt-get update -qq
+          apt-get install -y -qq --no-install-recommends openjdk-17-jdk-headless maven
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: .ci/tools install e2e
+      - run: bin/test --long ${{ matrix.part }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: long-${{ matrix.part }}
+          path: |
+            target/test.log
+            **/target/*-reports
+            **/target/test-output
+
   seeds:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
@@ -19,17 +54,6 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - name: simulator
-            seeds: 20000
-            command: bin/latchkey-sim --first-seed "$FIRST" --seeds "$SEEDS" --jobs "$(nproc)"
-          - name: long-tests
-            seeds: 0 # fixed seeds
-            command: bin/test --long
-          - name: model-test
-            seeds: 200
-            command: >-
-              bin/test --long -pl testing/model -am -Dtest=ModelTest -Dsurefire.failIfNoSpecifiedTests=false -DskipITs
-              -Dmodel.seeds="$FIRST-$((FIRST + SEEDS - 1))"
           - name: fault-test-3
             seeds: 20
             command: bin/latchkey-faults --servers 3 --seed "$FIRST" --seeds "$SEEDS" --recovery-timeout 300
@@ -65,11 +89,8 @@ jobs:
           name: ${{ matrix.name }}
           if-no-files-found: ignore
           path: |
-            target/test.log
             target/faults
             target/rehearsal/seed-*
-            testing/model/target/*-reports
-            testing/model/target/test-output
 
   release-rehearsal:
     runs-on: ubuntu-latest
