@@ -50,6 +50,10 @@ public final class EmbeddedCluster implements AutoCloseable {
             settings.putAll(extraSettings);
             start(ServerConfig.of(SettingsLoader.load(null, Map.of(), settings)));
         }
+        // Otherwise the CLI would skip a server that is still synchronizing, and the next command might not.
+        Waiting.until(
+                "all servers are serving",
+                () -> servers.stream().allMatch(server -> server.verticle().isReady()));
     }
 
     private void start(ServerConfig config) throws Exception {

@@ -78,6 +78,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -119,6 +120,7 @@ public final class NodeVerticle extends VerticleBase {
     private final EditPresenceTracker editors = new EditPresenceTracker(System::nanoTime);
     private final ClusterEvents events = new ClusterEvents();
     private volatile @Nullable ClusterStatus statuses;
+    private Supplier<Future<Void>> syncGossip = Future::succeededFuture;
     private final LeaseRenewals renewals = new LeaseRenewals(WallClock::nowMs);
     private final LocalSessionPresence present = new LocalSessionPresence();
     private final HttpUsage httpUsage = new HttpUsage();
@@ -236,6 +238,7 @@ public final class NodeVerticle extends VerticleBase {
                 .onSuccess(peers -> remember("peers", peers.tls()))
                 .onSuccess(peers -> attention.addSource("peers", peers::alerts))
                 .onSuccess(peers -> peers.startGossip(peerGossip()))
+                .onSuccess(peers -> syncGossip = peers::syncGossip)
                 .compose(peers ->
                         startEngine(storage, peers).onSuccess(engine -> peers.startStatusExchange(statuses(engine))));
     }
@@ -325,6 +328,10 @@ public final class NodeVerticle extends VerticleBase {
         log.warn("{}", warning);
     }
 
+    private ClusterView clusterView(ZabServer engine) {
+        return new ClusterView(components.membership(), statuses(engine), sessions, editors, renewals, syncGossip);
+    }
+
     private ClusterStatus statuses(ZabServer engine) {
         ClusterStatus created = statuses == null ? new ClusterStatus(engine::status, capacity, features) : statuses;
         statuses = created;
@@ -405,7 +412,7 @@ public final class NodeVerticle extends VerticleBase {
         if (!config.settings().get(Settings.HTTP_ENABLED) || server == null || watch == null) {
             return Future.succeededFuture();
         }
-        ClusterView cluster = new ClusterView(components.membership(), statuses(engine), sessions, editors, renewals);
+        ClusterView cluster = clusterView(engine);
         ClusterHistory past = new ClusterHistory(events);
         past.startSampling(vertx, context, engine, cluster, () -> watch.stats().waiting());
         HttpDependencies dependencies = new HttpDependencies(
@@ -473,7 +480,7 @@ public final class NodeVerticle extends VerticleBase {
                 vertx,
                 machine.clock(),
                 new ConfigWriter(lazyView, components.pending, machine.clock()::wallMs),
-                new ClusterView(components.membership(), statuses(engine), sessions, editors, renewals),
+                clusterView(engine),
                 deliveries,
                 attention,
                 config.settings().get(Settings.CLIENT_ROLLOUT_GRACE_MS));

@@ -89,10 +89,11 @@ public final class DeliveryGossip implements PeerGossip {
         PeerCursor before = cursors.get(peer);
         boolean fresh = before == null || before.link() != link;
         long from = fresh || before == null ? 0 : before.change();
-        long now = table.changes(from);
-        if (!fresh && now == from) {
+        if (!fresh && !table.hasChangedSince(from)) {
             return List.of();
         }
+        // While another thread is changing the table, the cursor stays, so the visible changes are sent again later.
+        long now = table.changes(from);
         List<byte[]> pieces = new ArrayList<>();
         if (fresh) {
             pieces.add(new byte[] {DeliveryGossipCodec.RESET});

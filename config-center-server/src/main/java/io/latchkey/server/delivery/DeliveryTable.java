@@ -142,6 +142,11 @@ public final class DeliveryTable {
         return seen == changesStarted.get() ? seen : before;
     }
 
+    /** Returns whether a change after the given number has started, even if it is not visible yet. */
+    boolean hasChangedSince(long change) {
+        return changesStarted.get() != change;
+    }
+
     /** Returns this server's clients that changed after the given change number. */
     List<LocalSubscriber> localChangedSince(long change) {
         List<LocalSubscriber> since = new ArrayList<>();

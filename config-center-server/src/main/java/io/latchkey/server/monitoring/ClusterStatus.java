@@ -59,6 +59,16 @@ public final class ClusterStatus implements PeerStatus {
     }
 
     @Override
+    public int leader() {
+        return status.get().state().leader();
+    }
+
+    @Override
+    public boolean hasFollower(int peer) {
+        return status.get().learners().stream().anyMatch(each -> each.serverId() == peer && each.upToDate());
+    }
+
+    @Override
     public byte[] localStatus() {
         return ServerStatus.of(
                         status.get(),

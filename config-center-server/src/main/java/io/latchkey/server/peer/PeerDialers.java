@@ -93,6 +93,10 @@ final class PeerDialers {
         return now != null && now.get(0).isCompatibleWith(address);
     }
 
+    boolean isMember(int peer) {
+        return members.contains(peer);
+    }
+
     boolean knows(int peer) {
         return known.containsKey(peer);
     }

@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +37,7 @@ final class PeerLinkRegistry {
     private final DuplicateServerIdDetector duplicateIds;
     private final AtomicReferenceArray<@Nullable PeerLink> links =
             new AtomicReferenceArray<>(EnsembleConfig.SERVERS_MAX + 1);
+    private final GossipBarrier barrier;
     private PeerStatus status = PeerStatus.NONE;
     private PeerGossip gossip = PeerGossip.NONE;
     private @Nullable Listener listener;
@@ -52,6 +54,7 @@ final class PeerLinkRegistry {
         this.quietLog = quietLog;
         this.dialers = dialers;
         this.duplicateIds = duplicateIds;
+        this.barrier = new GossipBarrier(config.self(), () -> status, dialers::isMember);
     }
 
     void startStatusExchange(PeerStatus status) {
@@ -103,9 +106,18 @@ final class PeerLinkRegistry {
         for (int peer = 0; peer < links.length(); peer++) {
             PeerLink link = links.get(peer);
             if (link != null && link.hasCapacity()) {
-                gossip.pendingMessages(peer, link.number).forEach(link::sendReliably);
+                sendGossip(link);
             }
         }
+        barrier.tick();
+    }
+
+    private void sendGossip(PeerLink link) {
+        gossip.pendingMessages(link.peer, link.number).forEach(link::sendReliably);
+    }
+
+    CompletionStage<Void> syncGossip() {
+        return barrier.await();
     }
 
     void listen(Listener listener) {
@@ -153,12 +165,14 @@ final class PeerLinkRegistry {
         long number = ++lastNumber;
         PeerLink link = new PeerLink(peer, number, terms.version(), socket, terms.out());
         links.set(peer, link);
+        GossipBarrier.Link barrierLink = barrier.linkUp(peer, link.version, () -> sendGossip(link), link::sendReliably);
         dialers.linkUp(peer);
         duplicateIds.linkedTo(peer);
         socket.listen(
                 new FrameSocket.Listener() {
                     @Override
                     public void onFrame(byte[] frame, boolean isStatus) throws ProtocolException {
+                        barrierLink.onFrame();
                         if (!isStatus) {
                             listener.onFrame(peer, number, frame);
                             return;
@@ -166,6 +180,9 @@ final class PeerLinkRegistry {
                         duplicateIds.alive(peer, link.socket.remote);
                         if (frame.length > 0 && frame[0] == INTRODUCTION) {
                             onIntroduction(frame);
+                        } else if (frame.length > 0
+                                && (frame[0] == GossipBarrier.REQUEST || frame[0] == GossipBarrier.RESPONSE)) {
+                            barrierLink.onMessage(frame);
                         } else if (frame.length > 0 && frame[0] != '{') {
                             gossip.onMessage(peer, frame);
                         } else {
@@ -209,6 +226,7 @@ final class PeerLinkRegistry {
         link.destroy();
         status.onLinkDown(peer);
         gossip.onPeerLost(peer);
+        barrier.linkDown(peer);
         duplicateIds.lost(peer);
         log.info("disconnected from server {}: {}", peer, reason);
         if (listener != null) {

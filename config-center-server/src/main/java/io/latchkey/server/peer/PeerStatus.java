@@ -31,6 +31,16 @@ public interface PeerStatus {
         return false;
     }
 
+    /** Returns the leader's ID, or -1 if there is no leader. */
+    default int leader() {
+        return -1;
+    }
+
+    /** Returns whether this server is the leader and has synchronized the peer, which may therefore serve clients. */
+    default boolean hasFollower(int peer) {
+        return false;
+    }
+
     /** Returns this server's current status, of at most {@link #BYTES_MAX} bytes. */
     byte[] localStatus();
 

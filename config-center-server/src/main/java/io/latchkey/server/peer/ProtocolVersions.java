@@ -16,12 +16,16 @@ record ProtocolVersions(int min, int max) {
      *   <li>5 sends fewer frames to followers without clients; see {@link PeerTransport#IDLE_VERSION}.
      *   <li>6 lets followers commit sooner; see {@link PeerTransport#IF_DURABLE_VERSION}.
      *   <li>7 introduces the members to joining servers.
+     *   <li>8 sends gossip on request; see {@link GossipBarrier}.
      * </ul>
      */
-    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 7);
+    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 8);
 
     /** The first version that supports member introductions. */
     static final int INTRODUCTION_VERSION = 7;
+
+    /** The first version that responds to a {@link GossipBarrier}. */
+    static final int GOSSIP_BARRIER_VERSION = 8;
 
     ProtocolVersions {
         if (min < 1 || max < min) {

@@ -10,6 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
@@ -154,6 +155,19 @@ public final class VertxPeerTransport implements PeerTransport {
             links.startGossip(gossip);
             gossipTimer = vertx.setPeriodic(GOSSIP_INTERVAL_MS, fired -> links.sendGossip());
         });
+    }
+
+    /**
+     * Completes on the calling context once this server has received the gossip that was pending on any serving server
+     * at the time of the call. Servers before protocol version 8 are skipped. Thread-safe.
+     *
+     * @return a future that fails with a {@link TimeoutException} if a server does not respond for ten seconds
+     */
+    public Future<Void> syncGossip() {
+        Promise<Void> synced = ((ContextInternal) vertx.getOrCreateContext()).promise();
+        loop.runOnContext(
+                ignored -> Future.fromCompletionStage(links.syncGossip()).onComplete(synced));
+        return synced.future();
     }
 
     private void accept(NetSocket socket) {

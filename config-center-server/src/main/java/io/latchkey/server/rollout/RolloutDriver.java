@@ -51,6 +51,11 @@ public final class RolloutDriver {
     private final Set<String> committing = new HashSet<>();
 
     private boolean busy;
+    private boolean syncing;
+
+    /** The zxid at which the last successful gossip sync started. */
+    private long syncedZxid;
+
     private long tickMs;
     private long faultMs;
     private long epoch;
@@ -105,8 +110,10 @@ public final class RolloutDriver {
             return Future.succeededFuture();
         }
         busy = true;
+        syncGossip(round);
+        long synced = syncedZxid;
         return WorkerPool.ROLLOUTS
-                .run(vertx, () -> evaluator.evaluate(round))
+                .run(vertx, () -> evaluator.evaluate(round, synced))
                 .andThen(evaluated -> busy = false)
                 .compose(proposals ->
                         Future.join(proposals.stream().map(this::commitOnce).toList()))
@@ -116,6 +123,20 @@ public final class RolloutDriver {
                         alerts.raiseTransient("rollouts", "cannot update a rollout; retrying: " + failure);
                     }
                 });
+    }
+
+    /** Rounds do not wait for the sync, because an unresponsive server must not delay a rollback. */
+    private void syncGossip(Round round) {
+        long zxid = round.tree().zxid();
+        if (round.leading() && !syncing && zxid > syncedZxid) {
+            syncing = true;
+            cluster.syncGossip().get().onComplete(result -> {
+                syncing = false;
+                if (result.succeeded()) {
+                    syncedZxid = zxid;
+                }
+            });
+        }
     }
 
     private Future<?> commitOnce(Proposal proposal) {

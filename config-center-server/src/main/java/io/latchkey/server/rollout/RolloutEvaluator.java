@@ -109,7 +109,8 @@ final class RolloutEvaluator {
         return warnings;
     }
 
-    List<Proposal> evaluate(Round round) {
+    /** @param syncedZxid the delivery table includes every subscription that was acknowledged before this transaction */
+    List<Proposal> evaluate(Round round, long syncedZxid) {
         warnings = index.alerts(round.tree(), round.wallMs());
         List<Proposal> proposals = new ArrayList<>();
         Set<String> paths = new HashSet<>();
@@ -121,12 +122,15 @@ final class RolloutEvaluator {
                 String path = store.path(entry.number());
                 Driven state = driven.computeIfAbsent(path, any -> new Driven(new EvidenceCollector(timeouts)));
                 Rollout rollout = state.rollout(store, entry);
+                paths.add(path);
+                if (rollout.state().isActive() && rollout.step() == 0 && entry.zxid() > syncedZxid) {
+                    continue; // The census could miss an application that has just subscribed on another server.
+                }
                 Decision decision =
                         rollout.state().isActive() ? decide(round, store, rollout, state) : confirmEnd(store, rollout);
                 if (decision != null) {
                     proposals.add(propose(round, store, rollout, decision));
                 }
-                paths.add(path);
             }
         }
         driven.keySet().retainAll(paths);

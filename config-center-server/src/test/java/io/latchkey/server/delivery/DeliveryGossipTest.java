@@ -7,6 +7,7 @@ import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Id;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,26 @@ class DeliveryGossipTest {
         assertThat(firstGossip.pendingMessages(2, LINK + 1))
                 .as("a new link receives the full state")
                 .hasSize(2);
+    }
+
+    @Test
+    void a_change_in_progress_on_another_event_loop_does_not_delay_earlier_changes() {
+        List<Runnable> duringChange = new ArrayList<>();
+        DeliveryTable table = new DeliveryTable(() -> {
+            duringChange.forEach(Runnable::run); // The table reads the clock in the middle of a change.
+            return 1;
+        });
+        DeliveryGossip sender = new DeliveryGossip(table);
+        Runnable send = () -> sender.pendingMessages(2, LINK).forEach(message -> secondGossip.onMessage(1, message));
+        send.run();
+        table.joined(client(7), 1);
+
+        duringChange.add(send);
+        table.joined(client(8), 2);
+        assertThat(second.of(DataTree.empty(), "shop")).hasSize(1);
+
+        send.run();
+        assertThat(second.of(DataTree.empty(), "shop")).hasSize(2);
     }
 
     @Test

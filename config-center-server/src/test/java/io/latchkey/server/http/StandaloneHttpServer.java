@@ -32,6 +32,7 @@ import io.latchkey.server.webhook.WebhookNetwork;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.runtime.ZabServer;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
@@ -77,7 +78,8 @@ final class StandaloneHttpServer extends HttpTestClient {
                         others,
                         new RemotePresenceTable(),
                         new EditPresenceTracker(System::nanoTime),
-                        new LeaseRenewals(() -> 0)),
+                        new LeaseRenewals(() -> 0),
+                        Future::succeededFuture),
                 List::of,
                 () -> 0,
                 StandaloneHttpServer::withoutClientPort,

@@ -44,6 +44,24 @@ class RolloutCoverageTest {
     }
 
     @Test
+    void census_waits_for_the_subscribers_of_other_servers_but_a_rollback_does_not() {
+        shop.allowUnverified = true;
+        shop.gossipSynced = false;
+        shop.start("1,all");
+        shop.run(HOLD_MS);
+        assertThat(shop.rollout().step()).isZero();
+
+        service(1);
+        shop.gossipSynced = true;
+        shop.reactions = subscriber -> Reaction.REJECTS;
+        shop.runUntil(rollout -> rollout.step() == 1);
+        assertThat(roleOf("app")).isEqualTo(Role.REQUIRED);
+
+        shop.gossipSynced = false;
+        assertOutcome(RolloutState.ROLLED_BACK, false);
+    }
+
+    @Test
     void one_resume_runs_every_hold_for_stock_clients() {
         shop.add("nacos", "nacos-1", ConfigSubscriber.POLLING);
         shop.start("1,50%,all");

@@ -220,6 +220,9 @@ final class SimulatedRollout {
     boolean supported = true;
     boolean clockTrusted = true;
 
+    /** Whether the other servers respond when the leader requests their subscribers. */
+    boolean gossipSynced = true;
+
     private final Preparer preparer =
             new Preparer(List.of(new RevisionRule(HistoryLimits.DEFAULT), new ReleaseRule(100)));
     private final GrayReleaseStore grayReleases = new GrayReleaseStore();
@@ -403,15 +406,17 @@ final class SimulatedRollout {
         }
         faultMs = supported ? faultMs : nowMs;
         return leader
-                .evaluate(new RolloutEvaluator.Round(
-                        tree,
-                        true,
-                        nowMs,
-                        faultMs,
-                        START_MS + nowMs,
-                        clockTrusted,
-                        supported,
-                        applicationRulesSupported))
+                .evaluate(
+                        new RolloutEvaluator.Round(
+                                tree,
+                                true,
+                                nowMs,
+                                faultMs,
+                                START_MS + nowMs,
+                                clockTrusted,
+                                supported,
+                                applicationRulesSupported),
+                        gossipSynced ? tree.zxid() : 0)
                 .stream()
                 .map(RolloutEvaluator.Proposal::commit)
                 .toList();

@@ -103,7 +103,7 @@ public final class DeliveryRoutes {
         String namespace = request.namespace();
         long wanted = request.query(ZXID, 0L, "a zxid from a write response");
         boolean olderCli = isOlderCli(request);
-        loop.readInBackground(request, tree -> {
+        loop.readDeliveryStatus(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
             if (!config.hasNamespace(namespace)
                     && deliveries.of(tree, namespace).isEmpty()) {
@@ -139,7 +139,7 @@ public final class DeliveryRoutes {
     /** Lists a namespace's subscribers and whether each is up to date. */
     private void subscribers(ApiRequest request) {
         String namespace = request.namespace();
-        loop.readInBackground(request, tree -> {
+        loop.readDeliveryStatus(request, tree -> {
             DeliveryReport report = current(loop, ConfigRoutes.requireNamespace(tree, namespace), namespace);
             JsonObject json = counts(new JsonObject().put("namespace", namespace), report)
                     .put(ANONYMOUS, deliveries.anonymous().count(namespace));

@@ -96,7 +96,7 @@ public record GrayRoutes(HttpLoopContext loop) {
     private void get(ApiRequest request) {
         String namespace = request.namespace();
         int number = request.number("number", "the gray release number");
-        loop.readInBackground(request, tree -> {
+        loop.readDeliveryStatus(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
             GrayRelease release = GrayReleaseStore.read(tree, namespace).stream()
                     .filter(one -> one.number() == number && mayReadSome(request.caller(), one))

@@ -126,10 +126,27 @@ public record HttpLoopContext(
      * serve clients and peers.
      */
     public void readInBackground(ApiRequest request, Function<DataTree, ApiResponse> reading) {
-        request.respond(tree(request).compose(tree -> {
+        request.respond(inBackground(request, reading));
+    }
+
+    /**
+     * Like {@link #readInBackground(ApiRequest, Function)}, for a delivery status from which a client may conclude that
+     * every instance has a change. The delivery table then includes each subscription that any server acknowledged
+     * before this call. Responds with 503 if that cannot be established.
+     */
+    public void readDeliveryStatus(ApiRequest request, Function<DataTree, ApiResponse> reading) {
+        requireServing();
+        request.respond(withTimeout(cluster().syncGossip().get())
+                .recover(failure -> Future.failedFuture(ProblemException.notServing("the delivery status is unknown: "
+                        + failure.getMessage() + "; retry, or check the servers with 'latchkey status'")))
+                .compose(synced -> inBackground(request, reading)));
+    }
+
+    private Future<ApiResponse> inBackground(ApiRequest request, Function<DataTree, ApiResponse> reading) {
+        return tree(request).compose(tree -> {
             reads.beforeExpose(tree.zxid());
             return reads.throttled(() -> request.context().vertx().executeBlocking(() -> reading.apply(tree), false));
-        }));
+        });
     }
 
     /** Like {@link #readInBackground(ApiRequest, Function)}, but on a pool that other requests cannot occupy. */
