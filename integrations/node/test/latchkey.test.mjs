@@ -203,7 +203,7 @@ scenario("publishing checks the version", async ({ name, client }) => {
   assert.deepEqual(await client.read("/config/" + key), { value: "30", version: 2 });
 });
 
-scenario("reads share a connection until it expires, and a write opens its own", async ({ name, connect, proxy }) => {
+scenario("reads share a connection, and a write opens its own", async ({ name, connect, proxy }) => {
   const sockets = new Set();
   const client = connect(await proxy((_request, socket) => void sockets.add(socket)));
   await client.read(name + "/key");
@@ -212,6 +212,22 @@ scenario("reads share a connection until it expires, and a write opens its own",
   await client.publish(name + "/key", "1");
   assert.equal(sockets.size, 2);
   await until(() => [...sockets].every((socket) => socket.destroyed));
+});
+
+scenario("an idle connection expires", async ({ name, connect }) => {
+  // This server has no idle timeout, so only the client can close the connection.
+  const notFound = jsonResponse(404, { type: "urn:latchkey:problem:not-found" });
+  const server = net.createServer((socket) => socket.on("data", () => socket.write(notFound)));
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  try {
+    const start = performance.now();
+    const client = connect(`http://127.0.0.1:${server.address().port}`);
+    const [[socket]] = await Promise.all([once(server, "connection"), client.read(name + "/key")]);
+    await until(() => socket.destroyed);
+    assert.ok(performance.now() - start > 900, "the client did not keep the connection for a second");
+  } finally {
+    server.close();
+  }
 });
 
 scenario("a retry uses a new connection", async ({ name, connect, proxy }) => {

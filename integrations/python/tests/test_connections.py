@@ -2,10 +2,12 @@
 
 import math
 import socket
+import time
+from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
 import latchkey
-from test_latchkey import UNAVAILABLE, Base, until
+from test_latchkey import LONG, UNAVAILABLE, Base, json_response, until
 
 
 class ConnectionTest(Base):
@@ -24,8 +26,19 @@ class ConnectionTest(Base):
         until(lambda: all(each.fileno() < 0 for each in self.balancer.connections))
 
     def test_an_idle_connection_expires(self):
-        self.assert_read_leaves_connections(1)
-        self.await_closed()
+        """Uses a server without an idle timeout, so that only the client can close the connection."""
+        with socket.create_server(("127.0.0.1", 0)) as server, ThreadPoolExecutor(1) as thread:
+            server.settimeout(LONG)
+            read = thread.submit(self.connect(f"http://127.0.0.1:{server.getsockname()[1]}").read, self.key)
+            with server.accept()[0] as connection, connection.makefile("rb") as request:
+                connection.settimeout(LONG)
+                while request.readline().strip():
+                    pass
+                start = time.monotonic()
+                connection.sendall(json_response(404, {"type": "urn:latchkey:problem:not-found"}))
+                self.assertIsNone(read.result())
+                self.assertEqual(request.read(), b"")
+                self.assertGreaterEqual(time.monotonic() - start, latchkey._IDLE_TIME_MAX)
 
     @mock.patch.object(latchkey, "_IDLE_TIME_MAX", math.inf)
     def test_reads_share_a_connection_and_a_write_opens_its_own(self):
