@@ -42,9 +42,8 @@ class HandlesTest extends ClientTestBase {
         waiter.start();
         until("the queue has two entries", () -> bench.queued("door") == 2);
         waiter.interrupt();
-        until(
-                "the thread is waiting again",
-                () -> waiter.getState() == Thread.State.WAITING && bench.queued("door") == 2);
+        Waiting.untilParked(waiter);
+        until("the thread is still queued", () -> bench.queued("door") == 2);
         assertThat(flag).isNotDone();
         holder.close();
         assertThat(get(flag)).isTrue();
@@ -87,9 +86,11 @@ class HandlesTest extends ClientTestBase {
         assertThat(lock.tryLock()).isTrue();
         lock.unlock();
         assertThat(bench.queued("door")).isEqualTo(1);
-        CompletableFuture<Boolean> otherThread = CompletableFuture.supplyAsync(lock::tryLock);
+        CompletableFuture<Boolean> otherThread =
+                CompletableFuture.supplyAsync(lock::tryLock, task -> new Thread(task).start());
         assertThat(get(otherThread)).isFalse();
-        CompletableFuture<Void> foreignUnlock = CompletableFuture.runAsync(lock::unlock);
+        CompletableFuture<Void> foreignUnlock =
+                CompletableFuture.runAsync(lock::unlock, task -> new Thread(task).start());
         assertThatThrownBy(() -> get(foreignUnlock)).hasCauseInstanceOf(IllegalMonitorStateException.class);
         lock.unlock();
         until("the lock is free", () -> bench.queued("door") == 0);
@@ -143,10 +144,10 @@ class HandlesTest extends ClientTestBase {
                 .tryAcquire(FOREVER.withMaxHold(Duration.ofMinutes(1)))
                 .orElseThrow();
         LockLease brief = client.lock("gate")
-                .tryAcquire(FOREVER.withMaxHold(Duration.ofSeconds(1)))
+                .tryAcquire(FOREVER.withMaxHold(Duration.ofSeconds(15)))
                 .orElseThrow();
         assertThat(brief.isValid()).isTrue();
-        bench.clock.jump(Duration.ofSeconds(1));
+        bench.clock.jump(Duration.ofSeconds(15));
         assertThat(brief.isValid()).isFalse();
         assertThat(brief.remaining()).isZero();
         assertThatThrownBy(brief::ensureValid).isInstanceOf(LeaseLostException.class);

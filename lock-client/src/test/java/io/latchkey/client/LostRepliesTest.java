@@ -91,7 +91,7 @@ class LostRepliesTest extends ClientTestBase {
             }
         });
         waiter.start();
-        until("the request is waiting", () -> waiter.getState() == Thread.State.WAITING);
+        Waiting.untilParked(waiter);
         waiter.interrupt();
         assertThat(get(flagAfter)).isFalse();
         bench.proxy.heal();

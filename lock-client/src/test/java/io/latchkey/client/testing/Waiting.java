@@ -46,6 +46,22 @@ public final class Waiting {
         }
     }
 
+    /**
+     * Waits until a thread is parked and has handled any interrupt. A blocking call may park with or without a timeout:
+     * {@code acquire()} uses one for its first ten seconds.
+     */
+    public static void untilParked(Thread thread) throws TimeoutException {
+        until(thread.getName() + " is parked", () -> !thread.isInterrupted() && isParked(thread));
+    }
+
+    private static boolean isParked(Thread thread) {
+        Thread.State state = thread.getState();
+        if (state == Thread.State.TERMINATED) {
+            throw new AssertionError(thread.getName() + " has ended instead of blocking");
+        }
+        return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+    }
+
     /** Simulates application code that blocks a callback thread. */
     public static void awaitUninterruptibly(CountDownLatch latch) {
         try {
