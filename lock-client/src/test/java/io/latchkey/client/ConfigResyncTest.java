@@ -5,6 +5,7 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.Waiting;
 import java.time.Duration;
 import java.util.Map;
@@ -122,8 +123,8 @@ class ConfigResyncTest extends ClientTestBase {
 
     @Test
     void publish_times_out_while_disconnected_but_cached_reads_succeed() throws Exception {
-        LockClient client = bench.open(
-                bench.options(bench.proxy.address(), Duration.ofSeconds(4)).requestTimeout(Duration.ofMillis(300)));
+        LockClient client = bench.open(bench.options(bench.proxy.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                .requestTimeout(Duration.ofMillis(300)));
         get(writer.publish("app/key", "1"));
         ConfigClient config = ConfigClient.sharing(client);
         ConfigView view = config.view("app").ready(TIMEOUT);

@@ -8,6 +8,7 @@ import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.settings.Settings;
 import java.net.URI;
@@ -43,7 +44,7 @@ class MissingKeysTest {
         conf = dir.resolve("conf");
         Files.writeString(dir.resolve("key"), KEY);
         Files.writeString(dir.resolve("password"), "correct horse");
-        startServer("data", 0);
+        startServer("data", Ports.free()); // another socket could get an ephemeral port during a restart
         secure();
         asAdmin("put", "web/db/url", "production");
         asAdmin("put", "web/ui/color", "red");

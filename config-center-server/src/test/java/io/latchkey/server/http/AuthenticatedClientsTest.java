@@ -360,7 +360,7 @@ class AuthenticatedClientsTest {
         TestCertificate other = TestCertificate.create(dir, "other", "ip:127.0.0.1");
         assertThatThrownBy(() -> LockClient.connect(options(server.tlsPort())
                         .tls(other.certificate())
-                        .connectTimeout(Duration.ofSeconds(1))
+                        .connectTimeout(Duration.ofSeconds(5)) // the first handshake must fail before it elapses
                         .build()))
                 .isInstanceOf(ServiceUnavailableException.class)
                 .hasMessageContaining("TLS handshake failed");

@@ -209,7 +209,7 @@ class LockApiTest {
     @Test
     @Tag("trap-11")
     void expired_lease_passes_its_lock_to_the_next_waiter() {
-        String expiring = lease(SHORTEST_MS);
+        String expiring = lease(SHORT_MS);
         JsonObject hold = held(acquire("expiring", withLease(expiring)));
         JsonObject next = held(acquire("expiring", withLease(lease()).put("waitMs", LONG_MS)));
         assertThat(token(next)).isGreaterThan(token(hold));

@@ -198,7 +198,7 @@ class ClientTokenRotationTest extends ThreeServerTestBase {
                 .hasMessageContaining("authentication failed");
         ClientOptions empty = options()
                 .tokenSupplier(() -> "")
-                .connectTimeout(Duration.ofMillis(200))
+                .connectTimeout(Duration.ofSeconds(4)) // the supplier must be called before it elapses
                 .build();
         assertThatThrownBy(() -> LockClient.connect(empty)).hasMessageContaining("the token supplier");
     }
