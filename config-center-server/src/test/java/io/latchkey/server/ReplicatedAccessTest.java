@@ -92,10 +92,12 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
             assertThat(put(1, ACCESS + "users/bob", user("admin"), ADMIN_KEY_HEADER)
                             .statusCode())
                     .isEqualTo(200);
-            CompletableFuture<Integer> ann =
-                    CompletableFuture.supplyAsync(() -> status(2, "DELETE", ACCESS + "users/ann", ADMIN_KEY_HEADER));
-            CompletableFuture<Integer> bob =
-                    CompletableFuture.supplyAsync(() -> status(3, "DELETE", ACCESS + "users/bob", ADMIN_KEY_HEADER));
+            CompletableFuture<Integer> ann = CompletableFuture.supplyAsync(
+                    () -> status(2, "DELETE", ACCESS + "users/ann", ADMIN_KEY_HEADER),
+                    task -> new Thread(task).start());
+            CompletableFuture<Integer> bob = CompletableFuture.supplyAsync(
+                    () -> status(3, "DELETE", ACCESS + "users/bob", ADMIN_KEY_HEADER),
+                    task -> new Thread(task).start());
             assertThat(List.of(ann.join(), bob.join())).containsExactlyInAnyOrder(204, 409);
             assertThat(put(1, ACCESS + "users/ann", user("admin"), ADMIN_KEY_HEADER)
                             .statusCode())
@@ -283,7 +285,8 @@ class ReplicatedAccessTest extends ThreeServerTestBase {
         List<CompletableFuture<Integer>> responses = new ArrayList<>();
         for (int i = 0; i < 60; i++) {
             String path = KEYS + "late" + i;
-            responses.add(CompletableFuture.supplyAsync(() -> status(follower, "PUT", path, basic("ann", PASSWORD))));
+            responses.add(CompletableFuture.supplyAsync(
+                    () -> status(follower, "PUT", path, basic("ann", PASSWORD)), task -> new Thread(task).start()));
             if (i == 20) {
                 stop(leader);
             }

@@ -72,7 +72,8 @@ class UpgradeUnderPublishingTest {
                 Waiting.get(view.readyAsync());
                 List<Integer> seen = new CopyOnWriteArrayList<>();
                 view.onChange(change -> seen.add(Integer.valueOf(change.key())));
-                CompletableFuture<Void> publishing = CompletableFuture.runAsync(() -> publish(client));
+                CompletableFuture<Void> publishing =
+                        CompletableFuture.runAsync(() -> publish(client), task -> new Thread(task).start());
                 for (int id : order.subList(1, 3)) {
                     awaitMoreNumbers();
                     upgrade(nodes, id);

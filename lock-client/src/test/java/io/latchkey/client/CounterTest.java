@@ -135,7 +135,8 @@ class CounterTest extends ClientTestBase {
             DCounter counter = bench.behindProxy().counter("hits");
             all.add(CompletableFuture.runAsync(() -> count(counter, timesEach), task -> new Thread(task).start()));
         }
-        CompletableFuture<Integer> faults = CompletableFuture.supplyAsync(() -> injectFaults(finished));
+        CompletableFuture<Integer> faults =
+                CompletableFuture.supplyAsync(() -> injectFaults(finished), task -> new Thread(task).start());
         get(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new)));
         finished.complete(null);
         assertThat(get(faults)).isGreaterThan(5);

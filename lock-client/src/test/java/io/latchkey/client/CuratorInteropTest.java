@@ -58,7 +58,8 @@ class CuratorInteropTest extends ClientTestBase {
         LockLease lease = lock.acquire();
         InterProcessMutex mutex = new InterProcessMutex(curator, "/locks/shared");
         assertThat(mutex.acquire(50, TimeUnit.MILLISECONDS)).isFalse();
-        CompletableFuture<Boolean> theirs = CompletableFuture.supplyAsync(() -> acquireAndRelease(mutex));
+        CompletableFuture<Boolean> theirs =
+                CompletableFuture.supplyAsync(() -> acquireAndRelease(mutex), task -> new Thread(task).start());
         until("the queue has two entries", () -> bench.queued("shared") == 2);
         assertThat(theirs).isNotDone();
         lease.close();

@@ -64,7 +64,8 @@ class LockViewTest extends ClientTestBase {
         assertThat(client.lock("door").throughOutages().asLock().tryLock()).isTrue();
         client.lock("door").asLock().unlock();
         assertThat(client.lock("door").isHeldByCurrentThread()).isTrue();
-        assertThat(get(CompletableFuture.supplyAsync(client.lock("door")::isHeldByCurrentThread)))
+        assertThat(get(CompletableFuture.supplyAsync(
+                        client.lock("door")::isHeldByCurrentThread, task -> new Thread(task).start())))
                 .isFalse();
         assertThat(bench.direct().lock("door").isHeldByCurrentThread()).isFalse();
         client.lock("door").asLock().unlock();

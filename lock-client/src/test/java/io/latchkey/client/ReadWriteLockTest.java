@@ -184,7 +184,7 @@ class ReadWriteLockTest extends ClientTestBase {
         bench.proxy.holdNextRequest(FaultProxy.MULTI);
         CompletableFuture<LockLease> reader = lock.downgradeAsync(writer).toCompletableFuture();
         until("the request is in flight", bench.proxy::held);
-        CompletableFuture<Void> closed = CompletableFuture.runAsync(client::close);
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(client::close, task -> new Thread(task).start());
         until("the client closes", () -> client.state() == ConnectionState.CLOSED);
         bench.proxy.heal();
         get(closed);

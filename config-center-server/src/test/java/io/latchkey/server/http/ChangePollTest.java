@@ -36,8 +36,8 @@ class ChangePollTest {
         JsonObject begin = poll("poll", "");
         assertThat(begin.getJsonArray("changes")).isEmpty();
         String after = begin.getString("zxid");
-        CompletableFuture<JsonObject> waiting =
-                CompletableFuture.supplyAsync(() -> poll("poll", "?waitMs=60000&after=" + after));
+        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(
+                () -> poll("poll", "?waitMs=60000&after=" + after), task -> new Thread(task).start());
         server.publish("poll", "x", "2");
         server.publish("poll", "y", "1");
         JsonObject first = waiting.join();

@@ -74,7 +74,7 @@ class ConfigRaceTest {
     private static void incrementConcurrently(String key, int clients, int each) {
         server.publish("app", key, "0");
         CompletableFuture<?>[] all = IntStream.range(0, clients)
-                .mapToObj(i -> CompletableFuture.runAsync(() -> increment(key, each)))
+                .mapToObj(i -> CompletableFuture.runAsync(() -> increment(key, each), task -> new Thread(task).start()))
                 .toArray(CompletableFuture[]::new);
         CompletableFuture.allOf(all).join();
         JsonObject got = json(server.get(KEY + key));
@@ -103,7 +103,8 @@ class ConfigRaceTest {
             String key = KEY + "raced" + round + "/deep/down";
             List<CompletableFuture<Integer>> all = IntStream.range(0, 12)
                     .mapToObj(i -> CompletableFuture.supplyAsync(
-                            () -> server.put(key, "x" + i, "If-None-Match", "*").statusCode()))
+                            () -> server.put(key, "x" + i, "If-None-Match", "*").statusCode(),
+                            task -> new Thread(task).start()))
                     .toList();
             List<Integer> codes = all.stream().map(CompletableFuture::join).toList();
             assertThat(codes).containsOnlyOnce(201).allMatch(code -> code == 201 || code == 412);
@@ -114,7 +115,8 @@ class ConfigRaceTest {
     void unconditional_writes_and_deletes_all_succeed_under_contention() {
         List<CompletableFuture<HttpResponse<String>>> all = IntStream.range(0, 60)
                 .mapToObj(i -> CompletableFuture.supplyAsync(
-                        () -> i % 3 == 0 ? server.delete(KEY + "busy/key") : server.put(KEY + "busy/key", "x" + i)))
+                        () -> i % 3 == 0 ? server.delete(KEY + "busy/key") : server.put(KEY + "busy/key", "x" + i),
+                        task -> new Thread(task).start()))
                 .toList();
         for (CompletableFuture<HttpResponse<String>> one : all) {
             assertThat(one.join().statusCode()).as(one.join().body()).isIn(200, 201, 404);

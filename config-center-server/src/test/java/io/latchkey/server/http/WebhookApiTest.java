@@ -295,8 +295,8 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
             assertThat(proxy.accept("ci").exchange().getRequestHeaders().getFirst("Proxy-Authorization"))
                     .isEqualTo("Basic YW5uOnNlY3JldA==");
 
-            CompletableFuture<HttpResponse<String>> test =
-                    CompletableFuture.supplyAsync(() -> open.post(WEBHOOKS + "/ci/test", new JsonObject()));
+            CompletableFuture<HttpResponse<String>> test = CompletableFuture.supplyAsync(
+                    () -> open.post(WEBHOOKS + "/ci/test", new JsonObject()), task -> new Thread(task).start());
             Waiting.until("the test event is accepted", () -> {
                 proxy.acceptRepeats("ci");
                 return test.isDone();
@@ -410,8 +410,8 @@ class WebhookApiTest extends AuthenticatedServerTestBase {
     @Test
     void a_test_event_is_signed_and_reports_the_response() throws Exception {
         String secret = add(definition("ci"));
-        CompletableFuture<JsonObject> result =
-                CompletableFuture.supplyAsync(() -> done(HttpMethod.POST, WEBHOOKS + "/ci/test", "{}", admin));
+        CompletableFuture<JsonObject> result = CompletableFuture.supplyAsync(
+                () -> done(HttpMethod.POST, WEBHOOKS + "/ci/test", "{}", admin), task -> new Thread(task).start());
 
         assertThat(receiver.next("ci").respond(404).verify(secret).type()).isEqualTo("webhook.test");
 

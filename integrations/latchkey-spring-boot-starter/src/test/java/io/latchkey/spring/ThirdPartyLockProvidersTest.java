@@ -133,7 +133,9 @@ class ThirdPartyLockProvidersTest {
         registry().obtain(42).lock();
         Lock again = registry().obtain("42");
         assertThat(again.tryLock()).isTrue();
-        assertThat(CompletableFuture.supplyAsync(again::tryLock).join()).isFalse();
+        assertThat(CompletableFuture.supplyAsync(again::tryLock, task -> new Thread(task).start())
+                        .join())
+                .isFalse();
         again.unlock();
         assertThat(other.lock("shop/integration/42").tryAcquire()).isEmpty();
         again.unlock();
@@ -146,7 +148,9 @@ class ThirdPartyLockProvidersTest {
         for (Object key : List.of("/var/in/a.csv", "订单", List.of("a", 1), "x".repeat(2000), "")) {
             Lock lock = registry().obtain(key);
             lock.lock();
-            assertThat(CompletableFuture.supplyAsync(lock::tryLock).join()).isFalse();
+            assertThat(CompletableFuture.supplyAsync(lock::tryLock, task -> new Thread(task).start())
+                            .join())
+                    .isFalse();
             lock.unlock();
         }
         assertThatThrownBy(() -> registry().obtain(new Object())).isInstanceOf(IllegalArgumentException.class);

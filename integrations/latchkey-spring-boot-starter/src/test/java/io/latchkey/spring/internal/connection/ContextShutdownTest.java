@@ -50,7 +50,7 @@ class ContextShutdownTest {
             throws InterruptedException {
         CountDownLatch started = new CountDownLatch(1);
         context.addApplicationListener((ContextClosedEvent event) -> started.countDown());
-        CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close, task -> new Thread(task).start());
         assertThat(started.await(2, TimeUnit.MINUTES)).isTrue();
         return closed;
     }

@@ -104,7 +104,8 @@ class ElectionLifecycleTest {
             assertThatThrownBy(() -> elections.hasLeadership("typo")).hasMessageContaining("latchkey.elections");
             var successor = server.lockClient("other").election("scheduler").campaign();
 
-            CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+            CompletableFuture<Void> closed =
+                    CompletableFuture.runAsync(context::close, task -> new Thread(task).start());
             terms.next(Elected.class);
             assertThat(terms.next(Deposed.class).leadership()).isSameAs(term);
             assertThat(elections.hasLeadership("scheduler")).isFalse();

@@ -302,7 +302,8 @@ class ElectionWorkTest {
         try (context) {
             Leadership term = LockFixture.get(work.started);
             var successor = queueSuccessor();
-            CompletableFuture<Void> ending = CompletableFuture.runAsync(shutdown ? context::close : term::close);
+            CompletableFuture<Void> ending = CompletableFuture.runAsync(
+                    shutdown ? context::close : term::close, task -> new Thread(task).start());
             try {
                 LockFixture.until("the term has ended", () -> !term.isValid());
                 assertStillLeads(term);

@@ -91,7 +91,8 @@ class LockedCallsTest {
             Lock view = context.getBean(LockClient.class).lock("orders").asLock();
             assertThat(orders.<Boolean>call(() -> lockAndUnlock(view) && !locks.isFree("orders")))
                     .isTrue();
-            assertThat(orders.<Boolean>call(() -> CompletableFuture.supplyAsync(() -> lockAndUnlock(view))
+            assertThat(orders.<Boolean>call(() -> CompletableFuture.supplyAsync(
+                                    () -> lockAndUnlock(view), task -> new Thread(task).start())
                             .join()))
                     .as("another thread")
                     .isFalse();

@@ -67,7 +67,8 @@ class LockedOutageTest {
         CompletableFuture<String> waiting = inBackground(jobs::waiting);
         CompletableFuture<String> reactive = jobs.reactive().toFuture();
         for (int i = 0; i < 1_000; i++) { // Would take a day each without failing fast.
-            assertThatThrownBy(() -> LockFixture.get(CompletableFuture.supplyAsync(jobs::skipping)))
+            assertThatThrownBy(() -> LockFixture.get(
+                            CompletableFuture.supplyAsync(jobs::skipping, task -> new Thread(task).start())))
                     .hasCauseInstanceOf(LatchkeyException.class);
         }
         assertThat(waiting).isNotDone();
@@ -177,6 +178,6 @@ class LockedOutageTest {
         if (reachable) {
             locks.awaitQueueSize("job", 2);
         }
-        LockFixture.get(CompletableFuture.runAsync(context::close));
+        LockFixture.get(CompletableFuture.runAsync(context::close, task -> new Thread(task).start()));
     }
 }

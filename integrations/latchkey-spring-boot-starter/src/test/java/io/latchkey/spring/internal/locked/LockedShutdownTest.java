@@ -102,7 +102,8 @@ class LockedShutdownTest {
         CompletableFuture<String> result = leader.getBean(Jobs.class).asynchronous(work);
         LockFixture.until("the call is running", () -> work.getNumberOfDependents() > 0);
         try (var successor = locks.context(candidate, Jobs.class)) {
-            CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
+            CompletableFuture<Void> closed =
+                    CompletableFuture.runAsync(leader::close, task -> new Thread(task).start());
 
             awaitLeadership(successor);
 

@@ -111,8 +111,10 @@ class LockedTest {
     @Test
     void job_is_not_skipped_during_a_short_outage() throws Exception {
         server.link("app").partition();
-        CompletableFuture<String> soon = CompletableFuture.supplyAsync(() -> shipping.shipSoon(11));
-        CompletableFuture<String> immediate = CompletableFuture.supplyAsync(() -> shipping.shipIfFree(12));
+        CompletableFuture<String> soon =
+                CompletableFuture.supplyAsync(() -> shipping.shipSoon(11), task -> new Thread(task).start());
+        CompletableFuture<String> immediate =
+                CompletableFuture.supplyAsync(() -> shipping.shipIfFree(12), task -> new Thread(task).start());
         LockClient client = context.getBean(LockClient.class);
         assertThatThrownBy(() -> client.lock("other").tryAcquire(Duration.ofSeconds(1))) // longer than the job waits
                 .isInstanceOf(LockUnavailableException.class);
