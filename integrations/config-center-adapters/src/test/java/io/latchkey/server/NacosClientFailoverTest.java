@@ -51,13 +51,15 @@ class NacosClientFailoverTest {
             servers.awaitAll();
             try (GrpcConnection client = new GrpcConnection(servers.nacosPort(1), "").setUp()) {
                 assertThat(client.listen("shop", "a").getInteger("resultCode")).isEqualTo(200);
-                CompletableFuture<Void> stopped = CompletableFuture.runAsync(() -> {
-                    try {
-                        servers.stop(1);
-                    } catch (Exception e) {
-                        throw new CompletionException(e);
-                    }
-                });
+                CompletableFuture<Void> stopped = CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                servers.stop(1);
+                            } catch (Exception e) {
+                                throw new CompletionException(e);
+                            }
+                        },
+                        task -> new Thread(task).start());
                 assertThat(client.next())
                         .as("a change notification, so that the client subscribes again on the next server")
                         .isEqualTo("a");

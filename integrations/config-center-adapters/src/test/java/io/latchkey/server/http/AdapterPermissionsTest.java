@@ -52,7 +52,8 @@ class AdapterPermissionsTest extends AuthenticatedServerTestBase {
         String path = "/spring/orders/default";
         String state = HttpTestServer.json(get(path, authorization)).getString("state");
         CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
-                () -> call(HttpMethod.GET, path, "", "Authorization", authorization, "X-Config-State", state));
+                () -> call(HttpMethod.GET, path, "", "Authorization", authorization, "X-Config-State", state),
+                task -> new Thread(task).start());
         Waiting.until(
                 "the request is waiting",
                 () -> get("/api/v1/namespaces/orders/delivery", admin).body().contains("\"orders@"));

@@ -112,8 +112,8 @@ class ApolloAdapterTest {
         assertThat(values("apart/east/rules.yaml").getString("content")).isEqualTo("db.url: file");
 
         long known = only(poll("apart", "db", -1)).getLong("notificationId");
-        CompletableFuture<HttpResponse<String>> waiting =
-                CompletableFuture.supplyAsync(() -> poll("apart", "db", known, "new", 1L));
+        CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
+                () -> poll("apart", "db", known, "new", 1L), task -> new Thread(task).start());
         server.publish("apart", "x", "1");
         server.publish("apart+new", "x", "1");
         assertThat(only(waiting.join()).getString("namespaceName")).isEqualTo("new");
@@ -164,8 +164,8 @@ class ApolloAdapterTest {
                 .isEqualTo(all);
         long file = only(poll("held", "rules.yaml", -1)).getLong("notificationId");
         long common = only(poll("held", "public", -1)).getLong("notificationId");
-        CompletableFuture<HttpResponse<String>> waiting =
-                CompletableFuture.supplyAsync(() -> poll("held", "rules.yaml", file, "public", common));
+        CompletableFuture<HttpResponse<String>> waiting = CompletableFuture.supplyAsync(
+                () -> poll("held", "rules.yaml", file, "public", common), task -> new Thread(task).start());
         server.publish("held", "x", "2");
         server.publish("public", "y", "2");
         HttpResponse<String> response = waiting.join();
@@ -183,7 +183,7 @@ class ApolloAdapterTest {
     @Test
     void long_poll_returns_when_a_missing_namespace_is_created() {
         CompletableFuture<HttpResponse<String>> waiting =
-                CompletableFuture.supplyAsync(() -> poll("later", "application", -1));
+                CompletableFuture.supplyAsync(() -> poll("later", "application", -1), task -> new Thread(task).start());
         server.publish("later", "x", "1");
         assertThat(only(waiting.join()).getLong("notificationId")).isPositive();
     }

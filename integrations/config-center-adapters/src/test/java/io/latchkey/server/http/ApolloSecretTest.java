@@ -124,7 +124,7 @@ class ApolloSecretTest extends AuthenticatedServerTestBase {
         String next = poll.replace("KNOWN", Long.toString(known));
         FutureTask<HttpResponse<String>> waiting =
                 new FutureTask<>(() -> signed(next, next, "billing", secret, System.currentTimeMillis()));
-        CompletableFuture<Void> sent = CompletableFuture.runAsync(waiting);
+        CompletableFuture<Void> sent = CompletableFuture.runAsync(waiting, task -> new Thread(task).start());
         get("/api/v1/namespaces/billing/keys?consistency=linearizable", admin);
 
         call(HttpMethod.DELETE, TOKENS + "/" + token.getString("id"), "", "Authorization", admin);

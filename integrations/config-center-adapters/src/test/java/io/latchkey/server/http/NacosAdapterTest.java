@@ -259,8 +259,8 @@ class NacosAdapterTest extends AuthenticatedServerTestBase {
         assertThat(listen(same + nothing, admin)).isEmpty();
         assertThat(listen(entry("pool.max", md5("16")), admin, "Long-Pulling-Timeout", "30000"))
                 .isEqualTo("pool.max" + FIELD + "DEFAULT_GROUP" + FIELD + "orders" + ENTRY);
-        CompletableFuture<String> waiting =
-                CompletableFuture.supplyAsync(() -> listen(same + nothing, admin, "Long-Pulling-Timeout", "50000"));
+        CompletableFuture<String> waiting = CompletableFuture.supplyAsync(
+                () -> listen(same + nothing, admin, "Long-Pulling-Timeout", "50000"), task -> new Thread(task).start());
         form(CONFIGS, "dataId=later&group=DEFAULT_GROUP&tenant=orders&content=1", admin);
         assertThat(waiting.join()).isEqualTo("later" + FIELD + "DEFAULT_GROUP" + FIELD + "orders" + ENTRY);
         String many = IntStream.range(0, 3_000)

@@ -180,8 +180,8 @@ class SpringCloudConfigAdapterTest {
     void request_with_a_state_header_waits_for_a_change_in_any_profile() {
         server.publish("held", "x", "1");
         String state = fetch("held/default").getString("state");
-        CompletableFuture<JsonObject> waiting =
-                CompletableFuture.supplyAsync(() -> fetch("held/default", STATE, state));
+        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(
+                () -> fetch("held/default", STATE, state), task -> new Thread(task).start());
         server.publish("other", "x", "2");
         server.publish("held-prod", "x", "2");
         assertThat(properties(waiting.join())).containsEntry("x", "1");
@@ -243,8 +243,8 @@ class SpringCloudConfigAdapterTest {
     void watching_client_appears_in_the_delivery_status() throws Exception {
         server.publish("told", "x", "1");
         String state = fetch("told/default").getString("state");
-        CompletableFuture<JsonObject> waiting =
-                CompletableFuture.supplyAsync(() -> fetch("told/default", STATE, state));
+        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(
+                () -> fetch("told/default", STATE, state), task -> new Thread(task).start());
         Waiting.until("the client confirms its version", () -> delivery("told").getInteger("applied") == 1);
         assertThat(delivery("told").getJsonArray("clients").getJsonObject(0).getString("application"))
                 .isEqualTo("told");
@@ -264,8 +264,8 @@ class SpringCloudConfigAdapterTest {
         HttpTestServer stopping = startServer();
         stopping.publish("last", "x", "1");
         String state = fetch(stopping, "last/default").getString("state");
-        CompletableFuture<JsonObject> waiting =
-                CompletableFuture.supplyAsync(() -> fetch(stopping, "last/default", STATE, state));
+        CompletableFuture<JsonObject> waiting = CompletableFuture.supplyAsync(
+                () -> fetch(stopping, "last/default", STATE, state), task -> new Thread(task).start());
         Waiting.until(
                 "the request is waiting",
                 () -> HttpTestServer.json(stopping.get("/api/v1/namespaces/last/delivery"))

@@ -203,8 +203,8 @@ class RolloutIT {
     @Test
     void rollout_completes_although_the_leader_is_killed_at_each_step() throws Exception {
         cli(ExitCode.OK, "rollout", "start", "fleet/mode", "good", "--steps", "1,25%,all", "--hold", "3s", "--detach");
-        CompletableFuture<CliRun> following =
-                CompletableFuture.supplyAsync(() -> run("rollout", "status", "fleet", "--follow"));
+        CompletableFuture<CliRun> following = CompletableFuture.supplyAsync(
+                () -> run("rollout", "status", "fleet", "--follow"), task -> new Thread(task).start());
         for (int step = 1; step <= 3; step++) {
             awaitHold(step);
             cluster.kill(IntStream.of(cluster.leader()));

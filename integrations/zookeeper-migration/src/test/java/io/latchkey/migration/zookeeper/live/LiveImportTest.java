@@ -159,13 +159,15 @@ class LiveImportTest {
     }
 
     private CompletableFuture<Integer> started(LiveImport copy) {
-        return CompletableFuture.supplyAsync(() -> {
-            try {
-                return copy.run();
-            } catch (Exception e) {
-                throw new AssertionError(String.join("\n", output), e);
-            }
-        });
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return copy.run();
+                    } catch (Exception e) {
+                        throw new AssertionError(String.join("\n", output), e);
+                    }
+                },
+                task -> new Thread(task).start());
     }
 
     private CompletableFuture<Integer> running(LiveImport copy) throws Exception {
