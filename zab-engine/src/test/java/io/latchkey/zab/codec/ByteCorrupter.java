@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Corrupts bytes in many ways with a fixed seed. A reader may reject the input, but must not fail in any other way. */
+/** Corrupts bytes in many ways at random. A reader may reject the input, but must not fail in any other way. */
 final class ByteCorrupter {
     /** Far more than any test input needs, and far less than trusting a corrupt length would allocate. */
     private static final long ALLOCATION_MAX_BYTES = 16 << 20;
@@ -17,7 +17,11 @@ final class ByteCorrupter {
     private ByteCorrupter() {}
 
     static void each(byte[] bytes, int times, Reader reader) {
-        Random random = new Random(bytes.length);
+        each(bytes, times, bytes.length, reader);
+    }
+
+    static void each(byte[] bytes, int times, long seed, Reader reader) {
+        Random random = new Random(seed);
         com.sun.management.ThreadMXBean threads =
                 (com.sun.management.ThreadMXBean) java.lang.management.ManagementFactory.getThreadMXBean();
         for (int i = 0; i < times; i++) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.testing.NewSeeds;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -116,7 +117,14 @@ class SubmissionFormatTest {
     @ParameterizedTest
     @MethodSource("requests")
     void corrupt_submission_is_decoded_or_rejected_without_crashing(Request request) {
-        ByteCorrupter.each(SubmissionFormat.encode(submission(request)), 2_000, SubmissionFormat::decode);
+        ByteCorrupter.each(SubmissionFormat.encode(submission(request)), 300, SubmissionFormat::decode);
+    }
+
+    @NewSeeds(5)
+    void corrupt_submissions_do_not_crash_the_decoder_for_new_seeds(long seed) {
+        requests()
+                .forEach(request -> ByteCorrupter.each(
+                        SubmissionFormat.encode(submission(request)), 2_000, seed, SubmissionFormat::decode));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.zab.testing.NewSeeds;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
@@ -192,19 +193,33 @@ class TreeFormatTest {
 
     @Test
     void corrupt_chunk_with_a_valid_checksum_does_not_crash_the_reader() throws IOException {
-        byte[] body = body(sample().tree());
-        ByteCorrupter.each(body, 20_000, corrupted -> read(wrapped(corrupted, corrupted.length)));
+        corruptPlainChunk(2_000, 1);
     }
 
     @Test
     void corrupt_compressed_chunk_does_not_crash_the_reader() throws IOException {
+        corruptCompressedChunk(2_000, 1);
+    }
+
+    @NewSeeds(5)
+    void corrupt_chunks_do_not_crash_the_reader_for_new_seeds(long seed) throws IOException {
+        corruptPlainChunk(20_000, seed);
+        corruptCompressedChunk(20_000, seed);
+    }
+
+    private static void corruptPlainChunk(int times, long seed) throws IOException {
+        byte[] body = body(sample().tree());
+        ByteCorrupter.each(body, times, seed, corrupted -> read(wrapped(corrupted, corrupted.length)));
+    }
+
+    private static void corruptCompressedChunk(int times, long seed) throws IOException {
         Leader leader = sample();
         leader.submit(new Request.Create("/zeros", new byte[5_000], Acl.OPEN, CreateMode.PERSISTENT));
         byte[] bytes = write(leader.tree());
         int plain = ByteBuffer.wrap(bytes).getInt(11);
         byte[] stored = Arrays.copyOfRange(bytes, FIRST_CHUNK, bytes.length - ChunkWriter.HEADER_BYTES);
         assertThat(stored.length).isLessThan(plain);
-        ByteCorrupter.each(stored, 20_000, corrupted -> read(wrapped(corrupted, plain)));
+        ByteCorrupter.each(stored, times, seed, corrupted -> read(wrapped(corrupted, plain)));
     }
 
     /** Returns the payload of a small tree's only chunk. */

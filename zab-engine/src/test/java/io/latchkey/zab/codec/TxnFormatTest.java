@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.zab.testing.NewSeeds;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.NodeKind;
@@ -127,7 +128,12 @@ class TxnFormatTest {
     @ParameterizedTest
     @MethodSource("txns")
     void corrupt_record_is_decoded_or_rejected_without_crashing(Txn txn) {
-        ByteCorrupter.each(TxnFormat.encode(record(txn)), 2_000, TxnFormat::decode);
+        ByteCorrupter.each(TxnFormat.encode(record(txn)), 300, TxnFormat::decode);
+    }
+
+    @NewSeeds(5)
+    void corrupt_records_do_not_crash_the_decoder_for_new_seeds(long seed) {
+        txns().forEach(txn -> ByteCorrupter.each(TxnFormat.encode(record(txn)), 2_000, seed, TxnFormat::decode));
     }
 
     @Test

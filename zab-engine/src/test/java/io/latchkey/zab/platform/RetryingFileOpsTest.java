@@ -9,6 +9,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RetryingFileOpsTest {
@@ -32,6 +33,7 @@ class RetryingFileOpsTest {
     }
 
     @Test
+    @Tag("e2e") // waits for all retries
     void file_that_stays_in_use_fails_with_advice() {
         FileSystemException inUse = new FileSystemException("segment", null, "used by another process");
         assertThatThrownBy(() -> failThenSucceed(Platform.WINDOWS, Integer.MAX_VALUE, inUse))

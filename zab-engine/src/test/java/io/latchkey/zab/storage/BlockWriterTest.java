@@ -32,10 +32,10 @@ class BlockWriterTest {
     @MethodSource("openOptions")
     void file_contains_all_forced_bytes_followed_by_zeros(OpenOption option) throws IOException {
         Random random = new Random(1);
-        byte[] expected = new byte[FILE_BYTES];
+        byte[] expected = new byte[2 << 20]; // read back after every force
         Path path = Files.write(dir.resolve("file"), expected);
         int position = 0;
-        while (position < FILE_BYTES - (3 << 20)) {
+        while (position < expected.length / 2) {
             try (BlockWriter writer = BlockWriter.open(path, position, option)) {
                 for (int i = 0; i < 40; i++) {
                     byte[] piece = new byte[random.nextInt(10) == 0 ? random.nextInt(70_000) : random.nextInt(300)];

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.storage.DiskStorage.JournalRepair;
+import io.latchkey.zab.testing.NewSeeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("e2e")
 class JournalLossAnalyzerTest {
-    private static final int JOURNALS = 20;
+    private static final int JOURNALS = 8;
     private static final int CORRUPTIONS = 50; // per journal
     private static final int RECORDS_MAX = 5; // lost in one range
     private static final int GUARD = 4; // trailing proposals, so that corruption cannot look like a torn write
@@ -36,25 +37,34 @@ class JournalLossAnalyzerTest {
     @Test
     void repair_of_random_corruption_restores_the_original_state_or_gives_up() throws IOException {
         for (int seed = 1; seed <= JOURNALS; seed++) {
-            Random random = new Random(seed);
-            Path killed = root.resolve("killed-" + seed);
-            long guard = write(killed, random);
-            JournalReplayer expected = JournalRecovery.of(journal(killed)).fold();
-            List<Long> snapshots = SnapshotDir.open(killed.resolve("snapshots")).list();
-            for (int i = 0; i < CORRUPTIONS; i++) {
-                Path copy = root.resolve("damaged");
-                Disk.copy(killed, copy);
-                corrupt(copy, guard, random);
-                JournalReplayer found = recover(journal(copy), snapshots, random.nextBoolean());
-                if (found != null) {
-                    assertSame("journal " + seed + ", damage " + i, found, expected);
-                }
-                Disk.delete(copy);
-            }
-            Disk.delete(killed);
+            corruptAndRepair(seed);
         }
         assertThat(repaired).isGreaterThan(JOURNALS * CORRUPTIONS / 4);
         assertThat(uncertain).isPositive();
+    }
+
+    @NewSeeds(50)
+    void repair_restores_the_original_state_or_gives_up_for_new_seeds(long seed) throws IOException {
+        corruptAndRepair(seed);
+    }
+
+    private void corruptAndRepair(long seed) throws IOException {
+        Random random = new Random(seed);
+        Path killed = root.resolve("killed-" + seed);
+        long guard = write(killed, random);
+        JournalReplayer expected = JournalRecovery.of(journal(killed)).fold();
+        List<Long> snapshots = SnapshotDir.open(killed.resolve("snapshots")).list();
+        for (int i = 0; i < CORRUPTIONS; i++) {
+            Path copy = root.resolve("damaged");
+            Disk.copy(killed, copy);
+            corrupt(copy, guard, random);
+            JournalReplayer found = recover(journal(copy), snapshots, random.nextBoolean());
+            if (found != null) {
+                assertSame("journal " + seed + ", damage " + i, found, expected);
+            }
+            Disk.delete(copy);
+        }
+        Disk.delete(killed);
     }
 
     private long write(Path killed, Random random) throws IOException {

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -215,6 +216,7 @@ class JournalRecoveryTest {
     }
 
     @Test
+    @Tag("e2e")
     void random_corruption_is_harmless_or_reported_with_the_file_name() throws IOException {
         server.stopAfter(1, 400, 1000);
         Map<Path, byte[]> before = contents(dir);

@@ -7,6 +7,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.tree.Txn.TxnRecord;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -143,6 +144,7 @@ class DataTreeTest {
     }
 
     @Test
+    @Tag("e2e")
     void path_of_maximum_depth_is_supported() {
         DataTree tree = DataTree.empty();
         StringBuilder path = new StringBuilder();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.protocol.EntryKind;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.testing.NewSeeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -72,19 +73,17 @@ class EntryQueueTest {
             for (int limit : new int[] {0, 1, 2, 1_000}) {
                 assertThat(queue.first(limit)).isEqualTo(queue.names().subList(0, Math.min(limit, entries.size())));
             }
-            assertThat(queue.grantedCount()).as("%s", entries).isEqualTo((int) entries.stream()
-                    .filter(queued -> queue.isGranted(queued.name()))
-                    .count());
+            long leadingReaders = entries.stream().takeWhile(Entry::shared).count();
+            List<Entry> granted =
+                    entries.stream().limit(Math.max(1, leadingReaders)).toList();
+            assertThat(entries.stream()
+                            .filter(queued -> queue.isGranted(queued.name()))
+                            .toList())
+                    .as(path)
+                    .isEqualTo(granted);
+            assertThat(queue.grantedCount()).as(path).isEqualTo(granted.size());
             assertThat(queue.isFree(false)).isEqualTo(entries.isEmpty());
             assertThat(queue.isFree(true)).isEqualTo(entries.stream().allMatch(Entry::shared));
-            boolean onlyReaders = true;
-            for (int i = 0; i < entries.size(); i++) {
-                Entry queued = entries.get(i);
-                onlyReaders &= queued.shared();
-                assertThat(queue.isGranted(queued.name()))
-                        .as("%s of %s", queued, entries)
-                        .isEqualTo(i == 0 || onlyReaders);
-            }
             assertThat(queue.isGranted("_c_z-lock-0000000000")).isFalse();
         }
         assertThat(tree.queuePaths())
@@ -96,6 +95,11 @@ class EntryQueueTest {
                 .isEqualTo(used);
     }
 
+    /** Comparing sorted lists avoids the quadratic cost of AssertJ's comparison in any order. */
+    private static List<String> sorted(List<String> names) {
+        return names.stream().sorted().toList();
+    }
+
     private static DataTree reloaded(DataTree tree) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         TreeFormat.write(tree, out);
@@ -103,7 +107,7 @@ class EntryQueueTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2})
     void queue_index_matches_a_naive_scan_under_random_operations(long seed) throws IOException {
         Random random = new Random(seed);
         QUEUES.forEach(leader::create);
@@ -114,6 +118,11 @@ class EntryQueueTest {
                 compare(reloaded(leader.tree()));
             }
         }
+    }
+
+    @NewSeeds(50)
+    void queue_index_matches_a_naive_scan_for_new_seeds(long seed) throws IOException {
+        queue_index_matches_a_naive_scan_under_random_operations(seed);
     }
 
     private void step(Random random) {
@@ -167,13 +176,18 @@ class EntryQueueTest {
                 leader.submit(new Request.Delete("/q/" + present.remove(random.nextInt(present.size())), -1));
             }
             EntryQueue queue = leader.tree().queue("/q");
-            assertThat(queue.names()).containsExactlyInAnyOrderElementsOf(present);
+            assertThat(sorted(queue.names())).isEqualTo(sorted(present));
             assertThat(queue.isFree(true)).isEqualTo(present.stream().noneMatch(name -> name.startsWith("a-lock-")));
             if (!present.isEmpty()) {
                 assertThat(queue.isGranted(queue.names().get(0))).isTrue();
             }
         }
         assertThat(reloaded(leader.tree()).queue("/q").names()).containsExactlyInAnyOrderElementsOf(present);
+    }
+
+    @NewSeeds(50)
+    void arbitrary_sequence_numbers_keep_the_index_consistent_for_new_seeds(long seed) throws IOException {
+        arbitrary_sequence_numbers_keep_the_index_consistent(seed);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.testing.NewSeeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -126,7 +127,7 @@ class PermitsTest {
     /** Under random operations, no grant exceeds the maximum or overtakes a waiter, and the count stays correct. */
     @ParameterizedTest
     @Tag("trap-34")
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2})
     void random_operations_never_grant_more_than_the_maximum(long seed) throws IOException {
         Random random = new Random(seed);
         int max = 3;
@@ -167,5 +168,10 @@ class PermitsTest {
                 assertThat(loaded.leaseCount(LEASES)).isEqualTo(held());
             }
         }
+    }
+
+    @NewSeeds(50)
+    void grants_never_exceed_the_maximum_for_new_seeds(long seed) throws IOException {
+        random_operations_never_grant_more_than_the_maximum(seed);
     }
 }

@@ -6,6 +6,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,7 @@ class PreparerPathTest {
     }
 
     @Test
+    @Tag("e2e")
     void paths_are_limited_in_depth_but_not_in_length() {
         String wide = "/" + "n".repeat(100_000);
         assertThat(leader.create(wide)).isInstanceOf(Result.Created.class);

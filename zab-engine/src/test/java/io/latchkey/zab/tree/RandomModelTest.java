@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.testing.NewSeeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +27,7 @@ class RandomModelTest {
     private final ReferenceTree reference = new ReferenceTree();
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @ValueSource(longs = {1, 2})
     void tree_matches_the_reference_model_under_random_requests(long seed) throws IOException {
         Random random = new Random(seed);
         for (int step = 0; step < 1_500; step++) {
@@ -37,6 +38,11 @@ class RandomModelTest {
         }
         compare();
         compareBytes();
+    }
+
+    @NewSeeds(100)
+    void tree_matches_the_reference_model_for_new_seeds(long seed) throws IOException {
+        tree_matches_the_reference_model_under_random_requests(seed);
     }
 
     private void step(Random random) {

@@ -3,6 +3,7 @@ package io.latchkey.zab.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,9 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,7 +23,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * part of the current one.
  */
 class RestoreMarkerTest {
-    private static final int SCHEDULES = 300;
+    private static final int FIXED_SEEDS = 60;
+    private static final int SEARCH_SEEDS_MAX = 300;
     private static final int STEPS = 250;
 
     /** A step that an implementation could omit. */
@@ -150,7 +154,7 @@ class RestoreMarkerTest {
 
     @Test
     void cached_copy_from_a_discarded_history_is_always_detected() {
-        for (long seed = 0; seed < SCHEDULES; seed++) {
+        for (long seed = 0; seed < FIXED_SEEDS; seed++) {
             try {
                 run(seed, PlantedBug.NONE);
             } catch (AssertionError e) {
@@ -159,11 +163,17 @@ class RestoreMarkerTest {
         }
     }
 
+    @Test
+    @Tag("long")
+    void discarded_history_is_detected_for_new_seeds(TestInfo test) {
+        Seeds.forLongRun(3_000).check(test, seed -> run(seed, PlantedBug.NONE));
+    }
+
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void planted_bugs_are_detected(PlantedBug bug) {
         int detected = 0;
-        for (long seed = 0; seed < SCHEDULES && detected == 0; seed++) {
+        for (long seed = 0; seed < SEARCH_SEEDS_MAX && detected == 0; seed++) {
             try {
                 run(seed, bug);
             } catch (AssertionError e) {

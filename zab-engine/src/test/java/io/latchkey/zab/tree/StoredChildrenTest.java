@@ -3,6 +3,7 @@ package io.latchkey.zab.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.testing.NewSeeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -61,7 +62,8 @@ class StoredChildrenTest {
         ZNode other = read.node(path);
         assertThat(parents(other)).containsExactlyInAnyOrderElementsOf(parents(one));
         assertThat(other.childCount()).isEqualTo(one.childCount());
-        assertThat(other.childNames()).containsExactlyInAnyOrderElementsOf(one.childNames());
+        assertThat(other.childNames().stream().sorted().toList())
+                .isEqualTo(one.childNames().stream().sorted().toList());
         for (String name : one.childNames()) {
             assertThat(other.child(name).stat())
                     .as(name)
@@ -94,7 +96,7 @@ class StoredChildrenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3})
     void loaded_tree_evolves_like_the_original(long seed) throws IOException {
         Random random = new Random(seed);
         populate(random);
@@ -112,6 +114,11 @@ class StoredChildrenTest {
                 assertThat(write(read)).isEqualTo(write(tree));
             }
         }
+    }
+
+    @NewSeeds(50)
+    void loaded_tree_evolves_like_the_original_for_new_seeds(long seed) throws IOException {
+        loaded_tree_evolves_like_the_original(seed);
     }
 
     @Test

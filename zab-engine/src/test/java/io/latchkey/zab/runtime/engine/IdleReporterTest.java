@@ -3,7 +3,9 @@ package io.latchkey.zab.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.zab.core.Message;
+import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.Ticker;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
@@ -21,7 +23,8 @@ class IdleReporterTest {
     private static final int WRITES = 200;
     private static final long TICK_NANOS = 10_000_000;
 
-    private final TestEnsemble ensemble = new TestEnsemble(config -> config);
+    private volatile boolean ticking = true;
+    private final TestEnsemble ensemble = new TestEnsemble(config -> config, this::pausableTicker);
     /** The idle state that each follower reported last. */
     private final Map<Integer, Boolean> idleByFollower = new ConcurrentHashMap<>();
 
@@ -36,6 +39,25 @@ class IdleReporterTest {
     @AfterEach
     void close() {
         ensemble.close();
+    }
+
+    private Ticker pausableTicker(EngineConfig config) {
+        Ticker ticker = TestEnsemble.ticker(config);
+        return new Ticker() {
+            @Override
+            public void start(Runnable tick) {
+                ticker.start(() -> {
+                    if (ticking) {
+                        tick.run();
+                    }
+                });
+            }
+
+            @Override
+            public void close() {
+                ticker.close();
+            }
+        };
     }
 
     private void startAndTap() {
@@ -102,8 +124,11 @@ class IdleReporterTest {
         startAndTap();
         setAwaited(false);
         awaitIdleReports(true);
-        ensemble.awaitEqualTrees(write());
-        assertThat(piggybacked).hasSizeGreaterThan(WRITES / 4); // any tick may flush a commit
+        ticking = false; // Each tick flushes a commit, and a slow machine ticks between all writes.
+        long last = write();
+        ticking = true;
+        ensemble.awaitEqualTrees(last);
+        assertThat(piggybacked).hasSizeGreaterThan(WRITES / 4);
 
         setAwaited(true);
         awaitIdleReports(false);

@@ -126,10 +126,10 @@ class LostProposalsTest {
     }
 
     private void awaitWaitsFor(int id, String expected) {
-        String waitsFor = "";
-        while (waitsFor == null || !waitsFor.startsWith(expected)) {
-            waitsFor = ensemble.member(id).server().status().waitsFor();
-        }
+        Waiting.until(() -> {
+            String waitsFor = ensemble.member(id).server().status().waitsFor();
+            return waitsFor != null && waitsFor.startsWith(expected);
+        });
     }
 
     @Test

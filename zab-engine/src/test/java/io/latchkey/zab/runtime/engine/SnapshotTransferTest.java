@@ -8,6 +8,7 @@ import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.runtime.peers.SnapshotOffer;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -66,10 +67,9 @@ class SnapshotTransferTest {
     }
 
     private static String incompressible(long seed) {
-        return new Random(seed)
-                .ints(1 << 20, 'A', 'z')
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+        byte[] bytes = new byte[3 << 18]; // 1 MiB in Base64
+        new Random(seed).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
     }
 
     private Committed write(int count) {

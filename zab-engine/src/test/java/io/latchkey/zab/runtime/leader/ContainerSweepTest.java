@@ -14,6 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ContainerSweepTest {
@@ -64,6 +65,7 @@ class ContainerSweepTest {
     }
 
     @Test
+    @Tag("e2e")
     void allocation_per_tick_does_not_grow_with_the_number_of_containers() {
         createEmptyContainers(0, 100 * MAX);
         ContainerSweep sweep = new ContainerSweep(3_000);

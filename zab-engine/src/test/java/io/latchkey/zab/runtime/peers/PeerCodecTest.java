@@ -11,6 +11,7 @@ import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Role;
 import io.latchkey.zab.core.Vote;
+import io.latchkey.zab.testing.NewSeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -329,9 +330,18 @@ class PeerCodecTest {
     /** The checksum is valid, so this simulates a faulty peer, not a faulty network. */
     @Test
     void random_frame_with_a_valid_checksum_does_not_crash_the_reader() {
-        Random random = new Random(2);
+        readRandomFrames(5_000, 2);
+    }
+
+    @NewSeeds(5)
+    void random_frames_do_not_crash_the_reader_for_new_seeds(long seed) {
+        readRandomFrames(50_000, seed);
+    }
+
+    private void readRandomFrames(int count, long seed) {
+        Random random = new Random(seed);
         int rejected = 0;
-        for (int round = 0; round < 50_000; round++) {
+        for (int round = 0; round < count; round++) {
             BinaryWriter body = new BinaryWriter();
             int length = random.nextInt(40);
             for (int i = 0; i < length; i++) {
