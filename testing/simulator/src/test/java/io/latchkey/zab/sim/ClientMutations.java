@@ -5,49 +5,40 @@ import java.util.List;
 /** Bugs that are planted in the source code of the Java client. */
 enum ClientMutations implements SourceMutation {
     ENTRY_TAKEN_TWICE(
-            1,
             "an acquire is retried as if it were the first attempt",
             edit("lock/EntryRequest", "requester.request(session != null)", "requester.request(false)")),
     TOKEN_FROM_NUMBER(
-            1,
             "an entry's sequence number is used as the fencing token",
             edit(
                     "lock/LockAttempt",
                     "czxid = itsCzxid;",
                     "czxid = Long.parseLong(entry.substring(entry.length() - 10));")),
     READS_COUNTED(
-            1230,
+            Runs.READING_HOLDERS,
             "a client treats read responses as proof that its session is alive",
             edit("session/ServerConnection", "error == 0 && pending.request.ordered", "error == 0")),
     VALID_FROM_RECEIPT(
-            71,
             "a client measures its session deadline from the receipt of a response",
             edit("session/ZkSession", "current.acknowledged(sentNanos);", "current.acknowledged(clock.nanos());")),
     VALID_WITHOUT_SESSION(
-            3,
             "a lease does not expire with its session",
             edit("lock/HeldLock", "Math.min(ownerSession.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
     RELEASED_ONCE(
-            6,
             "a release whose response was lost is assumed to have succeeded",
             edit("recipe/NodeRemoval", "maybeDone = true;\n                    sendDelete();", "end(true);")),
     WITHDRAWN_LEFT(
-            1,
             "an entry remains if its wait is cancelled while the create is in flight",
             edit(
                     "lock/LockAttempt",
                     "if (isDone()) {\n            removeEntry();",
                     "if (false) {\n            removeEntry();")),
     PERMITS_TAKEN_UNSEEN(
-            1,
             "the first waiter acquires permits even if too few are available",
             edit("lock/PermitAttempt", "found = (long) taken + permits <= limit;", "found = true;")),
     MAXIMUM_NOT_WATCHED(
-            1,
             "a semaphore waiter misses an increase of the maximum",
             edit("lock/PermitAttempt", "max.read(changes, session,", "max.read(null, session,")),
     DOWNGRADED_TO_NEW_NUMBER(
-            1,
             "a downgraded writer gets a new sequence number",
             edit("lock/SingleLease", "private final String readerPath;", "private String readerPath;"),
             edit(
@@ -60,14 +51,12 @@ enum ClientMutations implements SourceMutation {
                     "case OK -> granted(",
                     "case OK -> granted((readerPath = reply.created(0).path()).isEmpty() ? 0 : ")),
     DOWNGRADED_ONCE(
-            14,
             "a retried downgrade that had succeeded is treated as a failure",
             edit(
                     "lock/SingleLease",
                     "case NODE_EXISTS -> readReaderEntry();",
                     "case NODE_EXISTS -> result.cancel(false);")),
     VALID_PAST_LIMIT(
-            1,
             "a lock at its hold limit is released before its lease is invalidated",
             edit(
                     "lock/HeldLock",
@@ -75,36 +64,33 @@ enum ClientMutations implements SourceMutation {
                     "ownerSession.remainingNanos()"),
             edit("lock/HeldLock", "lose(LossReason.MAX_HOLD);", "")),
     WRITTEN_UNGUARDED(
-            4,
             "a value is published after a local lease check, without the guard",
             edit("config/EditSender", "if (options.guard() != null)", "if (false)")),
     EVENT_COUNTED(
-            7,
             "an event is treated as a response, so a disconnect loses the second event of a transaction",
             edit("session/ServerConnection", "long relativeZxid = responseZxid;", "long relativeZxid = lastZxid;"),
             // A semaphore's waiter also rechecks after a reconnect, which would hide the lost event.
             edit("lock/PermitAttempt", "queues.session().addListener(sessionListener);", "")),
     EVICTED_VERSION_GUESSED(
-            2,
             "a publisher whose version has been evicted from the history reports the newest evicted one",
             edit(
                     "config/PublishOperation",
                     "versionUnknown(result, \"later changes have evicted it from the history\");",
                     "result.complete(version);")),
     CONDITION_ON_NODE(
-            1,
             "a condition uses the znode version, which repeats after a key is deleted and re-created",
             edit("config/KeyHistoryNode", "return counted ? of(path) : null;", "return null;"));
 
-    private final int foundAt;
+    private final Runs runs;
     private final String description;
     private final List<Edit> edits;
 
-    /**
-     * @param foundAt the first seed that detects the bug
-     */
-    ClientMutations(int foundAt, String description, Edit... edits) {
-        this.foundAt = foundAt;
+    ClientMutations(String description, Edit... edits) {
+        this(Runs.WITH_LOCKS, description, edits);
+    }
+
+    ClientMutations(Runs runs, String description, Edit... edits) {
+        this.runs = runs;
         this.description = description;
         this.edits = List.of(edits);
     }
@@ -115,12 +101,7 @@ enum ClientMutations implements SourceMutation {
 
     @Override
     public Runs runs() {
-        return Runs.WITH_LOCKS;
-    }
-
-    @Override
-    public int foundAt() {
-        return foundAt;
+        return runs;
     }
 
     @Override

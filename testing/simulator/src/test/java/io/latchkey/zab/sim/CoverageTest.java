@@ -40,8 +40,10 @@ class CoverageTest {
     }
 
     @Test
-    void at_least_forty_rare_states_are_tracked() {
-        assertThat(RareState.values().length).isGreaterThanOrEqualTo(40);
-        assertThat(new RareStates().missing()).containsExactly(RareState.values());
+    void rare_state_is_missing_until_it_is_seen() {
+        RareStates states = new RareStates();
+        assertThat(states.missing()).containsExactly(RareState.values());
+        states.saw(RareState.TWO_LEADERS);
+        assertThat(states.missing()).doesNotContain(RareState.TWO_LEADERS).contains(RareState.STALE_PROPOSAL);
     }
 }

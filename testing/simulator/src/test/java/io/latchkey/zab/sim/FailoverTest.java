@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ class FailoverTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
+    @Tag("e2e")
     void failover_after_a_silent_leader_partition_takes_less_than_two_seconds(int nodes) {
         long[] outagesMs = outages(nodes, FailoverTest::isolateSilently);
         assertThat(outagesMs[SEEDS - 1])

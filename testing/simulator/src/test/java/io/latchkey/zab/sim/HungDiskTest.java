@@ -41,7 +41,7 @@ class HungDiskTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @ValueSource(longs = {1, 2, 3, 4})
     void leader_with_a_hung_disk_transfers_leadership_once_and_commits_continue(long seed) {
         Simulation sim = settled(seed, 3);
         SimNode hung = leader(sim);

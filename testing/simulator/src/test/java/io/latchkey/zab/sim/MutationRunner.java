@@ -24,6 +24,12 @@ final class MutationRunner {
         }
     }
 
+    /**
+     * The tests search the seeds from 1 to this one. Any change to the product shifts the runs, so the range is many
+     * times larger than the rarest bug requires. Only a bug that is no longer detected uses all of it.
+     */
+    static final int SEARCH_SEEDS_MAX = 2_000;
+
     private static final int HUNTS = 5;
 
     private MutationRunner() {}
@@ -44,7 +50,7 @@ final class MutationRunner {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             Kill kill = run(SourceMutation.Runs.valueOf(runs).plan(seed), Mutation.NONE);
             if (kill != null) {
-                return kill.seed() + " " + kill.by();
+                return seed + " " + kill.by();
             }
         }
         return "";

@@ -11,23 +11,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The simulator must detect each planted bug within a few seeds. */
-@Tag("e2e")
+/** The simulator must detect each planted bug within a fixed range of seeds. */
 class MutationsTest {
-    /** The search starts before the known seed, so that the bug is found and not merely replayed. */
-    private static final int SEEDS_BEFORE = 2;
+    @Tag("e2e")
+    @ParameterizedTest
+    @EnumSource(names = {"ACK_BEFORE_SYNC", "VOTE_WITHOUT_HISTORY", "HOLE_IN_DIFF", "CHECKSUMS_IGNORED"})
+    void easily_exposed_bug_is_detected(Mutations mutation) {
+        planted_bug_is_detected_by_a_checker_or_an_invariant(mutation);
+    }
 
-    private static final int SEEDS_MAX = 300;
-
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(Mutations.class)
     void planted_bug_is_detected_by_a_checker_or_an_invariant(Mutations mutation) {
-        long first = Math.max(1, mutation.foundAt() - SEEDS_BEFORE);
-        Kill kill = MutationRunner.hunt(mutation, first, SEEDS_MAX);
+        Kill kill = MutationRunner.hunt(mutation, 1, MutationRunner.SEARCH_SEEDS_MAX);
+        System.out.println(mutation + ": " + kill);
         assertThat(kill)
-                .as(
-                        "%s (%s) was not found by seeds %d to %d",
-                        mutation, mutation.description(), first, first + SEEDS_MAX - 1)
+                .as("%s (%s) in seeds 1 to %d", mutation, mutation.description(), MutationRunner.SEARCH_SEEDS_MAX)
                 .isNotNull();
         assertThat(MutationRunner.run(mutation.plan(kill.seed()), Mutation.NONE))
                 .as("without %s, seed %d passes", mutation, kill.seed())

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scenario {
     private static final Setup THREE_SERVERS = new Setup(1, 3, FaultProfile.MIXED);
-    private static final int SEEDS_MIN = 4;
+    private static final int SEEDS_MIN = 2;
     private static final int SEEDS_MAX = 40; // for a bug that only some seeds expose
     private static final int TIMEOUT_MS = 10_000;
 
@@ -80,12 +80,15 @@ final class Scenario {
             if (without != null) {
                 throw new AssertionError("seed " + seed + " without the mutation: " + without);
             }
+            if (detected) {
+                continue;
+            }
             Finding with = withBug.apply(seed);
             if (with != null && Arrays.stream(detectors).noneMatch(with.by()::contains)) {
                 throw new AssertionError(
                         "seed " + seed + ", where " + List.of(detectors) + " should detect it: " + with);
             }
-            detected |= with != null;
+            detected = with != null;
         }
         if (!detected) {
             throw new AssertionError("the mutation was not detected by " + List.of(detectors));

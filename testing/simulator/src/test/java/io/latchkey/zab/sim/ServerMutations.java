@@ -5,12 +5,10 @@ import java.util.List;
 /** Bugs that are planted in the source code of the engine's runtime and the client port. */
 enum ServerMutations implements SourceMutation {
     EXPIRY_LOST_IN_TRANSFER(
-            1,
             Runs.TRANSFERS,
             "a session that is due during an aborted leadership transfer never expires",
             runtime("leader/Primary", "sessions.add(session, ticks);", "")),
     OLD_SESSION_DEADLINES(
-            1,
             Runs.WITHOUT_LOCKS,
             "a new leader does not restart the session timeouts",
             runtime(
@@ -18,7 +16,6 @@ enum ServerMutations implements SourceMutation {
                     "sessions.reset(speculativeTree.sessions(), ticks);",
                     "sessions.reset(speculativeTree.sessions(), ticks - 1000);")),
     EXPIRY_BY_WALL_CLOCK(
-            2,
             Runs.WITHOUT_LOCKS,
             "session timeouts follow the wall clock",
             runtime("leader/Primary", "private long ticks;", "private long ticks, tickMs;"),
@@ -28,12 +25,10 @@ enum ServerMutations implements SourceMutation {
                     "long nowMs = wallClockMs.getAsLong(); ticks += leading && nowMs - tickMs > 10_000 ? "
                             + "500 : 1; tickMs = nowMs;")),
     NEW_SESSIONS_NOT_TRACKED(
-            1,
             Runs.WITHOUT_LOCKS,
             "the leader does not track the sessions that it opens",
             runtime("leader/Primary", "sessions.add(c.session(), ticks);", "")),
     JUDGED_BY_COMMITTED_TREE(
-            1,
             Runs.WITHOUT_LOCKS,
             "requests are prepared without the uncommitted proposals",
             runtime("leader/Primary", "speculativeTree = prepared.applied().tree();", ""),
@@ -42,7 +37,6 @@ enum ServerMutations implements SourceMutation {
                     "for (Change change : applied.changes()) {",
                     "speculativeTree = applied.tree(); for (Change change : applied.changes()) {")),
     CREATE_AFTER_CLOSE(
-            1,
             Runs.WITHOUT_LOCKS,
             "a create is accepted after the close of its session was proposed",
             runtime("leader/Primary", "private boolean leading;", "private boolean leading; private DataTree old;"),
@@ -59,27 +53,22 @@ enum ServerMutations implements SourceMutation {
                             + "old.session(submission.sessionId()) != null; return preparer.prepare(closed ? old : "
                             + "speculativeTree, zxid, originServer, originNumber, lastTimeMs, submission);")),
     REQUESTS_OVERTAKE(
-            1,
             Runs.WITHOUT_LOCKS,
             "a request overtakes a deferred one of the same session",
             runtime("leader/Primary", "(!waiting.isEmpty() || !propose(", "(originNumber % 8 == 0 || !propose(")),
     REQUESTS_TAKEN_AGAIN(
-            9,
             Runs.FLAPPING,
             "the leader accepts a forwarded request twice",
             runtime("leader/Primary", "leading && origins.isNew(from, forwarded)", "leading")),
     DUPLICATE_FILTER_KEPT(
-            15,
             Runs.WITHOUT_LOCKS,
             "a re-elected leader ignores resubmissions as duplicates",
             runtime("leader/Primary", "origins.clear();", "")),
     TOMBSTONE_LEFT_OUT(
-            6,
             Runs.WITH_LOCKS,
             "an expiry is proposed as a close, without the lock-delay",
             runtime("leader/Primary", "new Request.ExpireSession(id)", "new Request.CloseSession(id)")),
     TOMBSTONES_FORGOTTEN(
-            13,
             Runs.WITH_LOCKS,
             "a new leader ignores the existing tombstones",
             runtime(
@@ -87,32 +76,26 @@ enum ServerMutations implements SourceMutation {
                     "tombstones.reset(speculativeTree, ticks);",
                     "tombstones.reset(DataTree.empty(), ticks);")),
     MIN_HOLD_ENDS_EARLY(
-            4,
             Runs.WITH_LOCKS,
             "the leader deletes a tombstone before its minimum hold has elapsed",
             runtime("leader/TombstoneDeadlines", "hold.remainingMs(clockMs.getAsLong())", "0")),
     DATA_LIMIT_EXCEEDED(
-            30,
             Runs.WITHOUT_LOCKS,
             "ordinary data may use the reserve above the limit",
             runtime("WritePriority", "DATA(100, 0)", "DATA(125, 0)")),
     LOCKS_WITHOUT_RESERVE(
-            11,
             Runs.WITH_LOCKS,
             "sessions and locks are rejected at the data limit",
             runtime("WritePriority", "LOCK(125, 8)", "LOCK(100, 0)")),
     NOT_RESUBMITTED(
-            1,
             Runs.WITHOUT_LOCKS,
             "pending requests are not sent to the next leader",
             runtime("engine/SubmissionRouter", "mustResend = now.inBroadcast();", "")),
     HEARTBEATS_NOT_FORWARDED(
-            60,
             Runs.WITH_LOCKS,
             "a follower does not report heartbeats to the leader",
             runtime("engine/SubmissionRouter", "links.touch(state.leader(), sessionIds);", "")),
     RESUBMITTED_AFTER_SNAP(
-            49,
             Runs.FLAPPING,
             "requests and clients survive a snapshot that may contain their changes",
             runtime(
@@ -121,7 +104,6 @@ enum ServerMutations implements SourceMutation {
                     "tree = snapshot;"),
             runtime("engine/Replica", "electionGrace.end();", "")),
     WATCH_BEFORE_APPLY(
-            1,
             Runs.WITHOUT_LOCKS,
             "watches fire when a change is proposed",
             runtime(
@@ -140,7 +122,6 @@ enum ServerMutations implements SourceMutation {
                             + "this.tree, p.applied().result(), p.applied().changes(), null), 0); electionGrace = "
                             + "new")),
     SYNC_WITHOUT_QUORUM(
-            1,
             Runs.WITHOUT_LOCKS,
             "a server completes a sync without the leader",
             runtime(
@@ -148,22 +129,18 @@ enum ServerMutations implements SourceMutation {
                     "queue.add(syncs);",
                     "syncs.forEach(publisher::synced); submissions.markCompleted(syncs.size());")),
     SYNC_BY_LEADER_ALONE(
-            50,
             Runs.STALLS,
             "a sync misses what only a follower has committed so far",
             runtime("leader/SyncConfirmations", "zab.maxPossiblyCommitted()", "zab.history().committed()")),
     SYNC_UNCONFIRMED(
-            27,
             Runs.PAUSES,
             "a leader responds to a sync without confirming its leadership",
             runtime("leader/SyncConfirmations", "inFlight = next;", "confirmed.addAll(next);")),
     SYNC_CAPACITY_LEAKED(
-            1,
             Runs.WITHOUT_LOCKS,
             "abandoned syncs keep their inbox capacity",
             runtime("engine/SyncRequests", "submissions.markCompleted(queue.clear());", "queue.clear();")),
     WRITE_PASSES_SYNC(
-            1,
             Runs.WITHOUT_LOCKS,
             "a write is submitted before an earlier sync has completed",
             server(
@@ -171,20 +148,17 @@ enum ServerMutations implements SourceMutation {
                     "boolean taken = writeBarriers == 0 && isSubmitted(one, r);",
                     "boolean taken = isSubmitted(one, r);")),
     READ_SEES_LATER_WRITE(
-            1,
             Runs.WITHOUT_LOCKS,
             "a read that waits behind a ping sees a later write of its session",
             server("zk/RequestSequencer", "&& pendingPings > 0", "&& false")),
     PINGS_ANSWERED_ALONE(
-            165,
-            Runs.WITH_LOCKS,
+            Runs.SILENT_HOLDERS,
             "a server responds to a heartbeat that the leader has not received",
             server(
                     "zk/RequestSequencer",
                     "loop.reportHeartbeat(processor.sessionId());",
                     "pendingPings++; loop.view().runLater(() -> { one.onSynced(); connection.endTurn(); }); if (true) return true;")),
     ANSWERS_HELD_BACK(
-            35,
             Runs.WITHOUT_LOCKS,
             "reads are evaluated only when a slow client can receive the response",
             server("zk/ZkConnection", "private final Channel channel;", "final Channel channel;"),
@@ -193,7 +167,6 @@ enum ServerMutations implements SourceMutation {
                     "while (connection.isOpen() && first != null",
                     "while (connection.isOpen() && connection.channel.isWritable() && first != null")),
     ANSWERS_OVERTAKE_EVENTS(
-            20,
             Runs.WITHOUT_LOCKS,
             "responses do not wait behind queued events",
             server(
@@ -201,7 +174,6 @@ enum ServerMutations implements SourceMutation {
                     "if (!isWritable() || !tryWrite(",
                     "if ((bytes > 0 && !isWritable()) || !tryWrite(")),
     EVENTS_DROPPED_WHEN_FULL(
-            30,
             Runs.WITHOUT_LOCKS,
             "events for a slow client are dropped instead of closing its connection",
             server(
@@ -209,7 +181,6 @@ enum ServerMutations implements SourceMutation {
                     "connection.close(\"the client is not reading its watch events, and too many are queued\");",
                     "return false;")),
     EVENT_AFTER_RESPONSE(
-            1,
             Runs.WITHOUT_LOCKS,
             "a write is acknowledged before its events are sent",
             server("replica/LocalTreeView", "observers.get(i).beforeReply(committed);", ""),
@@ -219,12 +190,10 @@ enum ServerMutations implements SourceMutation {
                     "batch.committed().forEach(c -> observers.forEach(o -> o.beforeReply(c))); tree = "
                             + "batch.tree(); for (ReplyTo")),
     ONE_SHOT_WATCH_KEPT(
-            1,
             Runs.WITHOUT_LOCKS,
             "a one-shot watch fires repeatedly",
             server("zk/WatchTable", "entry.getValue() & ~WatchMode.ONE_SHOT.bit", "entry.getValue()")),
     TOLD_FOR_EACH_WATCH(
-            9,
             Runs.WITHOUT_LOCKS,
             "a client with two matching watches receives the event twice",
             server(
@@ -242,17 +211,14 @@ enum ServerMutations implements SourceMutation {
                     "List<Change> changes = committed.changes();",
                     "List<Change> changes = committed.changes(); zxidNow = committed.zxid();")),
     RECURSIVE_FORGOTTEN(
-            1,
             Runs.WITHOUT_LOCKS,
             "recursive watches are not restored after a reconnection",
             server("zk/WatchRequestHandler", "setPersistent(r.recursive(), WatchMode.RECURSIVE);", "")),
     WATCHES_NOT_COMPARED(
-            1,
             Runs.WITHOUT_LOCKS,
             "restored watches do not report missed changes",
             server("zk/WatchRequestHandler", "node.stat().mzxid() <= seenZxid ||", "true ||")),
     GRANT_NOT_TOLD(
-            1,
             Runs.WITH_LOCKS,
             "a waiter is sometimes not notified of its grant",
             server(
@@ -260,17 +226,14 @@ enum ServerMutations implements SourceMutation {
                     "registration.listener().onEntry(now, committed.zxid());",
                     "if (committed.zxid() % 8 != 0) registration.listener().onEntry(now, committed.zxid());")),
     GRANTED_OUT_OF_TURN(
-            1,
             Runs.WITH_LOCKS,
             "the first local waiter is granted the lock whenever an entry is deleted",
             server("zk/LockEntries", "break;", "if (!granted.isEmpty()) break;")),
     REMOVAL_NOT_TOLD(
-            3,
             Runs.WITH_LOCKS,
             "a holder is not notified of a forced release",
             server("zk/LockEntries", "registration.listener().onEntry(gone, committed.zxid());", "")),
     DEADLOCK_NOT_BROKEN(
-            18,
             Runs.WITH_LOCKS,
             "deadlock detection does not resume after a missed transaction",
             server(
@@ -278,12 +241,10 @@ enum ServerMutations implements SourceMutation {
                     "if (needsReset && state.serving()) {",
                     "if (needsReset && state.serving() && knownSinceMs == 0) {")),
     WRONG_DEADLOCK_VICTIM(
-            3,
             Runs.WITH_LOCKS,
             "a deadlock is broken by failing a wait that does not allow it",
             server("lock/DeadlockBreaker", "VICTIM.matcher(wait.entry()).matches()", "true")),
     RELEASE_SPLIT(
-            3,
             Runs.WITH_LOCKS,
             "a subscriber receives only part of a release",
             server(
@@ -291,7 +252,6 @@ enum ServerMutations implements SourceMutation {
                     "changes.changes().forEach(keys::add);",
                     "changes.changes().stream().limit(2).forEach(keys::add);")),
     MISSED_RELEASES_SKIPPED(
-            17,
             Runs.WITH_LOCKS,
             "a reconnecting subscriber does not receive the releases that it missed",
             server(
@@ -299,13 +259,11 @@ enum ServerMutations implements SourceMutation {
                     "r.held(), charge)",
                     "r.held() > 0 ? loop.view().tree().zxid() : r.held(), charge)"));
 
-    private final int foundAt;
     private final Runs runs;
     private final String description;
     private final List<Edit> edits;
 
-    ServerMutations(int foundAt, Runs runs, String description, Edit... edits) {
-        this.foundAt = foundAt;
+    ServerMutations(Runs runs, String description, Edit... edits) {
         this.runs = runs;
         this.description = description;
         this.edits = List.of(edits);
@@ -317,11 +275,6 @@ enum ServerMutations implements SourceMutation {
 
     private static Edit server(String file, String right, String wrong) {
         return new Edit("config-center-server/src/main/java/io/latchkey/server/" + file + ".java", right, wrong);
-    }
-
-    @Override
-    public int foundAt() {
-        return foundAt;
     }
 
     @Override

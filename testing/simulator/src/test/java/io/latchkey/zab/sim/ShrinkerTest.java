@@ -3,11 +3,13 @@ package io.latchkey.zab.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests reducing a failing seed to a short test. */
 class ShrinkerTest {
     @Test
+    @Tag("e2e")
     void failing_plan_shrinks_to_a_few_faults_with_the_same_failure() {
         Mutations mutation = Mutations.TRUNC_SKIPPED;
         MutationRunner.Kill kill = MutationRunner.hunt(mutation, 1, 50);

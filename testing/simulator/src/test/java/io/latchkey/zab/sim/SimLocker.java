@@ -91,6 +91,16 @@ final class SimLocker {
         concurrentMax = random.between(1, 3);
     }
 
+    /** Returns the n-th seed whose clients read while they hold a lock. */
+    static long readingSeed(long n) {
+        return n * KINDS + READING;
+    }
+
+    /** Returns the n-th seed whose clients send only heartbeats while they hold a lock through a fault. */
+    static long silentSeed(long n) {
+        return n * KINDS + SILENT;
+    }
+
     ClientProcess process() {
         return process;
     }

@@ -2,6 +2,7 @@ package io.latchkey.zab.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -18,27 +19,35 @@ class SimMainTest {
 
     @Test
     void multi_seed_run_prints_a_summary() throws InterruptedException {
-        assertThat(run("--seeds", "6", "--first-seed", "7", "--jobs", "2", "--nodes", "3", "--profile", "stalls"))
+        assertThat(run("--seeds", "3", "--first-seed", "7", "--jobs", "2", "--nodes", "3", "--profile", "stalls"))
                 .isZero();
         assertThat(output())
-                .containsPattern("seeds: 6, violations: 0, simulated hours: 0\\.\\d, speed: \\d+ times real time");
+                .containsPattern("seeds: 3, violations: 0, simulated hours: 0\\.\\d, speed: \\d+ times real time");
     }
 
-    /** These seeds run in every build, and their statistics appear in the build output. */
     @Test
-    void first_100_seeds_have_no_violation() throws InterruptedException {
-        assertThat(runSeeds(1, 100)).isZero();
+    void first_30_seeds_have_no_violation() throws InterruptedException {
+        assertNoViolation(new Seeds(1, 30));
+    }
+
+    @Test
+    @Tag("e2e")
+    void seeds_31_to_100_have_no_violation() throws InterruptedException {
+        assertNoViolation(new Seeds(31, 100));
     }
 
     @Test
     @Tag("long")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    void next_10000_seeds_have_no_violation() throws InterruptedException {
-        assertThat(runSeeds(101, 10_000)).isZero();
+    void new_seeds_have_no_violation() throws InterruptedException {
+        assertNoViolation(Seeds.forLongRun(10_000));
     }
 
-    private static int runSeeds(int first, int count) throws InterruptedException {
-        return SimMain.run(new String[] {"--seeds", "" + count, "--first-seed", "" + first, "--jobs", "2"}, System.out);
+    /** The output includes the replay command of each failed seed. */
+    private void assertNoViolation(Seeds seeds) throws InterruptedException {
+        int exitCode = run("--seeds", "" + seeds.count(), "--first-seed", "" + seeds.first(), "--jobs", "2");
+        System.out.print(output());
+        assertThat(exitCode).as("exit code, with this output:%n%s", output()).isZero();
     }
 
     @Test

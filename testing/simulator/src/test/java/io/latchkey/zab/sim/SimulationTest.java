@@ -2,19 +2,20 @@ package io.latchkey.zab.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.testing.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Simulates hundreds of three- and five-server clusters. Use bin/latchkey-sim for longer runs. */
+/** Simulates three- and five-server clusters with each fault profile. Use bin/latchkey-sim for longer runs. */
 class SimulationTest {
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
     @Tag("e2e")
     void three_server_runs_have_no_violation(FaultProfile profile) {
-        for (long seed = 1; seed <= 15; seed++) {
+        for (long seed = 1; seed <= 5; seed++) {
             run(new Setup(seed, 3, profile));
         }
     }
@@ -23,17 +24,29 @@ class SimulationTest {
     @EnumSource(FaultProfile.class)
     @Tag("e2e")
     void five_server_runs_have_no_violation(FaultProfile profile) {
-        for (long seed = 1; seed <= 10; seed++) {
+        for (long seed = 1; seed <= 3; seed++) {
             run(new Setup(seed, 5, profile));
         }
     }
 
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
+    @Tag("long")
+    void three_and_five_server_runs_have_no_violation_for_new_seeds(FaultProfile profile) {
+        Seeds.forLongRun(50).stream().forEach(seed -> {
+            run(new Setup(seed, 3, profile));
+            run(new Setup(seed, 5, profile));
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource(FaultProfile.class)
+    @Tag("e2e")
     void same_setup_produces_the_same_trace(FaultProfile profile) {
         Setup setup = new Setup(7, 3, profile);
-        assertThat(run(setup).trace()).as("%s", setup).isEqualTo(run(setup).trace());
-        assertThat(run(setup.withSeed(8)).trace()).isNotEqualTo(run(setup).trace());
+        long trace = run(setup).trace();
+        assertThat(run(setup).trace()).as("%s", setup).isEqualTo(trace);
+        assertThat(run(setup.withSeed(8)).trace()).isNotEqualTo(trace);
     }
 
     /**

@@ -24,7 +24,11 @@ interface SourceMutation {
         /** Three servers whose links fail faster than elections complete. */
         FLAPPING,
         /** Three servers whose only faults are very slow disks and links that stall in one direction. */
-        STALLS;
+        STALLS,
+        /** Lock holders that only read while their server is partitioned from the others. */
+        READING_HOLDERS,
+        /** Lock holders that only send heartbeats while their server is partitioned from the others. */
+        SILENT_HOLDERS;
 
         Plan plan(long seed) {
             return switch (this) {
@@ -35,7 +39,20 @@ interface SourceMutation {
                 case FLAPPING ->
                     Plan.of(new Setup(seed, 3, FaultProfile.FLAPPING)).withLockers(List.of());
                 case STALLS -> only(seed, 1, Fault.STALL_ONE_WAY, Fault.STALL_ONE_WAY, Fault.CRAWLING_DISK);
+                case READING_HOLDERS -> holders(SimLocker.readingSeed(seed));
+                case SILENT_HOLDERS -> holders(SimLocker.silentSeed(seed));
             };
+        }
+
+        /** Returns a run of three servers with only lock clients, whose server is repeatedly partitioned. */
+        private static Plan holders(long seed) {
+            Plan plan = Plan.of(new Setup(seed, 3, FaultProfile.MIXED)).locked().withClients(List.of());
+            SimRandom random = SimRandom.of(seed, SimRandom.Of.FAULTS, 1);
+            List<PlannedFault> faults = new ArrayList<>();
+            for (int atMs = 1_000; atMs < plan.faultMs(); atMs += 3_000) {
+                faults.add(new PlannedFault(atMs, Fault.PART_WITH_LOCKERS, random.below(Integer.MAX_VALUE)));
+            }
+            return plan.withFaults(faults);
         }
 
         /** Replaces every {@code step}-th planned fault, and drops the others. */
@@ -58,9 +75,6 @@ interface SourceMutation {
     String name();
 
     String description();
-
-    /** Returns a seed that is known to detect the bug. */
-    int foundAt();
 
     Runs runs();
 

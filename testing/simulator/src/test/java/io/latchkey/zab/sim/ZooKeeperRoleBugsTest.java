@@ -3,6 +3,7 @@ package io.latchkey.zab.sim;
 import static io.latchkey.zab.sim.Scenario.holds;
 
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +54,7 @@ class ZooKeeperRoleBugsTest {
     }
 
     @Test
+    @Tag("e2e") // few seeds expose this bug
     void w17_writes_of_an_ended_role_do_not_land_after_those_of_the_next() {
         holds(
                 ZooKeeperRoleBugsTest::leaveWhileWriting,

@@ -3,6 +3,7 @@ package io.latchkey.zab.sim;
 import static io.latchkey.zab.sim.Scenario.holds;
 
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,16 +91,19 @@ class ZooKeeperSessionBugsTest {
     }
 
     @Test
+    @Tag("e2e") // compiles the planted bug
     void w33_new_leader_gives_every_session_a_full_timeout() {
         holds(NewLeaders.class, ServerMutations.OLD_SESSION_DEADLINES, "SessionExpiry");
     }
 
     @Test
+    @Tag("e2e") // compiles the planted bug
     void w33_wall_clock_jumps_do_not_expire_sessions() {
         holds(ClockJumps.class, ServerMutations.EXPIRY_BY_WALL_CLOCK, "SessionExpiry");
     }
 
     @Test
+    @Tag("e2e") // compiles the planted bug
     void w34_create_after_session_close_is_rejected() {
         holds(
                 NoFaults.class,
