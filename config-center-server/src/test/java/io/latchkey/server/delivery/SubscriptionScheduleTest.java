@@ -2,11 +2,13 @@ package io.latchkey.server.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -84,6 +86,12 @@ class SubscriptionScheduleTest {
                 throw new AssertionError("schedule " + seed + ": " + e.getMessage(), e);
             }
         }
+    }
+
+    @Test
+    @Tag("long")
+    void subscribers_see_only_consistent_states_for_new_seeds(TestInfo test) {
+        Seeds.forLongRun(5_000).check(test, seed -> run(seed, SubscriptionMutation.NONE));
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package io.latchkey.server.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,37 +18,48 @@ class FleetSimulationTest {
     @Test
     @Tag("e2e")
     void harmful_rollouts_are_contained_and_harmless_ones_complete() {
-        assertThat(violations("1-300")).isEmpty();
+        assertThat(violations(new Seeds(1, 300))).isEmpty();
     }
 
     /** A new instance's worker exits just after a server failure, and leaves only its parent. */
     @Test
     void step_does_not_pass_on_a_parent_process_whose_worker_exited_unobserved() {
-        assertThat(violations("17726")).isEmpty();
+        assertThat(violations(new Seeds(17_726, 17_726))).isEmpty();
     }
 
     /** The cluster restarts just after an instance is selected, and its workers exit before the new leader sees them. */
     @Test
     void step_does_not_pass_on_a_parent_process_that_was_selected_before_a_restart() {
-        assertThat(violations("15128")).isEmpty();
+        assertThat(violations(new Seeds(15_128, 15_128))).isEmpty();
     }
 
     /** Select other seeds with {@code -Dfleet.seeds=FIRST-LAST}. */
     @Test
     @Tag("long")
     @Timeout(7_200)
-    void ten_thousand_random_fleets_violate_no_safety_or_liveness_property() {
-        assertThat(violations(System.getProperty("fleet.seeds", "1-10000"))).isEmpty();
+    void new_fleets_are_safe_and_live() {
+        assertThat(violations(Seeds.forLongRun(10_000).overriddenBy("fleet.seeds")))
+                .isEmpty();
+    }
+
+    private static String describe(long seed, String problem) {
+        return "seed " + seed + ": " + problem
+                + "; replay: bin/test FleetSimulationTest#new_fleets_are_safe_and_live -Dfleet.seeds=" + seed;
     }
 
     /** Prints how the rollouts ended, and returns the first violations. */
-    private static List<String> violations(String seeds) {
-        String[] range = seeds.split("-", 2);
+    private static List<String> violations(Seeds seeds) {
         Map<String, Integer> tally = new TreeMap<>();
         List<String> violations = new ArrayList<>();
-        for (long seed = Long.parseLong(range[0]); seed <= Long.parseLong(range[range.length - 1]); seed++) {
-            SimulatedFleet fleet = new SimulatedFleet(seed);
-            SimulatedFleet.Result result = fleet.run();
+        for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
+            SimulatedFleet fleet;
+            SimulatedFleet.Result result;
+            try {
+                fleet = new SimulatedFleet(seed);
+                result = fleet.run();
+            } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError(describe(seed, e.toString()), e);
+            }
             boolean resumed = result.paused() && result.outcome() == RolloutState.COMPLETED;
             tally.merge(
                     (result.harmful() ? "harmful " : "harmless ") + result.conditions() + " " + result.outcome()
@@ -58,7 +70,7 @@ class FleetSimulationTest {
             if (result.violation() != null) {
                 tally.merge(result.violation().replaceAll("step .*", "exposure"), 1, Integer::sum);
                 if (violations.size() < EXAMPLES_MAX) {
-                    violations.add("seed " + seed + ": " + result.violation());
+                    violations.add(describe(seed, result.violation()));
                     System.out.printf("seed %d: %s%n%s%n", seed, result.violation(), fleet);
                 }
             }

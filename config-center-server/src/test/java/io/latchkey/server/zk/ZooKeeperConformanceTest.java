@@ -2,6 +2,7 @@ package io.latchkey.server.zk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.testing.NewSeeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs each conformance case against Apache ZooKeeper and Latchkey. The results must be equal, or the difference must
@@ -92,12 +92,13 @@ class ZooKeeperConformanceTest {
         servers.sweep();
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {2, 3, 4, 5, 6, 7, 8, 9, 10})
-    @Tag("long")
-    void random_requests_match_zookeeper_for_more_seeds(long seed) throws IOException {
-        RandomRequests.compare(servers, seed);
-        servers.sweep();
+    @NewSeeds(10)
+    void random_requests_match_zookeeper_for_new_seeds(long seed) throws IOException {
+        try {
+            RandomRequests.compare(servers, seed);
+        } finally {
+            servers.sweep();
+        }
     }
 
     @Test

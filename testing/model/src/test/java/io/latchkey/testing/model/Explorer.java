@@ -64,9 +64,9 @@ final class Explorer {
             Failure shrunk = shrink(failure);
             throw new AssertionError(
                     "seed " + seed + " violates " + shrunk.violation().getMessage()
-                            + "\nReplay it with bin/test --long -Dtest=ModelTest -Dsurefire.failIfNoSpecifiedTests=false -Dmodel.seeds="
+                            + "\nReplay it with bin/test ModelTest#new_seeds_satisfy_the_invariants -Dmodel.seeds="
                             + seed
-                            + ". These " + shrunk.steps().size() + " of its first "
+                            + "\nThese " + shrunk.steps().size() + " of its first "
                             + failure.steps().size() + " steps suffice:\n"
                             + String.join("\n", shrunk.trace()),
                     shrunk.violation());

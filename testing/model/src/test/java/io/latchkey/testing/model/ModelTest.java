@@ -2,6 +2,7 @@ package io.latchkey.testing.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.testing.Seeds;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,15 +11,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Random sequences of operations satisfy every {@link Invariant}. */
 class ModelTest {
-    private static final String FIXED_SEEDS = "1-8";
-    private static final String MORE_SEEDS = "9-200";
+    private static final Seeds FIXED_SEEDS = new Seeds(1, 8);
+    private static final int NEW_SEEDS = 192;
 
     @Test
     void fixed_seeds_satisfy_the_invariants_and_cover_every_endpoint() throws Exception {
@@ -36,19 +36,18 @@ class ModelTest {
     @Test
     @Tag("long")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void extended_seed_range_satisfies_the_invariants() throws Exception {
-        assertThat(check(System.getProperty("model.seeds", MORE_SEEDS))).isNotEmpty();
+    void new_seeds_satisfy_the_invariants() throws Exception {
+        assertThat(check(Seeds.forLongRun(NEW_SEEDS).overriddenBy("model.seeds")))
+                .isNotEmpty();
     }
 
-    /** Runs a seed or a range of seeds on all processors, and returns the covered requests. */
-    private static Set<String> check(String seeds) throws Exception {
-        String[] bounds = seeds.split("-", 2);
+    /** Runs the seeds on all processors, and returns the covered requests. */
+    private static Set<String> check(Seeds seeds) throws Exception {
         Set<String> covered = ConcurrentHashMap.newKeySet();
         ExecutorService threads =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors() * 2);
         try {
-            List<Future<?>> runs = LongStream.rangeClosed(
-                            Long.parseLong(bounds[0]), Long.parseLong(bounds[bounds.length - 1]))
+            List<Future<?>> runs = seeds.stream()
                     .<Future<?>>mapToObj(seed -> threads.submit(() -> Explorer.check(seed, covered)))
                     .toList();
             for (Future<?> run : runs) {

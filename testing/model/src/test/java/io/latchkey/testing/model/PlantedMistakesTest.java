@@ -133,7 +133,7 @@ class PlantedMistakesTest {
                                 "io.latchkey.zab.tree.Caller.SERVER")));
     }
 
-    /** A refactoring that outdates a mistake fails in the default tier. */
+    /** A refactoring that outdates a mistake fails in CI, which does not run the search. */
     @ParameterizedTest
     @MethodSource("mistakes")
     void planted_bug_applies_to_the_current_source(Mistake mistake) {

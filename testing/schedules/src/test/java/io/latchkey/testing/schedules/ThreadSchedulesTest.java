@@ -27,6 +27,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ThreadSchedulesTest {
     private static final int SCHEDULES = Integer.getInteger("schedules", 50);
 
+    /** Lincheck accepts no seed, so the long test explores more of the same sequence of schedules. */
+    private static final int LONG_SCHEDULES = Integer.getInteger("schedules", 1_000);
+
     /** The search for a planted bug stops at the first failure, which is normally much earlier. */
     private static final int SEARCH_LIMIT = 2_000;
 
@@ -43,12 +46,35 @@ class ThreadSchedulesTest {
 
     @Test
     void no_schedule_loses_a_wake_up_or_a_write() throws Exception {
+        assertAllScenariosPass(SCHEDULES);
+    }
+
+    @Test
+    @Tag("long")
+    void no_schedule_of_a_longer_search_loses_a_wake_up_or_a_write() throws Exception {
+        assertAllScenariosPass(LONG_SCHEDULES);
+    }
+
+    private void assertAllScenariosPass(int schedules) throws Exception {
         List<Scenario> scenarios = List.of(Scenario.values());
-        assertThat(explore(List.of(VISIBLE_JOIN), SCHEDULES, scenarios, 0))
+        assertThat(explore(List.of(VISIBLE_JOIN), schedules, scenarios, 0))
                 .contains(
                         scenarios.stream().map(scenario -> scenario + " passed").toList());
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void planted_race_applies_to_the_current_source(PlantedRace race) throws IOException {
+        assertThat(SourceEdit.apply(List.of(race.edit))).isNotEmpty();
+    }
+
+    /** Shows in CI that the explorer still controls the threads. */
+    @Test
+    void lost_wake_up_of_the_engine_is_found() throws Exception {
+        a_planted_race_is_found(PlantedRace.LOST_WAKE_UP_OF_ENGINE);
+    }
+
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void a_planted_race_is_found(PlantedRace race) throws Exception {

@@ -48,6 +48,7 @@ import org.springframework.util.ClassUtils;
  */
 class RandomChangesTest {
     private static final int STEPS = 100;
+    private static final int NEW_SEEDS = 20;
     private static final int INVALID_PERCENT = 12;
     private static final List<String> FILES = List.of("a.properties", "b.properties");
     private static final List<String> PROPERTIES = List.of(
@@ -92,16 +93,33 @@ class RandomChangesTest {
         run(seed, STEPS / 2);
     }
 
-    static LongStream seeds() {
-        long first = Long.getLong("seed", 1);
-        return LongStream.range(first, first + 2_000 / STEPS);
-    }
-
+    /** Seed 3 generates an application whose beans all support live changes. */
     @Tag("e2e")
     @ParameterizedTest
-    @MethodSource("seeds")
-    void keys_reported_as_applied_match_a_fresh_instance_after_2000_random_changes(long seed) throws Exception {
+    @ValueSource(longs = {1, 2, 3})
+    void keys_reported_as_applied_match_a_fresh_instance_after_100_random_changes(long seed) throws Exception {
         run(seed, STEPS);
+    }
+
+    /** {@code -Dseeds=17} or {@code -Dseeds=1-100} selects other seeds, and {@code -Dseed=17} another first seed. */
+    static LongStream newSeeds() {
+        long first = Long.getLong("seed", Long.getLong("test.seed", 1_000_000));
+        String[] bounds = System.getProperty("seeds", first + "-" + (first + NEW_SEEDS - 1))
+                .split("-", 2);
+        return LongStream.rangeClosed(Long.parseLong(bounds[0]), Long.parseLong(bounds[bounds.length - 1]));
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("newSeeds")
+    void applied_keys_match_a_fresh_instance_for_new_seeds(long seed) {
+        try {
+            run(seed, STEPS);
+        } catch (Exception | AssertionError e) {
+            String replay =
+                    "bin/test RandomChangesTest#applied_keys_match_a_fresh_instance_for_new_seeds -Dseeds=" + seed;
+            throw new AssertionError("seed " + seed + " failed; replay: " + replay + "\n" + e, e);
+        }
     }
 
     private void run(long seed, int steps) throws Exception {
