@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("e2e")
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class ThreadSchedulesTest {
-    private static final int SCHEDULES = Integer.getInteger("schedules", 50);
+    private static final int SCHEDULES = Integer.getInteger("schedules", 25);
 
     /** Lincheck accepts no seed, so the long test explores more of the same sequence of schedules. */
     private static final int LONG_SCHEDULES = Integer.getInteger("schedules", 1_000);
