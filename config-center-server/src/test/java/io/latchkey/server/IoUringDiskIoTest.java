@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.latchkey.server.platform.IoUringDiskIo;
 import io.latchkey.zab.storage.AsyncFile;
 import io.netty.channel.uring.IoUring;
+import io.netty.util.concurrent.EventExecutor;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -20,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,27 @@ class IoUringDiskIoTest {
                 .as("the write completes asynchronously")
                 .isFalse();
         return written.future();
+    }
+
+    /** Without a context, a thread has no context class loader, which the journal requires on JDK 20 and later. */
+    @Test
+    void opening_completes_on_the_calling_context_if_another_loop_registers_last() {
+        CompletableFuture<Void> listening = new CompletableFuture<>();
+        Future<Boolean> sameContext = onLoop(() -> {
+            Context caller = vertx.getOrCreateContext();
+            for (EventExecutor loop : ((VertxInternal) vertx).nettyEventLoopGroup()) {
+                if (!loop.inEventLoop()) {
+                    loop.execute(listening::join);
+                }
+            }
+            return IoUringDiskIo.open(vertx).compose(opened -> {
+                boolean same = caller.equals(Vertx.currentContext());
+                return opened.close().map(same);
+            });
+        });
+        listening.complete(null);
+
+        assertThat(await(sameContext)).isTrue();
     }
 
     @Test

@@ -42,7 +42,7 @@ public final class IoUringDiskIo implements AsyncDiskIo {
 
     private IoUringDiskIo() {}
 
-    /** Creates the rings, which stay registered until {@link #close}. */
+    /** Creates the rings, which stay registered until {@link #close}. The future completes on the calling context. */
     public static Future<IoUringDiskIo> open(Vertx vertx) {
         IoUringDiskIo rings = new IoUringDiskIo();
         List<Future<Void>> all = new ArrayList<>();
@@ -51,7 +51,10 @@ public final class IoUringDiskIo implements AsyncDiskIo {
                 all.add(rings.add(loop));
             }
         }
-        return Future.all(all).map(rings);
+        // Otherwise startup would continue on the last loop to register, outside the verticle and its class loader.
+        Promise<IoUringDiskIo> opened = ((VertxInternal) vertx).promise();
+        Future.all(all).map(rings).onComplete(opened);
+        return opened.future();
     }
 
     private Future<Void> add(IoEventLoop loop) {
