@@ -290,7 +290,11 @@ public final class Cluster implements AutoCloseable {
         Waiting.until(
                 "server " + serverId + " is serving",
                 program(serverId)::output,
-                () -> !mode(serverId).isEmpty() && hasHttp(serverId));
+                () -> !program(serverId).running() || (!mode(serverId).isEmpty() && hasHttp(serverId)));
+        if (!program(serverId).running()) {
+            throw new AssertionError(
+                    "server " + serverId + " has exited:\n" + program(serverId).output());
+        }
     }
 
     /** The HTTP port opens after the client port. */
