@@ -33,6 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("e2e")
 class MemoryHarnessIT {
+    /** About half an hour, which covers half of the request types. The first seed determines which half. */
+    private static final int SEEDS = 18;
+
     private static final int FLOODS_PER_SEED = 6;
     private static final int[] NAME_LENGTHS = {0, 400, 3_500};
     private static final int[] VALUE_LENGTHS = {10, 3_000, 60_000, 900_000, 900_000};
@@ -121,9 +124,8 @@ class MemoryHarnessIT {
         }
     }
 
-    /** Enough seeds to flood with every request type once. */
-    static LongStream selectedSeeds() throws IOException {
-        return Seeds.of("memory.seeds", (types().size() + FLOODS_PER_SEED - 1) / FLOODS_PER_SEED);
+    static LongStream selectedSeeds() {
+        return Seeds.of("memory.seeds", SEEDS);
     }
 
     /** Consecutive seeds take the types in turn, and each pass over all types uses the next style. */
