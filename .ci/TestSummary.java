@@ -94,7 +94,8 @@ final class TestSummary {
         String method = name.replaceFirst("(?s)\\W.*", "");
         return "bin/test " + simpleName(className) + (method.isEmpty() ? "" : "#" + method)
                 + (className.contains("(") ? " -Dtest.variants.skip=false" : "")
-                + (seed.isEmpty() ? "" : " -Dtest.seed=" + seed);
+                + (seed.isEmpty() ? "" : " -Dtest.seed=" + seed)
+                + (seed.isEmpty() || !method.isEmpty() ? "" : " -Dtest.groups.excluded=");
     }
 
     private static List<String> lines(Path file) throws IOException {
