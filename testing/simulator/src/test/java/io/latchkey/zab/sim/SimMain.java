@@ -76,8 +76,8 @@ public final class SimMain {
     }
 
     private void runOne(Setup setup) {
-        Simulation simulation = new Simulation(arguments.plan(setup), Mutation.NONE, arguments.coverage());
         try {
+            Simulation simulation = new Simulation(arguments.plan(setup), Mutation.NONE, arguments.coverage());
             SimStats stats = simulation.run();
             if (arguments.seeds() > 1 && setup.seed() % TWICE_EVERY == 0) {
                 runAgain(setup, simulation.trace());
