@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -196,13 +197,29 @@ class LostProposalsTest {
         ensemble.stop(corrupted);
         corrupt(corrupted, "/w-10");
         Committed last = null;
-        for (int i = 0; i < 300; i++) {
+        // Snapshots and purges run in the background, so a slow machine needs more writes.
+        for (int i = 0; i < 300 || anotherJournalMayContain(corrupted, "/w-10"); i++) {
             TestEnsemble.Member member = ensemble.leader();
             last = member.recorder().request(member.server(), Requests.create("/more-" + i, LARGE_VALUE));
         }
         ensemble.start(corrupted);
         ensemble.awaitEqualTrees(last.zxid());
         assertThat(data(corrupted).resolve("damaged-1/reason.txt")).content().contains("the journal is corrupt");
+    }
+
+    private boolean anotherJournalMayContain(int id, String path) throws IOException {
+        for (int peer = 1; peer <= 3; peer++) {
+            for (Path segment : peer == id ? List.<Path>of() : segments(peer)) {
+                try {
+                    if (Files.readString(segment, StandardCharsets.ISO_8859_1).contains(path)) {
+                        return true;
+                    }
+                } catch (NoSuchFileException renamedOrPurged) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Test
@@ -266,14 +283,15 @@ class LostProposalsTest {
     }
 
     /** Flips one bit in the transaction that creates this znode. */
-    private void corrupt(int id, String path) throws IOException {
-        List<Path> segments;
+    private List<Path> segments(int id) throws IOException {
         try (Stream<Path> files = Files.list(data(id).resolve("journal"))) {
-            segments =
-                    files.filter(f -> f.toString().matches(".*[.](cq4|sealed)")).toList();
+            return files.filter(f -> f.toString().matches(".*[.](cq4|sealed)")).toList();
         }
+    }
+
+    private void corrupt(int id, String path) throws IOException {
         int corrupted = 0;
-        for (Path segment : segments) {
+        for (Path segment : segments(id)) {
             byte[] bytes = Files.readAllBytes(segment);
             int offset = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(path);
             if (offset >= 0) {

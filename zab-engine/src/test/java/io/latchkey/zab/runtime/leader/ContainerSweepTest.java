@@ -68,6 +68,7 @@ class ContainerSweepTest {
     @Tag("e2e")
     void allocation_per_tick_does_not_grow_with_the_number_of_containers() {
         createEmptyContainers(0, 100 * MAX);
+        new ContainerSweep(3_000).onTick(3_000, tree, 0); // The first call in a JVM also allocates to load classes.
         ContainerSweep sweep = new ContainerSweep(3_000);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         sweep.onTick(1, tree, 0);
