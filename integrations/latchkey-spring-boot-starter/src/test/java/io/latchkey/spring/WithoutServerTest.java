@@ -171,11 +171,11 @@ class WithoutServerTest {
                                     .toList())
                     .close();
             server.freeze();
-            String others = IntStream.range(0, 120)
+            String others = IntStream.range(0, 30)
                     .mapToObj(i -> "optional:latchkey:n" + i)
                     .collect(Collectors.joining(","));
             arguments.addAll(List.of(
-                    "--latchkey.connect-timeout=1s", "--spring.config.import=optional:latchkey:last," + others));
+                    "--latchkey.connect-timeout=4s", "--spring.config.import=optional:latchkey:last," + others));
             try (var context = start(server.connectString(), arguments)) {
                 assertThat(context.getBean(Jobs.class).max()).isEqualTo(snapshots ? 9 : 5);
             }

@@ -61,7 +61,7 @@ class HoldLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one name", "numbers", "UUIDs", "words", "directories"})
-    @Tag("e2e")
+    @Tag("long")
     void million_short_holds_evict_neither_a_short_job_nor_a_lost_lock(String names) throws IOException {
         Random random = new Random(1);
         Supplier<String> busy = () -> switch (names) {
