@@ -64,6 +64,8 @@ final class TestSummary {
                 .newDocumentBuilder()
                 .parse(report.toFile())
                 .getDocumentElement();
+        // The report of a repeat on another class path is named like a.b.CTest(spring-boot-4).
+        boolean isVariant = suite.getAttribute("name").contains("(");
         NodeList tests = suite.getElementsByTagName("testcase");
         for (int i = 0; i < tests.getLength(); i++) {
             Element test = (Element) tests.item(i);
@@ -74,7 +76,7 @@ final class TestSummary {
             List<Element> skips = children(test, "skipped");
             if (!problems.isEmpty()) {
                 String name = className + " > " + test.getAttribute("name");
-                String command = command(className, test.getAttribute("name"));
+                String command = command(className, test.getAttribute("name"), isVariant);
                 failures.add(new Failure(name, command, problems.get(0).getTextContent(), log(report, className)));
             } else if (!skips.isEmpty()) {
                 skippedByReason.merge(className.replaceFirst(".*\\.", "") + ": " + reason(skips.get(0)), 1, Integer::sum);
@@ -84,16 +86,15 @@ final class TestSummary {
         }
     }
 
-    /** Reports of a repeat on another class path append its name, as in {@code a.b.Outer$Nested(spring-boot-4)}. */
     private static String simpleName(String className) {
-        return className.replaceFirst("[$(].*", "").replaceFirst(".*\\.", "");
+        return className.replaceFirst("\\$.*", "").replaceFirst(".*\\.", "");
     }
 
     /** The name is empty if the class failed outside a method, and a parameterized test appends its arguments. */
-    private String command(String className, String name) {
+    private String command(String className, String name, boolean isVariant) {
         String method = name.replaceFirst("(?s)\\W.*", "");
         return "bin/test " + simpleName(className) + (method.isEmpty() ? "" : "#" + method)
-                + (className.contains("(") ? " -Dtest.variants.skip=false" : "")
+                + (isVariant ? " -Dtest.variants.skip=false" : "")
                 + (seed.isEmpty() ? "" : " -Dtest.seed=" + seed)
                 + (seed.isEmpty() || !method.isEmpty() ? "" : " -Dtest.groups.excluded=");
     }
@@ -123,7 +124,8 @@ final class TestSummary {
     private static Path log(Path report, String className) {
         String topLevelClass = className.replaceFirst("\\$.*", "");
         Path own = report.getParent().resolveSibling("test-output").resolve(topLevelClass + ".txt");
-        return Files.exists(own) ? own : report.resolveSibling(topLevelClass + "-output.txt");
+        String surefire = report.getFileName().toString().replaceFirst("TEST-(.*)\\.xml", "$1-output.txt");
+        return Files.exists(own) ? own : report.resolveSibling(surefire);
     }
 
     private void print(List<String> mavenLog, String elapsedSeconds, String notRun) throws IOException {

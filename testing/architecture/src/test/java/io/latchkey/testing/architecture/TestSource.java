@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
  */
 record TestSource(Path file, ClassTree tree) {
     private static final Set<String> TEST_ANNOTATIONS =
-            Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate", "ArchTest");
+            Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate", "ArchTest", "NewSeeds");
 
     static List<TestSource> parse(List<Path> files) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
@@ -115,8 +115,10 @@ record TestSource(Path file, ClassTree tree) {
     }
 
     private static Stream<String> tags(ModifiersTree modifiers) {
-        return annotations(modifiers, Set.of("Tag"))
-                .map(tag -> tag.getArguments().get(0).toString().replaceAll("^.*?\"|\"$", ""));
+        return Stream.concat(
+                annotations(modifiers, Set.of("NewSeeds")).map(seeds -> "long"),
+                annotations(modifiers, Set.of("Tag"))
+                        .map(tag -> tag.getArguments().get(0).toString().replaceAll("^.*?\"|\"$", "")));
     }
 
     private static Stream<? extends AnnotationTree> annotations(ModifiersTree modifiers, Set<String> names) {
