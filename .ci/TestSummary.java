@@ -23,7 +23,7 @@ import org.w3c.dom.NodeList;
  */
 final class TestSummary {
     private static final int DETAILED_FAILURES_MAX = 5;
-    private static final int MESSAGE_LINES_MAX = 12;
+    private static final int MESSAGE_LINES_MAX = 16;
     private static final int LOG_LINES_MAX = 25;
     private static final int BUILD_ERROR_LINES_MAX = 30;
     private static final int SLOWEST_CLASSES = 15;
@@ -93,7 +93,7 @@ final class TestSummary {
     /** The name is empty if the class failed outside a method, and a parameterized test appends its arguments. */
     private String command(String className, String name, boolean isVariant) {
         String method = name.replaceFirst("(?s)\\W.*", "");
-        return "bin/test " + simpleName(className) + (method.isEmpty() ? "" : "#" + method)
+        return "bin/test '" + simpleName(className) + (method.isEmpty() ? "" : "#" + method) + "'"
                 + (isVariant ? " -Dtest.variants.skip=false" : "")
                 + (seed.isEmpty() ? "" : " -Dtest.seed=" + seed)
                 + (seed.isEmpty() || !method.isEmpty() ? "" : " -Dtest.groups.excluded=");
@@ -143,7 +143,7 @@ final class TestSummary {
         skippedByReason.forEach((reason, count) -> System.out.println("Skipped " + count + " in " + reason));
         System.out.println("Not run: " + notRun);
         printSkippedModules(mavenLog);
-        if (passed == 0 && failures.isEmpty()) {
+        if (secondsByClass.isEmpty() && mavenLog.contains("[INFO] BUILD SUCCESS")) {
             System.out.println("No test ran. A name must match a class or a method exactly.");
         }
         failures.stream()
@@ -194,7 +194,14 @@ final class TestSummary {
     }
 
     private static void printDetails(Failure failure) throws IOException {
-        printIndented(failure.trace().lines().takeWhile(line -> !line.startsWith("\tat ")).limit(MESSAGE_LINES_MAX));
+        // AssertJ prints the expectation last, so a long message keeps both ends.
+        List<String> message = failure.trace().lines().takeWhile(line -> !line.startsWith("\tat ")).toList();
+        int omitted = message.size() - MESSAGE_LINES_MAX;
+        if (omitted > 0) {
+            printIndented(message.stream().limit(MESSAGE_LINES_MAX / 2));
+            System.out.println("  ... " + omitted + " lines omitted ...");
+        }
+        printIndented(message.stream().skip(omitted > 0 ? MESSAGE_LINES_MAX / 2 + omitted : 0));
         printIndented(failure.trace().lines().filter(line -> line.startsWith("\tat io.latchkey.")).limit(2));
         if (Files.exists(failure.log())) {
             List<String> log = lines(failure.log());
