@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Tests the parts of the command line that need no running server. */
+@Tag("e2e")
 class LatchkeyCommandTest {
     @TempDir
     Path dir;
@@ -143,7 +144,6 @@ class LatchkeyCommandTest {
     }
 
     @Test
-    @Tag("e2e")
     void no_option_is_listed_twice() {
         for (CommandLine command : commands()) {
             String usage = command.getUsageMessage();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
 /** More waiters than a JVM could have threads. */
+@Tag("e2e")
 class ManyWaitersTest {
     private static final int VIRTUAL_THREADS = 1_000;
     private static final int ROUNDS = 4;

@@ -26,11 +26,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Commands that are waiting when their access token is revoked report the revocation. */
+@Tag("e2e")
 class RevokedTokenTest {
     private static final String KEY = "the admin key of this test";
 

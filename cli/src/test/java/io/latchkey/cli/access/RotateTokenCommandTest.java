@@ -7,9 +7,11 @@ import io.latchkey.server.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("e2e")
 class RotateTokenCommandTest {
     private static final String KEY = "key-of-the-administrator";
 

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Offboarding lists a user's scheduled releases, and can abort them. */
+@Tag("e2e")
 class UserRolloutsTest {
     private static final String KEY = "the admin key of this test";
 

@@ -8,10 +8,12 @@ import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests format validation through the command line. */
+@Tag("e2e")
 class FormatCommandsTest {
     @TempDir
     private Path dir;

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the import of Spring Cloud Config repositories. {@code SpringRepositoryIT} compares the resulting properties. */
+@Tag("e2e")
 class SpringImportTest {
     private static EmbeddedServer server;
 

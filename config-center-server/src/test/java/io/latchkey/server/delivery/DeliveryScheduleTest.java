@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Clients connect, acknowledge, move and disconnect on three servers with unreliable links, in thousands of random
  * schedules. Once gossip has settled, every server must have each client's latest acknowledgment.
  */
+@Tag("e2e")
 class DeliveryScheduleTest {
     private static final int SERVERS = 3;
     private static final int CLIENTS = 4;

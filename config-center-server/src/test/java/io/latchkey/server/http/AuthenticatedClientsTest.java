@@ -59,6 +59,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lock clients and ZooKeeper clients on a server with users, in plaintext and over TLS. */
+@Tag("e2e")
 class AuthenticatedClientsTest {
     private static final String PASSWORD = "correct horse";
     private static final String ADMIN =

@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Changes at the default namespace limit, on a lagging server, and while another member runs an earlier release. */
+@Tag("e2e")
 class ChangePipelineEdgesTest {
     private static final String SHOP = "/api/v1/namespaces/shop";
     private static final String[] JSON = {"Content-Type", "application/json"};

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many clients read and write the same keys concurrently. */
+@Tag("e2e")
 class ConfigRaceTest {
     private static final String KEY = "/api/v1/namespaces/app/keys/";
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is revoked together with a token, a password or a user, and what stays valid. */
+@Tag("e2e")
 class CredentialRevocationTest extends AuthenticatedServerTestBase {
     private static final String TOKENS = "/api/v1/access/tokens";
 

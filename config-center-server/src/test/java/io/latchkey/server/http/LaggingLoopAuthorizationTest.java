@@ -15,9 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An access change that one event loop has acknowledged applies to the next request on another event loop. */
+@Tag("e2e")
 class LaggingLoopAuthorizationTest {
     private static final String KEY = "/api/v1/namespaces/orders/keys/pool.max";
     private static final String ROLE = "/api/v1/access/roles/orders";

@@ -21,11 +21,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests in progress end when their credential becomes invalid. */
+@Tag("e2e")
 class RequestRevocationTest extends AuthenticatedServerTestBase {
     private static final String ORDERS = "/api/v1/namespaces/orders";
 

@@ -9,11 +9,13 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Default and required rollouts, and their combination with reviews, overrides and schedules. */
+@Tag("e2e")
 class RequiredRolloutApiTest extends RolloutApiTestBase {
     private static final String CHANGE = "'changes': [{'key': 'max', 'value': '2'}]";
     private static final String OVERRIDE = "'override': true, 'comment': 'outage'";

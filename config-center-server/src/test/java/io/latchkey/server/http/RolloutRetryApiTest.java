@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The values that a failed rollout retains, and retrying it. */
+@Tag("e2e")
 class RolloutRetryApiTest extends RolloutApiTestBase {
     private static final String PLAN = "'steps': ['1'], " + LONG_HOLD;
 

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who may rotate a token, how long its secrets last, and what happens to its leases. */
+@Tag("e2e")
 class TokenRotationTest extends AuthenticatedServerTestBase {
     private static final String TOKENS = "/api/v1/access/tokens";
     private static final String SERVICE = "'roles': ['service']";

@@ -13,6 +13,7 @@ import io.latchkey.server.rollout.SimulatedRollout.Reaction;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Everyday harmless changes under the policy that the guide recommends. Each is simulated by what its clients report,
  * which the clients' own tests check. None needs an administrator, and only the last two need a user.
  */
+@Tag("e2e")
 class HarmlessSituationsTest {
     private static final String STEPS = "1,25%,all";
 

@@ -13,12 +13,14 @@ import io.latchkey.server.rollout.SimulatedRollout.Reaction;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which applications must give evidence in a required rollout, and how a publisher continues without it. */
+@Tag("e2e")
 class RolloutCoverageTest {
     private final SimulatedRollout shop = new SimulatedRollout(0);
 

@@ -24,9 +24,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bounds of the queue and of retries, on the leader's write rules without a network. */
+@Tag("e2e")
 class WebhookQueueTest {
     private static final long NOW_MS = 1_800_000_000_000L;
 

@@ -18,6 +18,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.core.env.MapPropertySource;
 
 /** Tests scopes and their roles on a secured, initially empty server. */
+@Tag("e2e")
 class ScopeTest {
     private final LatchkeyServer server = LatchkeyServer.started();
 

@@ -44,6 +44,7 @@ import org.springframework.integration.support.locks.RenewableLockRegistry;
  * Tests the Spring Integration and ShedLock providers in one application that authenticates over TLS. The build runs
  * this test on two versions of Spring Boot.
  */
+@Tag("e2e")
 class ThirdPartyLockProvidersTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Path TLS = Path.of("../latchkey-test/src/test/tls");
@@ -319,7 +320,6 @@ class ThirdPartyLockProvidersTest {
                 .doesNotContain("\"new\"");
     }
 
-    @Tag("e2e")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void release_is_retried_after_an_outage_that_ends_the_session(boolean stockProtocol) throws Exception {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -300,6 +301,7 @@ class RevisionRuleTest {
     /** After any sequence of writes, the current value is that of the newest revision, and versions have no gaps. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @Tag("e2e")
     void history_matches_the_current_value_after_random_writes(long seed) {
         Random random = new Random(seed);
         Leader busy = new Leader(new RevisionRule(new HistoryLimits(4, 300, 3)));

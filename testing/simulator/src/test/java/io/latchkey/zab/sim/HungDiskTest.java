@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk write that neither completes nor fails, as on a stalled network volume, with the default limits. */
+@Tag("e2e")
 class HungDiskTest {
     private static final int HANG_SLOWDOWN = 1_000_000;
     /** The hang threshold of {@code ZabConfig.of}, plus time for a leadership transfer. */
@@ -98,7 +99,6 @@ class HungDiskTest {
     /** Among servers with equal histories, the one with the highest ID is elected. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    @Tag("e2e")
     void follower_with_a_hung_disk_is_not_elected(long seed) {
         Simulation sim = settled(seed, 5);
         SimNode hung = followers(sim).stream()

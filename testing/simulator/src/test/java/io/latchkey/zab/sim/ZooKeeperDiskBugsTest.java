@@ -3,6 +3,7 @@ package io.latchkey.zab.sim;
 import static io.latchkey.zab.sim.Scenario.holds;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  *   <li>28, ZOOKEEPER-2247: a leader that cannot write keeps leading. Here: it stops immediately
  * </ul>
  */
+@Tag("e2e")
 class ZooKeeperDiskBugsTest {
     private static void powerCuts(Scenario scenario) {
         for (int i = 0; i < 12; i++) {

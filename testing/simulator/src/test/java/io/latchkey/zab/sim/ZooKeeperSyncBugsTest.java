@@ -2,6 +2,7 @@ package io.latchkey.zab.sim;
 
 import static io.latchkey.zab.sim.Scenario.holds;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  *   <li>16, TRUNC to a zxid that is not there. Here: planned from what the follower has, otherwise SNAP
  * </ul>
  */
+@Tag("e2e")
 class ZooKeeperSyncBugsTest {
     /** A follower rejoins, and all servers lose power as soon as it has synchronized. */
     private static void powerCutAfterSync(Scenario scenario) {

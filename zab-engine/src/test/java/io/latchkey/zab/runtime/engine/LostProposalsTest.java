@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three servers on real disks, with corrupt journals on several of them. */
+@Tag("e2e")
 class LostProposalsTest {
     private static final int WRITES = 30;
     /** Large enough that a few hundred writes fill more than one segment. */

@@ -46,6 +46,7 @@ import org.springframework.util.ClassUtils;
  * After every step, a plain Spring context is started from the same properties as the oracle: each key that is reported
  * as applied must have the value that this fresh instance uses.
  */
+@Tag("e2e")
 class RandomChangesTest {
     private static final int STEPS = 100;
     private static final int NEW_SEEDS = 20;
@@ -94,7 +95,6 @@ class RandomChangesTest {
     }
 
     /** Seed 3 generates an application whose beans all support live changes. */
-    @Tag("e2e")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void keys_reported_as_applied_match_a_fresh_instance_after_100_random_changes(long seed) throws Exception {
