@@ -149,6 +149,11 @@ public final class SyntaxValidator {
             factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
             factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
             factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
+            // JDK 17's limits, where 0 is unlimited. JDK 25's lower defaults would reject values that are valid there.
+            factory.setProperty("jdk.xml.maxElementDepth", 0);
+            factory.setProperty("jdk.xml.elementAttributeLimit", 10_000);
+            factory.setProperty("jdk.xml.maxGeneralEntitySizeLimit", 0);
+            factory.setProperty("jdk.xml.totalEntitySizeLimit", 50_000_000);
             try {
                 XMLStreamReader xml = factory.createXMLStreamReader(new ByteArrayInputStream(value));
                 int depth = 0;

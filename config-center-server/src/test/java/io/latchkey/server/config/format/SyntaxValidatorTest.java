@@ -80,6 +80,17 @@ class SyntaxValidatorTest {
     }
 
     @Test
+    void xml_limits_do_not_depend_on_the_jdk() {
+        assertValid(XML, "<a>".repeat(1_000) + "</a>".repeat(1_000));
+        assertValid(XML, "<a>" + "&lt;".repeat(150_000) + "</a>");
+        StringBuilder element = new StringBuilder("<a");
+        for (int i = 0; i < 300; i++) {
+            element.append(" b").append(i).append("=''");
+        }
+        assertValid(XML, element + "/>");
+    }
+
+    @Test
     void deep_nesting_and_entity_expansion_are_bounded() {
         assertInvalid(JSON, "[".repeat(900_000), 1, 1_002, "nesting depth");
         assertInvalid(JSON, "\n" + "1".repeat(900_000), 2, 900_001, "Number value length");
