@@ -200,12 +200,12 @@ public final class LockedProcessRunner implements AutoCloseable {
                 return new ChildCommand(process, killAfter);
             } catch (IOException e) {
                 watch.end();
-                throw new CliException("cannot run " + command.get(0) + ": " + describeFailure(e));
+                throw new CliException("cannot run " + command.get(0) + ": " + describeFailure(command.get(0), e));
             }
         }
 
         /** Strips the program name and error number from Java's message. */
-        private static String describeFailure(IOException failure) {
+        private static String describeFailure(String program, IOException failure) {
             String message = String.valueOf(failure.getMessage());
             if (message.matches("(?s).*error[=:] ?2\\b.*")) {
                 return "program not found; check its name, "
@@ -213,9 +213,13 @@ public final class LockedProcessRunner implements AutoCloseable {
                                 ? "$PATH, and the #! line if it is a script"
                                 : "including the extension of a script, as in npm.cmd; shell built-ins require 'cmd /c'");
             }
-            return message.matches("(?s).*error[=:] ?13\\b.*")
+            if (!message.matches("(?s).*error[=:] ?13\\b.*")) {
+                return message;
+            }
+            // A search of the PATH also fails with this error if one of its directories is inaccessible.
+            return program.contains("/")
                     ? "permission denied; is it executable (chmod +x)?"
-                    : message;
+                    : "permission denied; program not found in an accessible $PATH directory, or not executable (chmod +x)";
         }
 
         /**
