@@ -86,6 +86,8 @@ class ReleaseTest {
                 out.toString(),
                 "--url",
                 "https://example.org/latchkey",
+                "--npm-name",
+                "@example/latchkey",
                 "--image-base",
                 "scratch");
         SortedMap<String, String> files = new TreeMap<>();
@@ -99,7 +101,7 @@ class ReleaseTest {
 
     @Test
     void release_is_reproducible_and_contains_its_version_and_project_url() throws Exception {
-        Stream.of("git", "helm", "python3").forEach(Tools::require);
+        Stream.of("git", "helm", "npm", "python3").forEach(Tools::require);
         assertThat(Files.writeString(dir.resolve("mvn"), MAVEN).toFile().setExecutable(true))
                 .isTrue();
         for (String file : COMMITTED) {
@@ -137,6 +139,10 @@ class ReleaseTest {
                         "version\":\"1.0.0",
                         "https://example.org/latchkey/blob/v1.0.0/docs/run/runbook.md")
                 .doesNotContain("latchkey.invalid");
+        assertThat(run(0, "tar", "-xOzf", "out/one/latchkey-1.0.0.tgz", "package/package.json"))
+                .contains("\"name\": \"@example/latchkey\"")
+                .doesNotContain("private");
+        assertThat(ROOT.resolve("integrations/node/package.json")).content().contains("\"private\": true");
         assertThat(files.get("release-notes.md"))
                 .startsWith("# Latchkey 1.0.0\n")
                 .contains("](https://example.org/latchkey/blob/v1.0.0/docs/run/upgrade.md)");
