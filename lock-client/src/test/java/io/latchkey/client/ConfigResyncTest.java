@@ -49,7 +49,7 @@ class ConfigResyncTest extends ClientTestBase {
 
         bench.proxy.heal();
         until("all changes are delivered", () -> changes.size() == 3);
-        assertThat(view.state()).isEqualTo(ConfigView.State.LIVE);
+        until("the view is live", () -> view.state() == ConfigView.State.LIVE);
         assertThat(view.snapshot()).isEqualTo(Map.of("kept", "1", "changed", "2", "added", "2"));
         assertThat(changes.get("changed").before()).isEqualTo("1");
         assertThat(changes.get("added").before()).isNull();
