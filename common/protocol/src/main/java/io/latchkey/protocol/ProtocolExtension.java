@@ -33,7 +33,10 @@ public final class ProtocolExtension {
     /** Response flag: the connection is accepted as a standby. The server's ID follows. */
     public static final int STANDBY = 4;
 
-    /** Response flag: the request is still queued, but the session is renewed. The time on the client's clock follows. */
+    /**
+     * Response flag that only earlier servers send: the request is still queued, but the session is renewed. The time on
+     * the client's clock follows.
+     */
     public static final int RENEWED = 8;
 
     /** Push flag: the client must discard its values, because a full set follows in this and subsequent frames. */

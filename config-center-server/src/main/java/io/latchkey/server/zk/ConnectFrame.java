@@ -79,13 +79,6 @@ record ConnectFrame(
         writeResponse(out, id, itsPassword, itsTimeoutMs, false, 0);
     }
 
-    /** @param clientNanos see {@link ProtocolExtension#RENEWED}; the client's locks are unsafe if it is too late */
-    void writeRenewed(JuteWriter out, long clientNanos) {
-        writeResponse(
-                out, 0, NO_PASSWORD, 0, false, ProtocolExtension.RENEWED, (int) (clientNanos >> Integer.SIZE), (int)
-                        clientNanos);
-    }
-
     void acceptAsStandby(JuteWriter out, int serverId) {
         writeResponse(out, 0, NO_PASSWORD, 0, false, ProtocolExtension.STANDBY, serverId);
     }

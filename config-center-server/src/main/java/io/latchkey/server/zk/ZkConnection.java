@@ -285,11 +285,9 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
 
     private void becomeStandby(ConnectFrame request, JuteReader rest) {
         Session session = sessionOf(request.sessionId(), rest.buffer());
-        long clientOffsetNanos = rest.int64() - loop.standbyThrottle.arrivalNanos(channel.pipeline());
         if (session != null && loop.standbys.accepts(address)) {
             state = State.STANDBY;
-            loop.standbyThrottle.add(
-                    channel.pipeline(), new StandbyHeartbeat(loop, this, request, session, clientOffsetNanos));
+            loop.standbyThrottle.add(channel.pipeline());
             loop.setDeadline(this, StandbyPolicy.TIMEOUT_MS);
             request.acceptAsStandby(replies.writer(), loop.server.config.serverId());
             replies.sent(0);
@@ -302,14 +300,6 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     private @Nullable Session sessionOf(long id, byte @Nullable [] password) {
         Session session = loop.view().tree().session(id);
         return session != null && MessageDigest.isEqual(session.password(), password) ? session : null;
-    }
-
-    void notifyRenewed(ConnectFrame request, long clientNanos) {
-        if (isStandby() && replies.isWritable()) {
-            request.writeRenewed(replies.writer(), clientNanos);
-            replies.sent(0);
-            replies.flush();
-        }
     }
 
     void recommendStandby(int connections) {

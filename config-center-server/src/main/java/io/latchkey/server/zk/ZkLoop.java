@@ -65,7 +65,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
     private final AccessStore access = new AccessStore();
     final StandbyPolicy standbys = new StandbyPolicy(this);
     final StandbyThrottle standbyThrottle = new StandbyThrottle(
-            () -> view().onThisLoop(view().sync()), () -> view().state().leading(), System::nanoTime);
+            () -> view().onThisLoop(view().sync()), () -> view().state().leading());
     final LockEntries lockEntries = new LockEntries();
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
     final ReadAuditCache readAuditCache;

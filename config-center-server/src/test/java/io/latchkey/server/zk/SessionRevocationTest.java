@@ -10,28 +10,18 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.OpCode;
-import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.server.ThreeServerTestBase;
-import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.settings.Setting;
-import io.latchkey.zab.runtime.ZabServer;
-import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.tree.DataTree;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -290,87 +280,5 @@ class SessionRevocationTest extends ThreeServerTestBase {
     private boolean isBound(ConnectResponse session) {
         DataTree tree = tree(1);
         return SessionBinding.of(tree, AccessStore.read(tree), session.getSessionId()) != null;
-    }
-
-    private static final class OverloadedServer extends DelegatingServer {
-        final Set<Long> touched = ConcurrentHashMap.newKeySet();
-        final CompletableFuture<Void> syncsReleased = new CompletableFuture<>();
-        volatile boolean recovered;
-        volatile boolean syncAccepted;
-        volatile boolean syncRequested;
-
-        OverloadedServer(ZabServer real) {
-            super(real);
-        }
-
-        @Override
-        public boolean sync(ReplyTo pending) {
-            syncRequested = true;
-            if (!recovered) {
-                return false;
-            }
-            syncsReleased.thenRun(() -> super.sync(pending));
-            syncAccepted = true;
-            return true;
-        }
-
-        @Override
-        public void touch(long[] sessionIds) {
-            LongStream.of(sessionIds).forEach(touched::add);
-            super.touch(sessionIds);
-        }
-    }
-
-    @Test
-    void queue_of_standby_connections_renews_only_sessions_that_are_not_revoked() throws Exception {
-        OverloadedServer engine = new OverloadedServer(engine(1));
-        Vertx vertx = Vertx.vertx();
-        ZkServer server = ZkServer.start(
-                        vertx,
-                        TestNode.config(),
-                        engine,
-                        new ClusterMembers(TestNode.engineConfig().zab().quorum()))
-                .await();
-        int timeoutMs = LONG_MS / 2;
-        ConnectResponse revoked = abandonedSession(timeoutMs, addUser("queued"));
-        ConnectResponse revokedDuringSync = abandonedSession(timeoutMs, addUser("syncing"));
-        ConnectResponse valid = abandonedSession(timeoutMs, OWNER);
-        try (RawClient first = new RawClient(server.port());
-                RawClient second = new RawClient(server.port());
-                RawClient third = new RawClient(server.port())) {
-            for (int i = 0; i <= StandbyThrottle.READS_PER_BATCH; i++) {
-                first.sendStandbyRequest(revoked.getSessionId(), revoked.getPasswd(), 0);
-                first.readFrame();
-            }
-            long origin = System.nanoTime();
-            second.sendStandbyRequest(valid.getSessionId(), valid.getPasswd(), 0);
-            second.readFrame();
-            third.sendStandbyRequest(revokedDuringSync.getSessionId(), revokedDuringSync.getPasswd(), 0);
-            third.readFrame();
-            setDisabled("queued", true);
-
-            first.sendStandbyRequest(revoked.getSessionId(), revoked.getPasswd(), 0);
-            until("the first request is queued", () -> engine.syncRequested);
-            second.sendStandbyRequest(valid.getSessionId(), valid.getPasswd(), 0);
-            third.sendStandbyRequest(revokedDuringSync.getSessionId(), revokedDuringSync.getPasswd(), 0);
-            until("the third session is renewed", () -> engine.touched.contains(revokedDuringSync.getSessionId()));
-            until("the second session is renewed", () -> engine.touched.contains(valid.getSessionId()));
-            engine.recovered = true;
-            until("the sync is in flight", () -> engine.syncAccepted);
-            setDisabled("syncing", true);
-            engine.syncsReleased.complete(null);
-
-            ByteBuffer notice = ByteBuffer.wrap(second.readFrame());
-            int flagsAt = notice.capacity() - Long.BYTES - Integer.BYTES;
-            assertThat(notice.getInt(flagsAt)).isEqualTo(ProtocolExtension.RENEWED);
-            assertThat(notice.getLong(flagsAt + Integer.BYTES))
-                    .isBetween(timeoutMs / 12 * 1_000_000L, System.nanoTime() - origin);
-            assertThat(ByteBuffer.wrap(first.readFrame()).getInt(flagsAt)).isEqualTo(ProtocolExtension.STANDBY);
-            assertThat(ByteBuffer.wrap(third.readFrame()).getInt(flagsAt)).isEqualTo(ProtocolExtension.STANDBY);
-            assertThat(engine.touched).doesNotContain(revoked.getSessionId());
-        } finally {
-            server.close().await();
-            vertx.close().await();
-        }
     }
 }

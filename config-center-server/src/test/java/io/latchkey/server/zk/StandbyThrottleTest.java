@@ -1,6 +1,5 @@
 package io.latchkey.server.zk;
 
-import static io.latchkey.server.zk.StandbyThrottle.HEARTBEATS_PER_READ;
 import static io.latchkey.server.zk.StandbyThrottle.READS_PER_BATCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,29 +14,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StandbyThrottleTest {
-    private static final long TIMEOUT = 60;
-
     private final Deque<Promise<Void>> roundTrips = new ArrayDeque<>();
     private boolean leading = true;
-    private long now;
     private final StandbyThrottle throttle = new StandbyThrottle(
             () -> {
                 roundTrips.add(Promise.promise());
                 return roundTrips.getLast().future();
             },
-            () -> leading,
-            () -> now);
-
-    private record Heartbeat(EmbeddedChannel connection, long timeoutNanos) implements StandbyThrottle.Heartbeat {
-        @Override
-        public Runnable report() {
-            return () -> connection.writeOutbound("renewed");
-        }
-    }
+            () -> leading);
 
     private EmbeddedChannel send(Object input) {
         EmbeddedChannel connection = new EmbeddedChannel();
-        throttle.add(connection.pipeline(), new Heartbeat(connection, TIMEOUT));
+        throttle.add(connection.pipeline());
         connection.writeInbound(input);
         return connection;
     }
@@ -63,47 +51,17 @@ class StandbyThrottleTest {
         assertThat(roundTrips).isEmpty();
     }
 
-    private static List<EmbeddedChannel> renewed(List<EmbeddedChannel> all) {
-        return all.stream().filter(one -> one.readOutbound() != null).toList();
-    }
-
     @Test
-    void the_most_overdue_sessions_are_renewed_first_and_the_queue_still_advances() {
-        burst(2 * READS_PER_BATCH);
-        List<EmbeddedChannel> first = burst((HEARTBEATS_PER_READ - 1) * READS_PER_BATCH);
-        List<EmbeddedChannel> second = burst(first.size());
-        now = TIMEOUT / 12;
-        roundTrips.remove().complete();
-        assertThat(renewed(first)).isEmpty();
-
-        now += TIMEOUT / 3;
-        roundTrips.remove().complete();
-        assertThat(renewed(first)).isEqualTo(first);
-        assertThat(renewed(second)).isEmpty();
-        assertThat(admitted(first)).hasSize(READS_PER_BATCH / HEARTBEATS_PER_READ);
-
-        roundTrips.remove().complete();
-        assertThat(renewed(first)).isEmpty();
-        assertThat(renewed(second)).isEqualTo(second);
-
-        roundTrips.remove().complete();
-        assertThat(renewed(first)).isNotEmpty();
-        assertThat(renewed(second)).isEmpty();
-    }
-
-    @Test
-    void a_heartbeat_is_not_confirmed_without_a_round_trip() {
-        burst(2 * READS_PER_BATCH);
+    void a_failed_round_trip_admits_nothing_and_is_retried() {
+        burst(READS_PER_BATCH);
         List<EmbeddedChannel> waiting = burst(1);
-        now = TIMEOUT / 12;
-        roundTrips.remove().complete();
 
         roundTrips.remove().fail("no leader");
-        assertThat(renewed(waiting)).isEmpty();
+        assertThat(admitted(waiting)).isEmpty();
 
         throttle.advance();
         roundTrips.remove().complete();
-        assertThat(renewed(waiting)).isEqualTo(waiting);
+        assertThat(admitted(waiting)).isEqualTo(waiting);
     }
 
     @Test
@@ -115,19 +73,6 @@ class StandbyThrottleTest {
         roundTrips.remove().complete();
 
         assertThat(admitted(waiting)).hasSize(2 * READS_PER_BATCH);
-    }
-
-    @Test
-    void the_wait_of_a_request_starts_when_it_joins_the_queue() {
-        EmbeddedChannel connection = send("renew");
-        burst(READS_PER_BATCH);
-        now = 3;
-        connection.writeInbound("resume");
-        now = 5;
-
-        roundTrips.remove().complete();
-
-        assertThat(throttle.arrivalNanos(connection.pipeline())).isEqualTo(3);
     }
 
     @Test
