@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -208,21 +209,49 @@ public final class LocalTreeView implements Subscriber {
      *     NotServingException} or {@link OverloadedException}.
      */
     public Future<DataTree> sync() {
+        return await(done -> sync(() -> done.accept(tree)));
+    }
+
+    /**
+     * Like {@link #renew(long, RenewalHandle)}.
+     *
+     * @return a future completed on the event loop with whether the session was renewed. Fails with {@link
+     *     NotServingException} or {@link OverloadedException}.
+     */
+    public Future<Boolean> renew(long sessionId) {
+        return await(done -> renew(sessionId, done::accept));
+    }
+
+    /** @param request passes the result to its argument later, or returns false if the engine did not accept it */
+    private <T> Future<T> await(Predicate<Consumer<T>> request) {
         if (!state.serving()) {
             return Future.failedFuture(new NotServingException(false));
         }
-        Promise<DataTree> promise = Promise.promise();
-        SyncHandle handle = () -> {
-            if (promises.remove(promise)) {
-                promise.complete(tree);
-            }
-        };
+        Promise<T> promise = Promise.promise();
         promises.add(promise);
-        if (!sync(handle)) {
+        boolean accepted = request.test(result -> {
+            if (promises.remove(promise)) {
+                promise.complete(result);
+            }
+        });
+        if (!accepted) {
             promises.remove(promise);
             return Future.failedFuture(new OverloadedException());
         }
         return promise.future();
+    }
+
+    /**
+     * Restarts a session's timeout, syncs, and then calls {@code handle}. Apart from a transaction of the session, only
+     * this entitles a client to extend its leases. If the server stops serving first, {@code handle} is never called and
+     * observers receive {@link LoopObserver#onLost}.
+     *
+     * @return false if the engine did not accept the request
+     */
+    public boolean renew(long sessionId, RenewalHandle handle) {
+        SyncHandle check = () -> handle.onRenewal(tree.session(sessionId) != null);
+        engine.touch(new long[] {sessionId});
+        return sync(check);
     }
 
     /**

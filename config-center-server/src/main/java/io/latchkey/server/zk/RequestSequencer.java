@@ -2,6 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.replica.RenewalHandle;
 import io.latchkey.server.replica.ReplyHandle;
 import io.latchkey.server.replica.SyncHandle;
 import io.latchkey.server.security.authz.RequestMetadata;
@@ -171,8 +172,7 @@ final class RequestSequencer {
             return taken;
         }
         if (one.request() instanceof ClientRequest.Ping) {
-            loop.reportHeartbeat(processor.sessionId());
-            boolean taken = loop.view().sync(one);
+            boolean taken = loop.view().renew(processor.sessionId(), one);
             pendingPings += taken ? 1 : 0;
             return taken;
         }
@@ -313,7 +313,7 @@ final class RequestSequencer {
     }
 
     /** A request waiting for its commit, its sync or, if it is local, the requests before it. */
-    private final class QueuedRequest implements ReplyHandle, SyncHandle {
+    private final class QueuedRequest implements ReplyHandle, SyncHandle, RenewalHandle {
         private final int xid;
         /**
          * Cleared after the response, because this object stays reachable until all event loops have seen the
@@ -357,11 +357,16 @@ final class RequestSequencer {
         @Override
         public void onSynced() {
             synced = true;
-            if (request instanceof ClientRequest.Ping) {
-                pendingPings--;
-            } else if (!awaitingRecheck) {
+            if (!awaitingRecheck) {
                 writeBarriers--;
             }
+            onResponseReady();
+        }
+
+        @Override
+        public void onRenewal(boolean sessionRenewed) {
+            synced = true;
+            pendingPings--;
             onResponseReady();
         }
     }

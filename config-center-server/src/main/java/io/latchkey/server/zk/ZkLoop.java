@@ -411,11 +411,6 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         touched.add(connection);
     }
 
-    /** Reports the session's heartbeat to the leader before this event loop's next sync completes. */
-    void reportHeartbeat(long sessionId) {
-        server.engine.touch(new long[] {sessionId});
-    }
-
     void waitForCapacity(ZkConnection connection) {
         waitingForCapacity.add(connection);
         view().setEager(true);

@@ -108,9 +108,13 @@ public record LeaseRoutes(HttpLoopContext loop) {
         LeaseCredentials lease = request.lease();
         LeaseSessions sessions = new LeaseSessions(loop, request.caller());
         request.respond(sessions.find(lease).compose(found -> {
-            sessions.touch(found);
             loop.cluster().renewals().renewed(found.id(), sessions.caller().address(), found.timeoutMs());
-            return loop.withTimeout(loop.view().sync()).map(tree -> leaseJson(sessions, lease, tree));
+            return loop.withTimeout(loop.view().renew(found.id())).map(renewed -> {
+                if (!renewed) {
+                    throw ProblemException.leaseGone();
+                }
+                return leaseJson(sessions, lease, loop.view().tree());
+            });
         }));
     }
 

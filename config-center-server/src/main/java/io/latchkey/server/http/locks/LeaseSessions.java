@@ -103,7 +103,7 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
         return SessionBinding.isRevoked(tree, loop.policy(tree), session.id());
     }
 
-    /** Reports a session heartbeat to the leader. */
+    /** Keeps the session alive on a best-effort basis. This does not extend the client's deadline. */
     void touch(Session session) {
         loop.engine().touch(new long[] {session.id()});
     }

@@ -156,8 +156,8 @@ enum ServerMutations implements SourceMutation {
             "a server responds to a heartbeat that the leader has not received",
             server(
                     "zk/RequestSequencer",
-                    "loop.reportHeartbeat(processor.sessionId());",
-                    "pendingPings++; loop.view().runLater(() -> { one.onSynced(); connection.endTurn(); }); if (true) return true;")),
+                    "boolean taken = loop.view().renew(processor.sessionId(), one);",
+                    "boolean taken = true; loop.view().runLater(() -> { one.onRenewal(true); connection.endTurn(); });")),
     ANSWERS_HELD_BACK(
             Runs.WITHOUT_LOCKS,
             "reads are evaluated only when a slow client can receive the response",
