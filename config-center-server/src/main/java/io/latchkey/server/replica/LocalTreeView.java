@@ -250,8 +250,7 @@ public final class LocalTreeView implements Subscriber {
      */
     public boolean renew(long sessionId, RenewalHandle handle) {
         SyncHandle check = () -> handle.onRenewal(tree.session(sessionId) != null);
-        engine.touch(new long[] {sessionId});
-        return sync(check);
+        return engine.renew(sessionId, new ReplyTo(this, check));
     }
 
     /**

@@ -45,9 +45,8 @@ sealed interface ClientRequest {
     }
 
     /**
-     * The response is sent once the leader has received the heartbeat and confirmed its leadership, which grants the
-     * session its full timeout. If a partitioned server responded, the client would believe that it holds locks that
-     * have passed to other clients.
+     * Renews the session. The client extends its leases when it receives the response, so there is none unless the
+     * renewal has succeeded.
      */
     record Ping() implements ClientRequest {}
 

@@ -248,7 +248,10 @@ final class RequestSequencer {
         } else if (head.request() instanceof ClientRequest.Sync r && head.synced) {
             processor.respond(head.xid, r, head.sinceNanos);
         } else if (head.request() instanceof ClientRequest.Ping && head.synced) {
-            processor.respondToPing();
+            // A response would extend the client's leases. The end of the session closes the connection instead.
+            if (head.renewed) {
+                processor.respondToPing();
+            }
         } else {
             return false;
         }
@@ -327,6 +330,7 @@ final class RequestSequencer {
         private @Nullable QueuedRequest next;
         private @Nullable Committed committed;
         private boolean synced;
+        private boolean renewed;
         /** Whether it is waiting for a sync that decides whether it needs to be submitted. */
         private boolean awaitingRecheck;
         /** Whether it is a local request that holds back later writes until it has been served. */
@@ -366,6 +370,7 @@ final class RequestSequencer {
         @Override
         public void onRenewal(boolean sessionRenewed) {
             synced = true;
+            renewed = sessionRenewed;
             pendingPings--;
             onResponseReady();
         }

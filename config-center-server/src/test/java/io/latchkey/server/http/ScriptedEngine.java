@@ -236,6 +236,11 @@ final class ScriptedEngine implements ZabServer {
     }
 
     @Override
+    public boolean renew(long sessionId, ReplyTo pending) {
+        return sync(pending);
+    }
+
+    @Override
     public void touch(long[] sessionIds) {
         // its sessions never expire
     }

@@ -110,6 +110,11 @@ final class ScriptedEngine implements ZabServer {
     }
 
     @Override
+    public boolean renew(long sessionId, ReplyTo pending) {
+        return sync(pending);
+    }
+
+    @Override
     public void touch(long[] sessionIds) {}
 
     @Override

@@ -44,6 +44,11 @@ class DelegatingServer implements ZabServer {
     }
 
     @Override
+    public boolean renew(long sessionId, ReplyTo pending) {
+        return real.renew(sessionId, pending);
+    }
+
+    @Override
     public void touch(long[] sessionIds) {
         real.touch(sessionIds);
     }

@@ -24,10 +24,10 @@ class PartitionedServerTest {
     /** The connect response flag that means that the client has seen a later zxid than any server has. */
     private static final int BEHIND = 2;
 
-    /** Holds back syncs, as a partition does. */
+    /** Holds back syncs and renewals, as a partition does. */
     private static final class PartitionedServer extends DelegatingServer {
         final ConcurrentLinkedQueue<ReplyTo> syncs = new ConcurrentLinkedQueue<>();
-        final ConcurrentLinkedQueue<Long> touchedSessions = new ConcurrentLinkedQueue<>();
+        final ConcurrentLinkedQueue<Long> renewedSessions = new ConcurrentLinkedQueue<>();
 
         PartitionedServer(ZabServer real) {
             super(real);
@@ -39,11 +39,9 @@ class PartitionedServerTest {
         }
 
         @Override
-        public void touch(long[] sessionIds) {
-            for (long id : sessionIds) {
-                touchedSessions.add(id);
-            }
-            super.touch(sessionIds);
+        public boolean renew(long sessionId, ReplyTo pending) {
+            renewedSessions.add(sessionId);
+            return syncs.add(pending);
         }
     }
 
@@ -62,11 +60,10 @@ class PartitionedServerTest {
             client.sendFrame(RawClient.request(1, OpCode.EXISTS.type(), new ExistsRequest("/none", false)));
             assertThat(client.read().xid()).as("any server responds to a read").isEqualTo(1);
             assertThat(server.syncs).isEmpty();
-            server.touchedSessions.clear();
             client.sendFrame(RawClient.request(-2, OpCode.PING.type()));
             client.sendFrame(RawClient.request(2, OpCode.EXISTS.type(), new ExistsRequest("/none", false)));
             Waiting.until("the ping triggers a sync with the leader", () -> !server.syncs.isEmpty());
-            assertThat(server.touchedSessions).as("before the sync").isNotEmpty();
+            assertThat(server.renewedSessions).hasSize(1);
             assertThat(server.real().sync(server.syncs.remove())).isTrue();
             assertThat(client.read().xid()).isEqualTo(-2);
             assertThat(client.read().xid()).isEqualTo(2);

@@ -45,7 +45,18 @@ public interface ZabServer extends AutoCloseable {
      */
     boolean sync(ReplyTo replyTo);
 
-    /** Reports session heartbeats. The leader resets the timeout of each session. */
+    /**
+     * Renews a session without a transaction, and completes like {@link #sync}. If the batch's tree contains the session,
+     * no leader expires it until its timeout has elapsed since this call.
+     *
+     * @return false if the request was rejected because the server is not serving or too much is pending
+     */
+    boolean renew(long sessionId, ReplyTo replyTo);
+
+    /**
+     * Reports session activity, so that the leader restarts the timeouts. The report can be lost or come too late, even
+     * if a later sync succeeds, so a client must never extend a lease because of it. See {@link #renew}.
+     */
     void touch(long[] sessionIds);
 
     /** Returns the status for monitoring, at most one batch old. */

@@ -127,7 +127,7 @@ enum ServerMutations implements SourceMutation {
             runtime(
                     "engine/SyncRequests",
                     "queue.add(syncs);",
-                    "syncs.forEach(publisher::synced); submissions.markCompleted(syncs.size());")),
+                    "syncs.forEach(sync -> publisher.synced(sync.replyTo())); submissions.markCompleted(syncs.size());")),
     SYNC_BY_LEADER_ALONE(
             Runs.STALLS,
             "a sync misses what only a follower has committed so far",

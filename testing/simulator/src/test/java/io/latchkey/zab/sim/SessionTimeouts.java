@@ -72,7 +72,7 @@ final class SessionTimeouts implements ZabServer.Subscriber {
         }
     }
 
-    private void onHeartbeat(long session) {
+    void onHeartbeat(long session) {
         heartbeatMs.put(session, sim.clock().nowMs());
         heartbeatTick.put(session, ticks);
     }

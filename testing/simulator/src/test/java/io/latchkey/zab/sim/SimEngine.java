@@ -136,6 +136,7 @@ final class SimEngine implements ZabServer {
             }
         }
         timeouts.onTouched(input.touches);
+        input.syncs.forEach(sync -> timeouts.onHeartbeat(sync.sessionId()));
         replica.route(input, budget);
     }
 
@@ -209,6 +210,11 @@ final class SimEngine implements ZabServer {
     @Override
     public boolean sync(ReplyTo replyTo) {
         return scheduleTurn(inbox.offerSync(replyTo));
+    }
+
+    @Override
+    public boolean renew(long sessionId, ReplyTo replyTo) {
+        return scheduleTurn(inbox.offerRenewal(sessionId, replyTo));
     }
 
     @Override

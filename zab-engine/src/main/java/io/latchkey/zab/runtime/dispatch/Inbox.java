@@ -40,7 +40,7 @@ public final class Inbox implements PeerTransport.Listener {
     private final List<PeerFrameQueue> activeFrameQueues = new ArrayList<>();
     private Set<Long> touches = new HashSet<>();
     private List<TurnInput.QueuedSubmission> submissions = new ArrayList<>();
-    private final List<ReplyTo> syncs = new ArrayList<>();
+    private final List<TurnInput.QueuedSync> syncs = new ArrayList<>();
     private final List<Subscriber> subscribers = new ArrayList<>();
     private final List<Subscriber> unsubscribers = new ArrayList<>(); // Bounded by the number of subscribers.
     private boolean serving;
@@ -103,13 +103,18 @@ public final class Inbox implements PeerTransport.Listener {
 
     /** Like {@link #offer}, for a sync. It counts as one submission of zero bytes. */
     public boolean offerSync(ReplyTo replyTo) {
+        return offerRenewal(0, replyTo);
+    }
+
+    /** Like {@link #offerSync}, for a sync that renews a session. */
+    public boolean offerRenewal(long sessionId, ReplyTo replyTo) {
         lock.lock();
         try {
             if (!serving || pending >= pendingMax) {
                 return false;
             }
             pending++;
-            syncs.add(replyTo);
+            syncs.add(new TurnInput.QueuedSync(sessionId, replyTo));
             wake(replyTo.owner());
             return true;
         } finally {
@@ -164,7 +169,7 @@ public final class Inbox implements PeerTransport.Listener {
         }
     }
 
-    /** Queues session heartbeats until the next tick or sync, which must follow them. Does not wake the engine. */
+    /** Queues session heartbeats until the next tick. Does not wake the engine. */
     public void touch(long[] sessionIds) {
         lock.lock();
         try {
@@ -428,9 +433,7 @@ public final class Inbox implements PeerTransport.Listener {
         input.durableTicket = durableTicket;
         input.tick = tick;
         boolean lags = diskLags.getAsBoolean();
-        // The leader must receive a session's heartbeat before it responds to its sync.
-        boolean drainsTouches = tick || (!lags && !syncs.isEmpty());
-        if (drainsTouches && !touches.isEmpty()) {
+        if (tick && !touches.isEmpty()) {
             input.touches = touches.stream().mapToLong(Long::longValue).toArray();
             touches = new HashSet<>(); // A set that was once large stays slow.
         }

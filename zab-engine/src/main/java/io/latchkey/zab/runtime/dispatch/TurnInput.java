@@ -15,6 +15,9 @@ public final class TurnInput {
     /** A submission that has not been numbered yet. */
     public record QueuedSubmission(Submission submission, ReplyTo replyTo, int bytes) {}
 
+    /** @param sessionId the session that the sync renews, or 0 for none */
+    public record QueuedSync(long sessionId, ReplyTo replyTo) {}
+
     /**
      * The input from one peer.
      *
@@ -29,7 +32,7 @@ public final class TurnInput {
     public record SnapshotOutcome(long zxid, @Nullable Throwable failure) {}
 
     public List<QueuedSubmission> submissions = new ArrayList<>();
-    public final List<ReplyTo> syncs = new ArrayList<>();
+    public final List<QueuedSync> syncs = new ArrayList<>();
     public final List<PeerInput> peerInputs = new ArrayList<>();
     public final List<Subscriber> subscribers = new ArrayList<>();
     public final List<Subscriber> unsubscribers = new ArrayList<>();

@@ -73,7 +73,7 @@ public final class Replica {
         pendingSubmissions = new PendingSubmissions(inbox, startId);
         publisher = new BatchPublisher(tree, ServerState.isolated(self, zab.acceptedEpoch()));
         submissions = new SubmissionRouter(self, inbox, pendingSubmissions, primary, links);
-        syncs = new SyncRequests(self, zab, links, submissions, publisher, inFlightMax);
+        syncs = new SyncRequests(self, zab, primary, links, submissions, publisher, inFlightMax, startId);
         electionGrace = new ElectionGrace(config.electionGraceTicks());
         idleReporter = new IdleReporter(links, submissions, publisher);
     }

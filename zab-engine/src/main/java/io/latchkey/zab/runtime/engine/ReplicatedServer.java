@@ -390,6 +390,11 @@ public final class ReplicatedServer implements ZabServer {
         return inbox.offerSync(replyTo);
     }
 
+    @Override
+    public boolean renew(long sessionId, ReplyTo replyTo) {
+        return inbox.offerRenewal(sessionId, replyTo);
+    }
+
     /** Returns a rejection that keeps the submission's position in its session's order. */
     private static Submission tooLarge(Submission s) {
         Caller anonymous = new Caller(List.of(), false);

@@ -141,10 +141,7 @@ final class SubmissionRouter implements TxnFormat.PendingRequestData {
         }
     }
 
-    /**
-     * Reports session heartbeats. Must be called before the next sync is sent, so that the sync response proves that
-     * the leader received them.
-     */
+    /** Reports session heartbeats. They are lost if the link to the leader fails. */
     void touch(long[] sessionIds, ServerState state) {
         if (sessionIds.length == 0) {
             return;

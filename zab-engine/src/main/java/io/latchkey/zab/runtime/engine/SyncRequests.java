@@ -3,47 +3,75 @@ package io.latchkey.zab.runtime.engine;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.runtime.ZabServer.ReplyTo;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.runtime.dispatch.TurnInput.QueuedSync;
+import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.leader.SyncConfirmations;
 import io.latchkey.zab.runtime.peers.PeerFrame;
 import io.latchkey.zab.runtime.peers.PeerLinks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Forwards client syncs to the leader, which confirms them with a quorum, and completes them. Confined to the engine's
- * turn.
+ * Forwards client syncs and session renewals to the leader, which confirms them with a quorum, and completes them.
+ * Confined to the engine's turn.
+ *
+ * <p>A client counts its lease from when it sent its last acknowledged request. That is safe if no leader expires the
+ * session within one timeout of that moment. A renewal is a sync that establishes this in three steps:
+ *
+ * <ol>
+ *   <li><b>The responding leader has received the heartbeat.</b> Every transmission of the sync request, including a
+ *       repeated one, directly follows the heartbeat on the same ordered link. A leader responds only in the request's
+ *       epoch, and request numbers differ between runs of this server.
+ *   <li><b>That leader has restarted the timeout, or the session is gone.</b> It handles heartbeats and expiries in one
+ *       order. If it has already proposed the expiry, the sync includes it ({@link Primary#renewalBarrier}), and the
+ *       requester finds no session in the resulting tree.
+ *   <li><b>No other leader expires the session sooner.</b> The quorum's confirmation proves that no later leader existed
+ *       when the request arrived, and each new leader restarts all timeouts. An expiry from an earlier epoch is either
+ *       in the tree or can never be committed.
+ * </ol>
+ *
+ * <p>The only other acknowledgment is a committed transaction that opens, resumes or uses the session. {@link Primary}
+ * restarts the timeout before it can propose an expiry, and rejects the request after one. Its commit is the quorum's
+ * confirmation. A renewal writes nothing, and waits for an fsync only while some heartbeat is too late.
  */
 final class SyncRequests {
     private final int self;
     private final long pendingMax;
+    private final Primary primary;
     private final PeerLinks links;
     private final SubmissionRouter submissions;
     private final BatchPublisher publisher;
-    private final SyncQueue queue = new SyncQueue();
+    private final SyncQueue queue;
     private final SyncConfirmations confirmations;
 
     /**
      * @param pendingMax the maximum number of pending syncs from all servers; a server that exceeds it is disconnected
+     * @param startId a value that is unique to this run of the server, from which requests are numbered
      */
     SyncRequests(
             int self,
             Zab zab,
+            Primary primary,
             PeerLinks links,
             SubmissionRouter submissions,
             BatchPublisher publisher,
-            long pendingMax) {
+            long pendingMax,
+            long startId) {
         this.self = self;
         this.pendingMax = pendingMax;
+        this.primary = primary;
         this.links = links;
         this.submissions = submissions;
         this.publisher = publisher;
+        queue = new SyncQueue(startId);
         confirmations = new SyncConfirmations(zab);
     }
 
     /** Queues the syncs of local clients. */
-    void enqueue(List<ReplyTo> syncs) {
+    void enqueue(List<QueuedSync> syncs) {
         if (syncs.isEmpty()) {
             return;
         }
@@ -60,14 +88,25 @@ final class SyncRequests {
      */
     void sendRequest() {
         ServerState state = publisher.state();
-        if (state.leading()) {
-            if (queue.hasNext()) {
-                queue.sendRequest(number -> confirmations.addRequest(self, number));
-            }
-            confirmations.startRound();
-        } else if (state.inBroadcast() && queue.hasNext()) {
-            queue.sendRequest(number -> links.sendSyncRequest(state.leader(), state.epoch(), number));
+        if (state.inBroadcast() && queue.hasNext()) {
+            queue.sendRequest((number, renewed) -> send(number, renewed, state));
         }
+        if (state.leading()) {
+            confirmations.startRound();
+        }
+    }
+
+    private void send(long number, long[] renewed, ServerState state) {
+        submissions.touch(renewed, state);
+        if (state.leading()) {
+            accept(self, number);
+        } else {
+            links.sendSyncRequest(state.leader(), state.epoch(), number);
+        }
+    }
+
+    private void accept(int server, long number) {
+        confirmations.addRequest(server, number, primary.renewalBarrier());
     }
 
     /** Handles a follower's sync request on the leader. */
@@ -77,7 +116,7 @@ final class SyncRequests {
             links.reset(from, "the peer exceeded the limit of pending sync requests");
         } else if (state.leading()
                 && request.epoch() == state.epoch()) { // Otherwise the sender retries with the next leader.
-            confirmations.addRequest(from, request.number());
+            accept(from, request.number());
         }
     }
 
@@ -131,26 +170,31 @@ final class SyncRequests {
 
         /** Sends a sync request to the leader, which may be this server. */
         interface RequestSender {
-            void sendRequest(long number);
+            /** @param renewed the sessions that the syncs renew */
+            void sendRequest(long number, long[] renewed);
         }
 
         /** Syncs that share one request. */
         private static final class SyncGroup {
             final long number;
-            final List<ReplyTo> members;
+            final List<QueuedSync> members;
             long zxid = UNKNOWN;
 
-            SyncGroup(long number, List<ReplyTo> members) {
+            SyncGroup(long number, List<QueuedSync> members) {
                 this.number = number;
                 this.members = members;
             }
         }
 
         private final ArrayDeque<SyncGroup> inFlight = new ArrayDeque<>();
-        private List<ReplyTo> next = new ArrayList<>();
+        private List<QueuedSync> next = new ArrayList<>();
         private long lastNumber;
 
-        void add(List<ReplyTo> syncs) {
+        SyncQueue(long startId) {
+            lastNumber = startId;
+        }
+
+        void add(List<QueuedSync> syncs) {
             next.addAll(syncs);
         }
 
@@ -164,14 +208,26 @@ final class SyncRequests {
 
         /** Sends a request for the queued syncs. Requires a leader and at least one queued sync. */
         void sendRequest(RequestSender question) {
-            inFlight.add(new SyncGroup(++lastNumber, next));
+            SyncGroup group = new SyncGroup(++lastNumber, next);
+            inFlight.add(group);
             next = new ArrayList<>();
-            question.sendRequest(lastNumber);
+            question.sendRequest(group.number, renewedBy(group.members));
+        }
+
+        private static long[] renewedBy(List<QueuedSync> syncs) {
+            long[] sessionIds = new long[syncs.size()];
+            int count = 0;
+            for (QueuedSync sync : syncs) {
+                if (sync.sessionId() != 0) {
+                    sessionIds[count++] = sync.sessionId();
+                }
+            }
+            return Arrays.copyOf(sessionIds, count);
         }
 
         /** Requeues the unanswered syncs for the next leader. */
         void leaderLost() {
-            List<ReplyTo> again = new ArrayList<>();
+            List<QueuedSync> again = new ArrayList<>();
             inFlight.removeIf(group -> {
                 if (group.zxid == UNKNOWN) {
                     again.addAll(group.members);
@@ -195,7 +251,7 @@ final class SyncRequests {
         void completeUpTo(long zxid, Consumer<ReplyTo> done) {
             SyncGroup first = inFlight.peek();
             while (first != null && first.zxid != UNKNOWN && first.zxid <= zxid) {
-                first.members.forEach(done);
+                first.members.forEach(sync -> done.accept(sync.replyTo()));
                 inFlight.remove();
                 first = inFlight.peek();
             }

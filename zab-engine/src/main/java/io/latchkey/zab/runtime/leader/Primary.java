@@ -77,6 +77,7 @@ public final class Primary {
     private final ArrayDeque<DeferredSubmission> waiting = new ArrayDeque<>();
 
     private final DuplicateFilter origins = new DuplicateFilter();
+    private final ProposedExpiries expiries = new ProposedExpiries();
     private DataTree speculativeTree = DataTree.empty();
     private boolean leading;
     private long epoch;
@@ -152,6 +153,7 @@ public final class Primary {
         inFlight.clear();
         waiting.clear();
         origins.clear();
+        expiries.clear();
         containers.reset();
     }
 
@@ -214,7 +216,19 @@ public final class Primary {
         inFlight.add(new Proposed(zxid, prepared));
         speculativeTree = prepared.applied().tree();
         reconfiguration.afterProposed(step);
+        onProposed(zxid, prepared.applied().changes());
         return true;
+    }
+
+    private void onProposed(long zxid, List<Change> changes) {
+        for (int i = 0; i < changes.size(); i++) {
+            if (changes.get(i) instanceof Change.SessionAttached resumed) {
+                // A follower can commit the resume, and respond to its client, long before this server commits it.
+                sessions.touch(resumed.session().id(), ticks);
+            } else if (changes.get(i) instanceof Change.SessionClosed closed && closed.expired()) {
+                expiries.add(closed.id(), zxid);
+            }
+        }
     }
 
     /** Returns the time of the next transaction, which never decreases. */
@@ -315,9 +329,10 @@ public final class Primary {
             if (change instanceof Change.SessionOpened c) {
                 sessions.add(c.session(), ticks);
             } else if (change instanceof Change.SessionAttached c) {
-                sessions.touch(c.session().id(), ticks);
+                sessions.touch(c.session().id(), ticks); // Again, because the client could not ping during the commit.
             } else if (change instanceof Change.SessionClosed c) {
                 sessions.remove(c.id());
+                expiries.remove(c.id());
             }
         }
     }
@@ -327,12 +342,19 @@ public final class Primary {
         lastTimeMs = Math.max(lastTimeMs, timeMs);
     }
 
+    /** Restarts the timeouts of these sessions, unless it is too late. Ignored unless this server leads. */
     public void touch(long[] sessionIds) {
         if (leading) {
             for (long id : sessionIds) {
                 sessions.touch(id, ticks);
+                expiries.onHeartbeat(id);
             }
         }
+    }
+
+    /** Returns a zxid whose tree lacks every session for which a {@link #touch} came too late in this epoch. */
+    public long renewalBarrier() {
+        return expiries.barrier();
     }
 
     /** Returns whether the next tick has sessions to expire or nodes to delete. */

@@ -39,9 +39,12 @@ public final class SyncConfirmations {
         return next.size() + inFlight.size() + confirmed.size();
     }
 
-    /** @param number the id with which {@code server} correlates the response */
-    public void addRequest(int server, long number) {
-        next.add(new PendingSync(server, number, zab.maxPossiblyCommitted()));
+    /**
+     * @param number the id with which {@code server} correlates the response
+     * @param minZxid a proposal of this leader that the sync must include even if it is not committed yet
+     */
+    public void addRequest(int server, long number, long minZxid) {
+        next.add(new PendingSync(server, number, Math.max(minZxid, zab.maxPossiblyCommitted())));
     }
 
     /**

@@ -83,18 +83,12 @@ class InboxTest {
     }
 
     @Test
-    void session_touches_are_delivered_with_a_tick_or_a_sync() {
+    void renewal_is_delivered_with_its_session_without_waiting_for_a_tick() {
         inbox.acceptSubmissions();
-        inbox.touch(new long[] {5});
-        inbox.durable(7, NO_RUNNER);
-        inbox.take(input);
-        assertThat(input.touches).isEmpty();
+        inbox.offerRenewal(5, replyTo);
         inbox.offerSync(replyTo);
         inbox.take(input);
-        assertThat(input.syncs).hasSize(1);
-        assertThat(input.touches).containsExactly(5);
-        inbox.touch(new long[] {6});
-        assertThat(take().touches).containsExactly(6);
+        assertThat(input.syncs).extracting(TurnInput.QueuedSync::sessionId).containsExactly(5L, 0L);
     }
 
     @Test

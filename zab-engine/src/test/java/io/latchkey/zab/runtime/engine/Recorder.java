@@ -118,6 +118,16 @@ public final class Recorder implements Subscriber {
         return response;
     }
 
+    /** Completes with whether the session was renewed. */
+    public CompletableFuture<Boolean> renew(ZabServer server, long sessionId) {
+        CompletableFuture<DataTree> response = new CompletableFuture<>();
+        syncs.add(response);
+        if (!server.renew(sessionId, new ReplyTo(this, response))) {
+            throw new AssertionError("a renewal was rejected");
+        }
+        return response.thenApply(synced -> synced.session(sessionId) != null);
+    }
+
     /** Submits a request as the server itself and waits for the result. */
     public Committed request(ZabServer server, Request request) {
         return await(submit(server, Submission.ofServer(request)));

@@ -123,14 +123,13 @@ class SessionsOnThreeServersTest {
     }
 
     @Test
-    void follower_sync_carries_session_touches_to_the_leader() {
+    void renewal_at_a_follower_reaches_the_leader_before_it_completes() {
         serve();
         TestEnsemble.Member leader = ensemble.leader();
         TestEnsemble.Member follower = ensemble.follower();
         open(follower);
         for (int i = 0; i < 3 * TIMEOUT_TICKS; i++) { // only the leader ticks
-            follower.server().touch(new long[] {SESSION});
-            Recorder.await(follower.recorder().sync(follower.server()));
+            assertThat(Recorder.await(follower.recorder().renew(follower.server(), SESSION))).isTrue();
             tick(leader);
         }
         assertThat(isOpen(follower)).isTrue();
