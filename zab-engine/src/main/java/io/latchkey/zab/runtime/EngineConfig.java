@@ -6,7 +6,7 @@ import io.latchkey.zab.core.ZabConfig;
  * The settings of one server's engine.
  *
  * @param tickMs the tick length in milliseconds, at least 1; should be the same on all servers
- * @param sessionBucketTicks the maximum number of ticks by which a session expires late (never early), at least 1
+ * @param sessionBucketTicks the number of ticks to which session deadlines are rounded up, at least 1
  * @param electionGraceTicks how long a server without a leader keeps its clients, or 0 to disable. Should be well below
  *     the shortest session timeout, so that clients have time to reconnect elsewhere
  * @param pendingMax the maximum number of this server's uncommitted submissions, at least 1
@@ -63,7 +63,7 @@ public record EngineConfig(
         return new EngineConfig(
                 zab,
                 /* tickMs= */ 20,
-                /* sessionBucketTicks= */ 10,
+                /* sessionBucketTicks= */ 8,
                 /* electionGraceTicks= */ 65,
                 /* pendingMax= */ 20_000,
                 /* pendingBytesMax= */ 64 * MIB,

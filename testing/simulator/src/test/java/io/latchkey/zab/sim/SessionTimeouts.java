@@ -18,8 +18,8 @@ import java.util.Map;
 
 /** Checks that a leader expires each session neither before nor long after its timeout. */
 final class SessionTimeouts implements ZabServer.Subscriber {
-    /** Deadlines are rounded up to a bucket, and the tick of a heartbeat is partly over. */
-    private static final int LATE_TICKS_MAX = SimEngine.SESSION_BUCKET_TICKS + 2;
+    /** Deadlines have two spare ticks and are rounded up to a bucket, and the tick of a heartbeat is partly over. */
+    private static final int LATE_TICKS_MAX = SimEngine.SESSION_BUCKET_TICKS + 4;
 
     private final Simulation sim;
     private final Zab zab;

@@ -12,10 +12,13 @@ import java.util.TreeMap;
 
 /**
  * The leader's session expiry deadlines. Not replicated: a new leader resets every timeout. Deadlines are rounded up to
- * a bucket of several ticks, so a session expires up to one bucket late and never early. A touch only records the new
+ * a bucket of several ticks, so a session expires up to one bucket and two ticks late, and never early. A touch only records the new
  * deadline; the session is moved when its bucket is due. Not thread-safe.
  */
 public final class SessionDeadlines {
+    /** A tick may already be queued behind a heartbeat, and the next one may be so late that another follows at once. */
+    private static final int SPARE_TICKS = 2;
+
     private final int tickMs;
     private final int bucketTicks;
     private final Map<Long, Entry> entries = new HashMap<>();
@@ -137,7 +140,7 @@ public final class SessionDeadlines {
     }
 
     private long deadline(long nowTicks, long timeoutTicks) {
-        return ((nowTicks + timeoutTicks) / bucketTicks + 1) * bucketTicks;
+        return ((nowTicks + timeoutTicks + SPARE_TICKS) / bucketTicks + 1) * bucketTicks;
     }
 
     private void addToBucket(Entry entry) {

@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 class LeaderDutiesTest {
     private static final long SESSION = 0x100;
     private static final int TIMEOUT_MS = 100;
-    /** Rounded up to the end of a one-tick expiry bucket. */
-    private static final int TIMEOUT_TICKS = TIMEOUT_MS / 10 + 1;
+    /** Includes two spare ticks, and is rounded up to the end of a one-tick expiry bucket. */
+    private static final int TIMEOUT_TICKS = TIMEOUT_MS / 10 + 3;
 
     private final MemoryStorage disk = MemoryStorage.empty();
     private final AtomicLong wallClockMs = new AtomicLong(1_000);

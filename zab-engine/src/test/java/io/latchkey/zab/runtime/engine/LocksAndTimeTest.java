@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class LocksAndTimeTest {
     private static final String DOOR = "/locks";
     private static final int TIMEOUT_MS = 100;
-    /** Rounded up to the end of a one-tick expiry bucket. */
-    private static final int TIMEOUT_TICKS = TIMEOUT_MS / 10 + 1;
+    /** Includes two spare ticks, and is rounded up to the end of a one-tick expiry bucket. */
+    private static final int TIMEOUT_TICKS = TIMEOUT_MS / 10 + 3;
 
     private static final long HOUR_MS = 3_600_000;
     private static final Caller ANONYMOUS = new Caller(List.of(), false);

@@ -116,7 +116,7 @@ class SessionsOnThreeServersTest {
             tick(leader);
         }
         assertThat(isOpen(follower)).isTrue();
-        for (int i = 0; i < TIMEOUT_TICKS + 2; i++) {
+        for (int i = 0; i < TIMEOUT_TICKS + 4; i++) {
             tick(leader);
         }
         assertThat(isOpen(follower)).isFalse();
@@ -160,7 +160,7 @@ class SessionsOnThreeServersTest {
         }
         gate.countDown();
         assertThat(leader.server().status().state().leading()).isTrue();
-        for (int i = 0; i < TIMEOUT_TICKS + 2; i++) {
+        for (int i = 0; i < TIMEOUT_TICKS + 4; i++) {
             tick(leader);
         }
         assertThat(isOpen(leader)).isFalse();

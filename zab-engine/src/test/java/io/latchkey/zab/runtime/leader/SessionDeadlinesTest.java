@@ -37,9 +37,19 @@ class SessionDeadlinesTest {
 
     @Test
     void timeout_is_rounded_up_to_whole_ticks() {
-        sessions.add(session(1, 4_001), 19);
+        sessions.add(session(1, 4_001), 17);
         assertThat(sessions.expired(79)).isEmpty();
         assertThat(sessions.expired(80)).containsExactly(1L);
+    }
+
+    /** One tick is queued behind the heartbeat, the next is late by almost a period, and the third is on time. */
+    @Test
+    void three_ticks_directly_after_a_touch_do_not_shorten_the_timeout() {
+        SessionDeadlines exact = new SessionDeadlines(100, 1);
+        exact.add(session(1, 4_000), 0);
+        exact.touch(1, 10);
+        assertThat(exact.expired(10 + 3 + 39)).isEmpty();
+        assertThat(exact.expired(10 + 3 + 40)).containsExactly(1L);
     }
 
     @Test
@@ -81,7 +91,7 @@ class SessionDeadlinesTest {
     }
 
     @Test
-    void no_session_expires_early_or_more_than_one_bucket_late() {
+    void no_session_expires_early_or_more_than_one_bucket_and_two_ticks_late() {
         Random random = new Random(11);
         TreeMap<Long, Long> lastTouched = new TreeMap<>();
         for (long now = 0; now < 20_000; now++) {
@@ -95,7 +105,7 @@ class SessionDeadlinesTest {
             for (long expired : sessions.expired(now)) {
                 Long touched = lastTouched.remove(expired);
                 assertThat(touched).isNotNull();
-                assertThat(now - (touched == null ? 0 : touched)).isBetween(50L, 70L);
+                assertThat(now - (touched == null ? 0 : touched)).isBetween(53L, 72L);
             }
             assertThat(sessions.size()).isEqualTo(lastTouched.size());
         }
