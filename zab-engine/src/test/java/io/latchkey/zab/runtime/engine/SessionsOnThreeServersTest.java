@@ -129,10 +129,44 @@ class SessionsOnThreeServersTest {
         TestEnsemble.Member follower = ensemble.follower();
         open(follower);
         for (int i = 0; i < 3 * TIMEOUT_TICKS; i++) { // only the leader ticks
-            assertThat(Recorder.await(follower.recorder().renew(follower.server(), SESSION))).isTrue();
+            assertThat(Recorder.await(follower.recorder().renew(follower.server(), SESSION)))
+                    .isTrue();
             tick(leader);
         }
         assertThat(isOpen(follower)).isTrue();
+    }
+
+    @Test
+    void renewal_waits_for_the_proposed_expiry_of_its_own_session_only() {
+        Map<Integer, FaultyStorage> disks = new HashMap<>();
+        ensemble.close();
+        ensemble = new TestEnsemble(
+                c -> config(c, 1_000_000),
+                config -> new ManualTicker(),
+                id -> disks.computeIfAbsent(id, any -> new FaultyStorage()));
+        serve();
+        TestEnsemble.Member leader = ensemble.leader();
+        TestEnsemble.Member follower = ensemble.follower();
+        long other = SESSION + 1;
+        open(follower);
+        follower.recorder().request(follower.server(), new Request.OpenSession(other, new byte[16], 60_000));
+        sync(leader);
+        CountDownLatch fsyncs = new CountDownLatch(1);
+        disks.values().forEach(disk -> disk.forceGate = fsyncs);
+        CompletableFuture<Boolean> late;
+        try {
+            for (int i = 0; i < TIMEOUT_TICKS + 4; i++) {
+                tick(leader);
+            }
+            assertThat(Recorder.await(follower.recorder().renew(follower.server(), other)))
+                    .isTrue();
+            late = leader.recorder().renew(leader.server(), SESSION);
+            tick(leader);
+            tick(follower);
+        } finally {
+            fsyncs.countDown();
+        }
+        assertThat(Recorder.await(late)).isFalse();
     }
 
     /**

@@ -9,6 +9,7 @@ import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +64,24 @@ class SyncRequestsTest {
             assertThat(Recorder.await(response).zxid()).isEqualTo(last.zxid());
         }
         assertThat(syncRequests).hasValueLessThan(responses.size());
+    }
+
+    /** Otherwise it could take the leader's late response to its previous run for the response to a new request. */
+    @Test
+    void restarted_follower_does_not_reuse_the_number_of_a_sync_request() {
+        int follower = ensemble.follower().id();
+        List<byte[]> requests = new CopyOnWriteArrayList<>();
+        ensemble.network.tap((from, to, frame) -> {
+            if (frame[1] == PeerCodec.SYNC_REQUEST) {
+                requests.add(frame);
+            }
+        });
+        Recorder.await(sync(ensemble.member(follower)));
+        ensemble.kill(follower);
+        ensemble.start(follower);
+        ensemble.member(follower).recorder().awaitServing();
+        Recorder.await(sync(ensemble.member(follower)));
+        assertThat(requests.get(requests.size() - 1)).isNotEqualTo(requests.get(0));
     }
 
     @Test
