@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
         name = "compare",
         usageHelpWidth = 110,
         description = {
-            "Compares three servers of the working tree (A) with three of an earlier commit (B) on five workloads.",
+            "Compares three servers of the working tree (A) with three of an earlier commit (B) on six workloads.",
             "Takes about five minutes, including the build of the commit, which is cached. Run it on an idle machine.",
             "",
             "Exits with code 3 if the working tree is more than 5%% slower in three quarters of a workload's rounds.",
@@ -31,6 +31,7 @@ final class CompareCommand extends MeasuringCommand {
             () -> new DataWorkload("writes", 1, 1, 100, 0),
             () -> new DataWorkload("reads", 16, 16, 100, 1),
             () -> new Suite.LockWorkload(16),
+            () -> new SyncWorkload(16),
             () -> new Suite.WatchWorkload(1_000));
 
     @Parameters(
