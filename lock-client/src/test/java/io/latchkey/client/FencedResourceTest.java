@@ -3,6 +3,7 @@ package io.latchkey.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.latchkey.client.testing.RealisticTokens;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,17 @@ class FencedResourceTest {
                 .withMessageContaining("0x9;orders/42");
         assertThat(journal.<List<String>, RuntimeException>use(token(9), List::copyOf))
                 .containsExactly("first", "first again", "second");
+    }
+
+    @Test
+    void realistic_tokens_from_a_header_are_compared_as_integers() throws Exception {
+        RealisticTokens.assertFences("FencedResource", zxid -> {
+            try {
+                return journal.use(FencingToken.parse(token(zxid).toHeader()), list -> list.add("write"));
+            } catch (StaleTokenException e) {
+                return false;
+            }
+        });
     }
 
     @Test

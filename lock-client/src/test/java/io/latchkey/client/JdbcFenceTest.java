@@ -3,6 +3,7 @@ package io.latchkey.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.latchkey.client.testing.RealisticTokens;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -86,6 +87,22 @@ class JdbcFenceTest {
             b.commit();
         }
         assertThat(balance()).isEqualTo(21);
+    }
+
+    @Test
+    void realistic_tokens_are_compared_as_integers() throws Exception {
+        try (Connection db = open()) {
+            RealisticTokens.assertFences("JdbcFence", zxid -> {
+                try {
+                    add(db, token(zxid), 1);
+                    db.commit();
+                    return true;
+                } catch (StaleTokenException e) {
+                    db.rollback();
+                    return false;
+                }
+            });
+        }
     }
 
     @Test

@@ -9,8 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.client.FencingToken;
 import io.latchkey.client.JdbcFence;
 import io.latchkey.client.StaleTokenException;
-import io.latchkey.client.testing.Repository;
-import java.nio.file.Files;
+import io.latchkey.client.testing.RealisticTokens;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -204,32 +203,52 @@ abstract class JdbcFenceContract {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("modes")
+    void stale_holder_is_rejected_with_realistic_tokens(Mode mode) throws Exception {
+        try (Connection db = open(mode)) {
+            RealisticTokens.assertFences("JdbcFence", token -> admits(db, "job", token));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("modes")
+    void guide_sql_rejects_a_stale_holder_with_every_token_type(Mode mode) throws Exception {
+        try (Connection db = open(mode)) {
+            DocumentedFence.of(guideComment()).assertFencesWithEveryBinding(db);
+        }
+    }
+
     @Test
     void guide_sql_and_the_class_fence_each_other() throws Exception {
-        String guide = Files.readString(Repository.ROOT.resolve("docs/reference/locks.md"));
-        int start = guide.indexOf(guideComment());
-        List<String> sql = List.of(
-                guide.substring(start, guide.indexOf("```", start)).strip().split(";"));
-        List<String> check = sql.subList(1, sql.size());
+        DocumentedFence guide = DocumentedFence.of(guideComment());
         try (Connection db = open()) {
-            execute(db, "DROP TABLE latchkey_fence");
-            execute(db, sql.get(0));
-            assertThat(runGuide(db, check, 5)).as("the first holder").isEqualTo(5);
-            assertThat(runGuide(db, check, 5)).as("the same holder").isEqualTo(5);
+            guide.createTable(db);
+            assertThat(guide.admits(db, "job", "5")).as("the first holder").isTrue();
             assertThat(admits(db, "job", 7)).isTrue();
-            assertThat(runGuide(db, check, 5)).as("the stale holder").isEqualTo(7);
-            assertThat(runGuide(db, check, 9)).as("the next holder").isEqualTo(9);
+            assertThat(guide.admits(db, "job", "5")).as("the stale holder").isFalse();
+            assertThat(guide.admits(db, "job", "9")).as("the next holder").isTrue();
             assertThat(admits(db, "job", 7)).isFalse();
             assertThat(admits(db, "Job", 1)).isTrue();
         }
     }
 
-    private static long runGuide(Connection db, List<String> statements, long token) throws SQLException {
-        long result = 0;
-        for (String sql : statements) {
-            result = execute(db, sql.replace(":lock", "'job'").replace(":token", Long.toString(token)));
+    @Test
+    void guide_sql_rejects_a_stale_holder_whose_snapshot_precedes_the_next_holder() throws Exception {
+        DocumentedFence guide = DocumentedFence.of(guideComment());
+        try (Connection former = open(new Mode(TRANSACTION_REPEATABLE_READ, ""));
+                Connection later = open()) {
+            assertThat(guide.admits(former, "job", "5")).isTrue();
+            assertThat(execute(former, "SELECT token FROM latchkey_fence")).isEqualTo(5);
+            assertThat(guide.admits(later, "job", "9")).isTrue();
+            try {
+                assertThat(guide.admits(former, "job", "5")).isFalse();
+            } catch (SQLException e) {
+                // A serialization failure, or MariaDB's "record has changed since last read", also rejects it.
+                assertThat(e.getSQLState().equals("40001") || e.getErrorCode() == 1020)
+                        .as("%s", e)
+                        .isTrue();
+            }
         }
-        db.commit();
-        return result;
     }
 }

@@ -18,7 +18,7 @@ class MariaDbFenceIT extends JdbcFenceContract {
 
     @Override
     String guideComment() {
-        return "-- MySQL and MariaDB";
+        return DocumentedFence.MYSQL;
     }
 
     @Override

@@ -18,7 +18,7 @@ class PostgreSqlFenceIT extends JdbcFenceContract {
 
     @Override
     String guideComment() {
-        return "-- PostgreSQL";
+        return DocumentedFence.POSTGRESQL;
     }
 
     @Override
