@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * allocating. Violations throw a {@link FormatException} with the position.
  */
 public final class BinaryReader {
+    private static final int PASSWORD_BYTES = 16;
+
     private final byte[] bytes;
     private int position;
     private byte @Nullable [] reusable;
@@ -139,6 +141,14 @@ public final class BinaryReader {
             throw malformed("unexpected null byte array");
         }
         return value;
+    }
+
+    byte[] sessionPassword() {
+        byte[] password = bytes();
+        if (password.length != PASSWORD_BYTES) {
+            throw malformed("invalid session password length " + password.length);
+        }
+        return password;
     }
 
     public String string() {

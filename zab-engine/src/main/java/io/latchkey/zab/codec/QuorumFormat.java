@@ -22,7 +22,6 @@ public final class QuorumFormat {
     private static final String HEADER = "members 1";
     private static final String MEMBER = "server";
     private static final String OUTGOING = "outgoing";
-    private static final int LINES_MAX = 2 * Member.ID_MAX;
     private static final int WORDS = 9;
 
     private QuorumFormat() {}
@@ -54,9 +53,12 @@ public final class QuorumFormat {
             throw new FormatException(
                     "a configuration must start with \"" + HEADER + "\", but starts with \"" + lines[0] + '"');
         }
+        if (!lines[lines.length - 1].isEmpty()) {
+            throw new FormatException("the configuration is truncated in the line \"" + lines[lines.length - 1] + '"');
+        }
         List<Member> members = new ArrayList<>();
         List<Member> outgoing = new ArrayList<>();
-        for (int i = 1; i < lines.length - 1 && i <= LINES_MAX; i++) {
+        for (int i = 1; i < lines.length - 1; i++) {
             String[] words = lines[i].split(" ", WORDS);
             if (words.length != WORDS || !(words[0].equals(MEMBER) || words[0].equals(OUTGOING))) {
                 throw new FormatException("invalid server line \"" + lines[i] + '"');

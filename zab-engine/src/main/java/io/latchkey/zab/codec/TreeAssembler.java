@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Assembles a tree from its chunks. The chunks are retained, and leaves are materialized on first access. */
 public final class TreeAssembler {
-    private static final int PASSWORD_BYTES = 16;
-
     private final NodeReader node = new NodeReader();
     private @Nullable TreeLoader loader;
     private long digest;
@@ -58,12 +56,7 @@ public final class TreeAssembler {
     }
 
     private static Session session(BinaryReader in) {
-        long id = in.fixed64();
-        byte[] password = in.bytes();
-        if (password.length != PASSWORD_BYTES) {
-            throw in.malformed("invalid session password length " + password.length);
-        }
-        return new Session(id, password, in.signedInt(), in.signed());
+        return new Session(in.fixed64(), in.sessionPassword(), in.signedInt(), in.signed());
     }
 
     /** @throws FormatException if the tree is incomplete or its digest does not match */

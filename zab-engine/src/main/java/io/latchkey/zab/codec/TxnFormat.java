@@ -90,13 +90,14 @@ public final class TxnFormat {
         in.fixed64();
         in.signed();
         in.fixed64();
-        return estimateChanges(in);
+        return estimateChanges(in, LEVELS_MAX);
     }
 
-    private static int estimateChanges(BinaryReader in) {
-        return switch (in.u8()) {
+    private static int estimateChanges(BinaryReader in, int levels) {
+        return switch (tag(in, levels)) {
             case MULTI -> in.count();
-            case EXTENDED -> 2 * estimateChanges(in); // Write rules roughly double the number of changes.
+            // Write rules roughly double the number of changes.
+            case EXTENDED -> 2 * estimateChanges(in, levels - 1);
             case CLOSE_SESSION, CLOSE_SESSION_DELAYED -> {
                 in.fixed64();
                 yield 1 + in.count();
@@ -185,11 +186,15 @@ public final class TxnFormat {
         }
     }
 
-    private static Txn read(BinaryReader in, int levels) {
+    private static int tag(BinaryReader in, int levels) {
         if (levels == 0) {
             throw in.malformed("transactions nested too deeply");
         }
-        int tag = in.u8();
+        return in.u8();
+    }
+
+    private static Txn read(BinaryReader in, int levels) {
+        int tag = tag(in, levels);
         return switch (tag) {
             case NOOP -> new Txn.Noop();
             case CREATE -> new Txn.Create(in.string(), in.nullableBytes(), in.acl(), EnumCodes.kind(in), in.fixed64());
@@ -198,7 +203,7 @@ public final class TxnFormat {
             case SET_ACL -> new Txn.SetAcl(in.string(), in.acl(), in.signedInt());
             case MULTI -> new Txn.Multi(readAll(in, levels - 1));
             case EXTENDED -> new Txn.Extended(read(in, levels - 1), readAll(in, levels - 1));
-            case OPEN_SESSION -> new Txn.OpenSession(in.fixed64(), in.bytes(), in.signedInt());
+            case OPEN_SESSION -> new Txn.OpenSession(in.fixed64(), in.sessionPassword(), in.signedInt());
             case ATTACH_SESSION -> new Txn.AttachSession(in.fixed64());
             case CLOSE_SESSION -> new Txn.CloseSession(in.fixed64(), strings(in), in.bool());
             case CLOSE_SESSION_DELAYED -> new Txn.CloseSession(in.fixed64(), strings(in), in.bool(), indexes(in));

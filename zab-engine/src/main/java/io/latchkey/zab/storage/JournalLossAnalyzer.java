@@ -23,7 +23,7 @@ final class JournalLossAnalyzer {
 
     final List<CorruptRange> gaps = new ArrayList<>();
     private final byte[] lost = {}; // A placeholder for lost transactions.
-    private int proposals;
+    private long proposals;
     private @Nullable CorruptDataException firstCorruption;
     private @Nullable CorruptDataException unconfirmed; // The last gap, until later records confirm it.
     private int gapsBeforeEpochs; // The number of gaps that are followed by an epochs record.
@@ -38,8 +38,8 @@ final class JournalLossAnalyzer {
         gaps.add(gap);
         firstCorruption = firstCorruption == null ? reason : firstCorruption;
         unconfirmed = gap.count() == 0 ? null : reason;
-        for (long zxid = gap.after() + 1; zxid <= gap.last(); zxid++) {
-            fold.apply(new JournalRecord.Append(new Proposal(zxid, lost)));
+        for (int i = 1; i <= gap.count(); i++) {
+            fold.apply(new JournalRecord.Append(new Proposal(gap.after() + i, lost)));
         }
     }
 

@@ -25,7 +25,7 @@ class TxnFormatTest {
         return new Txn.Create("/ä/中", new byte[] {1, 2}, ACL, NodeKind.EPHEMERAL, 0xfe00_0000_0000_0001L);
     }
 
-    private static Stream<Txn> txns() {
+    static Stream<Txn> txns() {
         return Stream.of(
                 create(),
                 new Txn.Create("/a", null, Acl.OPEN, NodeKind.CONTAINER, 0),
@@ -152,5 +152,25 @@ class TxnFormatTest {
         assertThatThrownBy(() -> TxnFormat.decode(bytes))
                 .isInstanceOf(FormatException.class)
                 .hasMessageContaining("deep");
+    }
+
+    @Test
+    void change_estimate_rejects_deep_nesting_instead_of_overflowing_the_stack() {
+        byte[] noop = TxnFormat.encode(record(new Txn.Noop()));
+        byte[] extended = TxnFormat.encode(record(new Txn.Extended(new Txn.Noop(), List.of())));
+        int tag = noop.length - 1;
+        byte[] nested = Arrays.copyOf(noop, 1_000_000);
+        Arrays.fill(nested, tag, nested.length, extended[tag]);
+        assertThatThrownBy(() -> TxnFormat.estimateChanges(nested, 0))
+                .isInstanceOf(FormatException.class)
+                .hasMessageContaining("deep");
+    }
+
+    @Test
+    void session_with_a_short_password_is_rejected() {
+        byte[] bytes = TxnFormat.encode(record(new Txn.OpenSession(5, new byte[15], 4_000)));
+        assertThatThrownBy(() -> TxnFormat.decode(bytes))
+                .isInstanceOf(FormatException.class)
+                .hasMessageContaining("password length 15");
     }
 }
