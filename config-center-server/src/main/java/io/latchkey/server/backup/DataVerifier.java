@@ -84,13 +84,18 @@ public record DataVerifier(
 
         private void checkAgainstJournal(DataTree tree) {
             Proposal proposal = data.proposal(tree.zxid());
-            if (proposal != null) {
+            if (proposal == null) {
+                return;
+            }
+            try {
                 long expected = TxnFormat.decode(proposal.txn()).digest();
                 if (expected != tree.digest()) {
                     note("the snapshot at " + Zxid.toString(tree.zxid()) + " has digest "
                             + Long.toHexString(tree.digest()) + ", but the journal records "
                             + Long.toHexString(expected));
                 }
+            } catch (FormatException e) {
+                note("transaction " + Zxid.toString(proposal.zxid()) + ": " + e.getMessage());
             }
         }
 

@@ -11,6 +11,7 @@ import io.latchkey.zab.storage.RecordVisitor;
 import io.latchkey.zab.storage.SnapshotReport;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.InconsistentStateException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -112,7 +113,14 @@ public record OfflineServerData(
             SnapshotReport snapshot = snapshots.get(i);
             if (snapshot.problem() == null && snapshot.zxid() >= journal.floor()) {
                 progress.report("reading " + snapshot.file());
-                return tree(snapshot);
+                try {
+                    return tree(snapshot);
+                } catch (FormatException | EOFException e) {
+                    throw new IOException(
+                            "cannot read snapshot " + snapshot.file() + ": " + e.getMessage()
+                                    + ". Use the data directory of another server",
+                            e);
+                }
             }
         }
         if (journal.floor() != Zxid.NONE) {

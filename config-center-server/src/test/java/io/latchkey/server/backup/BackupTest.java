@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.storage.DiskConfig;
+import io.latchkey.zab.storage.DiskStorage;
+import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
@@ -176,5 +181,42 @@ class BackupTest {
                         .last())
                 .isEqualTo(Zxid.of(7 + RestoreMarker.EPOCHS_AHEAD, 1));
         assertThat(OfflineServerData.read(data, null).journal().last()).isEqualTo(Zxid.of(196_608, 1));
+    }
+
+    /** Appends a malformed transaction to a restored directory, and a snapshot at its zxid. All checksums are valid. */
+    private OfflineServerData withMalformedTransaction(boolean malformedSnapshot) throws IOException {
+        restore("data", PLAIN);
+        Path data = dir.resolve("data");
+        DataTree restored = OfflineServerData.read(data, null).latestTree(line -> {});
+        DataTree next = new Preparer(List.of())
+                .prepare(restored, restored.zxid() + 1, 0, 0, 0, Submission.ofServer(new Request.Sync()))
+                .applied()
+                .tree();
+        try (DiskStorage storage = DiskStorage.open(new DiskConfig(data, data, 1 << 18, 8 << 10, false, 0))) {
+            storage.recover();
+            storage.journal().append(new JournalRecord.Append(new Proposal(next.zxid(), new byte[] {9})));
+            storage.journal().force();
+            storage.snapshots()
+                    .write(
+                            next.zxid(),
+                            malformedSnapshot ? out -> out.write(new byte[9]) : out -> TreeFormat.write(next, out));
+        }
+        return OfflineServerData.read(data, null);
+    }
+
+    @Test
+    void verification_reports_a_malformed_transaction_at_the_zxid_of_a_snapshot() throws IOException {
+        assertThat(DataVerifier.of(withMalformedTransaction(false)).problems())
+                .singleElement()
+                .asString()
+                .contains("transaction ", "unsupported format version 9");
+    }
+
+    @Test
+    void offline_backup_names_a_malformed_snapshot() throws IOException {
+        OfflineServerData data = withMalformedTransaction(true);
+        assertThatThrownBy(() -> data.latestTree(line -> {}))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(data.snapshots().get(1).file().toString(), "another server");
     }
 }
