@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -113,10 +114,21 @@ public record ServerStatus(
         return json.containsKey("dataBytesMax") ? Feature.REVIEWS.level : Feature.USERS.level;
     }
 
+    /** A getter's default applies only to an absent field, not to a null one. */
+    private static JsonObject withoutNulls(JsonObject json) {
+        json.getMap().values().removeIf(Objects::isNull);
+        for (String name : json.fieldNames()) {
+            if (json.getValue(name) instanceof JsonObject nested) {
+                withoutNulls(nested);
+            }
+        }
+        return json;
+    }
+
     /** Returns null if the bytes are not a status. */
     public static @Nullable ServerStatus decode(byte[] bytes) {
         try {
-            JsonObject json = new JsonObject(Buffer.buffer(bytes));
+            JsonObject json = withoutNulls(new JsonObject(Buffer.buffer(bytes)));
             return new ServerStatus(
                     Role.valueOf(json.getString("role", "")),
                     json.getBoolean("serving", false),

@@ -78,4 +78,13 @@ class ServerStatusEncodingTest {
     void malformed_status_decodes_to_null(String text) {
         assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8))).isNull();
     }
+
+    @Test
+    void null_fields_count_as_absent() {
+        String text = """
+                {"role": "LEADING", "serving": null, "behind": {"1": {"ms": null}}, "memberLimits": {"2": null}}""";
+        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(new ServerStatus(
+                        Role.LEADING, false, 0, 0, 0, 0, false, 0, false, Map.of(1, ReplicationLag.NONE), 0, Map.of()));
+    }
 }
