@@ -39,11 +39,14 @@ final class PendingRequest<R> {
         this.sentNanos = nanos;
     }
 
-    void complete(int error, long zxid, FieldReader in, Chroot chroot, SessionWatches watches) {
+    /** Decodes the response, and returns the action that completes the request with it. */
+    Runnable readResponse(int error, long zxid, FieldReader in, Chroot chroot, SessionWatches watches) {
         ResultCode code = error == 0 ? ResultCode.OK : ResultCode.of(error);
         R reply = code == ResultCode.OK ? request.read(in, chroot) : null;
-        request.watchIn(watches, code);
-        callback.accept(new RequestResult<>(code, reply, zxid, sentIn));
+        return () -> {
+            request.watchIn(watches, code);
+            callback.accept(new RequestResult<>(code, reply, zxid, sentIn));
+        };
     }
 
     void failed(ResultCode code) {

@@ -352,6 +352,8 @@ final class ServerConnection {
             broken("the session has moved to another connection");
             return;
         }
+        // If the response is malformed, the request stays in flight and fails with the connection.
+        Runnable completion = pending.readResponse(error, zxid, in, chroot, watches);
         inFlight.remove();
         if (error == ErrorCode.NOT_READ_ONLY.code() && !closing && (draining || listener.onReadOnly())) {
             draining = true;
@@ -361,7 +363,7 @@ final class ServerConnection {
             while (!rejected.isEmpty()) {
                 rejected.remove().failed(ResultCode.READ_ONLY);
             }
-            pending.complete(error, zxid, in, chroot, watches);
+            completion.run();
         }
         if (draining && !closing && inFlight.isEmpty()) {
             broken("the server is read-only");
@@ -457,6 +459,7 @@ final class ServerConnection {
 
         private final Consumer<FieldReader> frames;
         private byte[] held = new byte[0];
+        private int heldBytes;
 
         FrameSplitter(Consumer<FieldReader> frames) {
             this.frames = frames;
@@ -469,23 +472,26 @@ final class ServerConnection {
          */
         void accept(byte[] chunk) {
             byte[] bytes = chunk;
-            if (held.length > 0) {
-                bytes = Arrays.copyOf(held, held.length + chunk.length);
-                System.arraycopy(chunk, 0, bytes, held.length, chunk.length);
+            int end = heldBytes + chunk.length;
+            if (heldBytes > 0) {
+                // Doubling keeps the cost of a large frame linear in its size.
+                bytes = end <= held.length ? held : Arrays.copyOf(held, Math.max(end, 2 * heldBytes));
+                System.arraycopy(chunk, 0, bytes, heldBytes, chunk.length);
             }
             int at = 0;
-            while (bytes.length - at >= Integer.BYTES) {
+            while (end - at >= Integer.BYTES) {
                 int length = new FieldReader(bytes, at, Integer.BYTES).readInt();
                 if (length < 0 || length > FRAME_BYTES_MAX) {
                     throw new MalformedFrameException("a frame of " + length + " bytes" + guessProtocol(length));
                 }
-                if (bytes.length - at - Integer.BYTES < length) {
+                if (end - at - Integer.BYTES < length) {
                     break;
                 }
                 frames.accept(new FieldReader(bytes, at + Integer.BYTES, length));
                 at += Integer.BYTES + length;
             }
-            held = at == 0 ? bytes : Arrays.copyOfRange(bytes, at, bytes.length);
+            held = at == 0 ? bytes : Arrays.copyOfRange(bytes, at, end);
+            heldBytes = end - at;
         }
 
         /** Identifies the protocol of a port that is commonly mistaken for the client port. */

@@ -180,6 +180,11 @@ final class ScriptedNetwork implements Network {
             sendReply(Xid.EVENT, ProtocolExtension.CROWDED_EVENT, 0, 0, serverId, connections);
         }
 
+        /** Responds to the last request with success, but without a body. */
+        void respondWithoutBody() {
+            sendReply(ByteBuffer.wrap(lastRequest).getInt(Integer.BYTES));
+        }
+
         void freeze() {
             reader = bytes -> {};
         }
