@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ final class ApolloNameResolver {
     private static final String PROPERTIES = ".properties";
     private static final Pattern FILE = Pattern.compile("(?i).*\\.(ya?ml|json|xml|txt)");
     private static final int NOTIFICATIONS_MAX = 1_000;
+    private static final String NOTIFICATIONS_FORM =
+            "notifications must be an array such as [{\"namespaceName\":\"application\",\"notificationId\":-1}]";
 
     private ApolloNameResolver() {}
 
@@ -81,12 +84,15 @@ final class ApolloNameResolver {
         Map<String, Long> known = new LinkedHashMap<>();
         try {
             for (Object each : new JsonArray(notifications == null ? "[]" : notifications)) {
-                JsonObject one = (JsonObject) each;
-                known.put(one.getString("namespaceName", ALL), one.getLong("notificationId", -1L));
+                if (!(each instanceof JsonObject one)) {
+                    throw ProblemException.badRequest(NOTIFICATIONS_FORM);
+                }
+                known.put(
+                        Objects.requireNonNullElse(one.getString("namespaceName"), ALL),
+                        Objects.requireNonNullElse(one.getLong("notificationId"), -1L));
             }
         } catch (DecodeException | ClassCastException e) {
-            throw ProblemException.badRequest(
-                    "notifications must be an array such as [{\"namespaceName\":\"application\",\"notificationId\":-1}]");
+            throw ProblemException.badRequest(NOTIFICATIONS_FORM);
         }
         if (known.isEmpty() || known.size() > NOTIFICATIONS_MAX) {
             throw ProblemException.badRequest("notifications must list 1 to " + NOTIFICATIONS_MAX + " namespaces");

@@ -1,13 +1,19 @@
 package io.latchkey.compat.nacos;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
 import io.latchkey.server.http.support.ProblemException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +37,14 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
     private static final int HEADER_VALUE = 2;
     private static final int ANY_VALUE = 2;
 
+    /** Limits the headers, of which clients send about ten. */
+    private static final int REPEATS_MAX = 100;
+
+    /** A connection listens to at most 10,000 configurations, and each takes 10 to 12 tokens. */
+    private static final int JSON_TOKENS_MAX = 150_000;
+
+    private static final JsonFactory JSON = new JsonFactory();
+
     /** Thrown if the bytes are not a valid message. */
     static final class MalformedPayloadException extends Exception {
         private static final long serialVersionUID = 1;
@@ -48,30 +62,62 @@ record GrpcPayload(String type, Map<String, String> headers, JsonObject body) {
         return new GrpcPayload(type, Map.of(), body);
     }
 
+    /** Runs before authentication and before the message is charged, so its memory must not exceed a few copies. */
     static GrpcPayload read(Buffer bytes) throws MalformedPayloadException {
         try {
-            UnknownFieldSet payload = UnknownFieldSet.parseFrom(bytes.getBytes());
-            UnknownFieldSet metadata = UnknownFieldSet.parseFrom(last(payload, METADATA));
+            ByteString payload = UnsafeByteOperations.unsafeWrap(bytes.getBytes());
+            ByteString metadata = last(payload, METADATA);
             Map<String, String> headers = new HashMap<>();
-            for (ByteString each : metadata.getField(HEADERS).getLengthDelimitedList()) {
-                UnknownFieldSet header = UnknownFieldSet.parseFrom(each);
+            for (ByteString header : all(metadata, HEADERS)) {
                 headers.put(
                         last(header, HEADER_NAME).toStringUtf8(),
                         last(header, HEADER_VALUE).toStringUtf8());
             }
-            ByteString json = last(UnknownFieldSet.parseFrom(last(payload, BODY)), ANY_VALUE);
             return new GrpcPayload(
                     last(metadata, TYPE).toStringUtf8(),
                     headers,
-                    json.isEmpty() ? new JsonObject() : new JsonObject(Buffer.buffer(json.toByteArray())));
-        } catch (InvalidProtocolBufferException | DecodeException e) {
+                    json(last(last(payload, BODY), ANY_VALUE).toByteArray()));
+        } catch (IOException | DecodeException e) {
             throw new MalformedPayloadException(e);
         }
     }
 
-    private static ByteString last(UnknownFieldSet message, int field) {
-        List<ByteString> all = message.getField(field).getLengthDelimitedList();
+    private static ByteString last(ByteString message, int field) throws IOException {
+        List<ByteString> all = all(message, field);
         return all.isEmpty() ? ByteString.EMPTY : all.get(all.size() - 1);
+    }
+
+    /** Returns the values of a length-delimited field, and skips other fields without allocating. */
+    private static List<ByteString> all(ByteString message, int field) throws IOException {
+        List<ByteString> values = new ArrayList<>();
+        CodedInputStream in = message.newCodedInput();
+        in.enableAliasing(true);
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (WireFormat.getTagFieldNumber(tag) == field
+                    && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                values.add(in.readBytes());
+            } else if (!in.skipField(tag)) {
+                throw new IOException("a group ends without having started");
+            }
+            if (values.size() > REPEATS_MAX) {
+                throw new IOException("field " + field + " must not occur more than " + REPEATS_MAX + " times");
+            }
+        }
+        return values;
+    }
+
+    private static JsonObject json(byte[] text) throws IOException {
+        if (text.length > JSON_TOKENS_MAX) {
+            try (JsonParser tokens = JSON.createParser(text)) {
+                for (int count = 1; tokens.nextToken() != null; count++) {
+                    if (count > JSON_TOKENS_MAX) {
+                        throw new IOException(
+                                "the body must not contain more than " + JSON_TOKENS_MAX + " JSON tokens");
+                    }
+                }
+            }
+        }
+        return text.length == 0 ? new JsonObject() : new JsonObject(Buffer.buffer(text));
     }
 
     /**

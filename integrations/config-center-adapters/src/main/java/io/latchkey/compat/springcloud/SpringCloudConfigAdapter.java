@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -297,12 +298,14 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
     }
 
     private static List<String> list(String text) {
-        List<String> parts = new ArrayList<>(List.of(text.strip().split("\\s*,\\s*", -1)));
-        parts.removeIf(String::isEmpty);
+        List<String> parts = Stream.of(text.split(",", -1))
+                .map(String::strip)
+                .filter(part -> !part.isEmpty())
+                .toList();
         if (parts.isEmpty()) {
             throw ProblemException.badRequest("the path must be /spring/APPLICATION/PROFILE");
         }
-        return List.copyOf(parts);
+        return parts;
     }
 
     /**
@@ -356,6 +359,17 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
 
         /** The properties with which a client selects its profiles. Once it has done so, it fails if it sees them. */
         private static final String PROFILES = "spring.profiles.";
+
+        private static final int NAMESPACES_MAX = 1_000;
+
+        Sources {
+            long namespaces = (names.size() + 1L) * (profiles.size() + 1L);
+            if (namespaces > NAMESPACES_MAX) {
+                throw ProblemException.badRequest(
+                        "the applications and profiles of a request must not combine to more than " + NAMESPACES_MAX
+                                + " namespaces, but combine to " + namespaces + "; request fewer of them");
+            }
+        }
 
         /** Returns all applications whose namespaces apply. */
         Set<String> applications() {

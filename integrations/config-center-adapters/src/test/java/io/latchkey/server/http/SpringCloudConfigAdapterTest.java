@@ -283,4 +283,12 @@ class SpringCloudConfigAdapterTest {
         assertThat(server.get("/spring/shop/default/feature").statusCode()).isEqualTo(404);
         assertThat(server.get("/spring/sh%20%01op/default").statusCode()).isEqualTo(400);
     }
+
+    @Test
+    void request_whose_applications_and_profiles_combine_to_too_many_namespaces_is_rejected() {
+        String names = IntStream.range(0, 40).mapToObj(i -> "n" + i).collect(Collectors.joining(","));
+        HttpResponse<String> response = server.get("/spring/" + names + "/" + names);
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("1000 namespaces");
+    }
 }
