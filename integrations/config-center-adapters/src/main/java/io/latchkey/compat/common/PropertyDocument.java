@@ -77,20 +77,19 @@ public record PropertyDocument(
     /** Merges documents in increasing precedence. A list is replaced as a whole. */
     public static Map<String, String> merged(List<PropertyDocument> documents) {
         Map<String, String> merged = new HashMap<>();
-        for (PropertyDocument document : documents) {
-            if (!merged.isEmpty()) {
-                dropLists(merged, document.properties().keySet());
+        Set<String> defined = new HashSet<>();
+        for (int i = documents.size() - 1; i >= 0; i--) {
+            Map<String, String> properties = documents.get(i).properties();
+            properties.forEach((name, value) -> {
+                if (defined.isEmpty() || !defined.contains(listName(name))) {
+                    merged.put(name, value);
+                }
+            });
+            if (i > 0) {
+                properties.keySet().forEach(name -> defined.add(listName(name)));
             }
-            merged.putAll(document.properties());
         }
         return merged;
-    }
-
-    /** Removes the lists that are redefined, so that a shorter list does not keep elements of a longer one. */
-    private static void dropLists(Map<String, String> merged, Set<String> replaced) {
-        Set<String> names = new HashSet<>();
-        replaced.forEach(name -> names.add(listName(name)));
-        merged.keySet().removeIf(name -> names.contains(listName(name)));
     }
 
     /** In {@code routes[/api]}, the brackets hold a map key rather than a list index. */

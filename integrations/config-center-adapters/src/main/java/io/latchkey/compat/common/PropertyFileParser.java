@@ -52,7 +52,9 @@ public final class PropertyFileParser {
         for (Map.Entry<String, String> each : all.entrySet()) {
             String name = normalize(each.getKey());
             if (name.startsWith(ACTIVATE + "onprofile")) {
-                onProfiles.addAll(List.of(each.getValue().strip().split("\\s*,\\s*", -1)));
+                for (String expression : each.getValue().split(",", -1)) {
+                    onProfiles.add(expression.strip());
+                }
             } else if (name.equals(ACTIVATE + "oncloudplatform")) {
                 onPlatform = each.getValue();
             } else if (isOldProfiles(name)) {

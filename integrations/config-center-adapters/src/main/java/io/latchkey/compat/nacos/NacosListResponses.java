@@ -103,7 +103,7 @@ record NacosListResponses(ConfigContentService contents) {
 
         private boolean matchesValue(String type, String text) {
             return (types.isBlank() || List.of(types.split(",")).contains(type))
-                    && text.contains(content.replaceAll("^\\*+|\\*+$", ""));
+                    && text.contains(content.replaceAll("^\\*+|(?<!\\*)\\*++$", ""));
         }
     }
 

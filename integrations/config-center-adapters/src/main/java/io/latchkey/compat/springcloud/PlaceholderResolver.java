@@ -34,12 +34,13 @@ final class PlaceholderResolver {
         StringBuilder filled = new StringBuilder();
         int at = 0;
         for (int begin = text.indexOf(OPEN); begin >= 0; begin = text.indexOf(OPEN, at)) {
-            int end = end(text, begin + OPEN.length());
             if (begin > at && text.charAt(begin - 1) == '\\') {
                 filled.append(text, at, begin - 1).append(OPEN);
                 at = begin + OPEN.length();
                 continue;
-            } else if (end < 0 || filled.length() > LENGTH_MAX) {
+            }
+            int end = end(text, begin + OPEN.length());
+            if (end < 0 || filled.length() > LENGTH_MAX) {
                 break;
             }
             String value = value(text.substring(begin + OPEN.length(), end));

@@ -1,0 +1,15 @@
+package io.latchkey.compat.springcloud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class PlaceholderResolverTest {
+    /** With quadratic cost, this takes minutes. */
+    @Test
+    @Timeout(30)
+    void escaped_placeholders_are_not_scanned_for_their_end() {
+        assertThat(PlaceholderResolver.of("\\${".repeat(333_000), name -> null)).isEqualTo("${".repeat(333_000));
+    }
+}
