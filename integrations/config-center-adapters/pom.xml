@@ -87,5 +87,17 @@
         </dependency>
       </dependencies>
     </profile>
+    <profile>
+      <!-- Activated by bin/latchkey-fuzz, so that no other build downloads Jazzer. -->
+      <id>fuzz</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer</artifactId>
+          <version>0.30.0</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

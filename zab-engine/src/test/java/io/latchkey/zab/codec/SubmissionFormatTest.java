@@ -30,7 +30,7 @@ class SubmissionFormatTest {
         return new Request.Create("/ä/中", new byte[] {1, 2}, Acl.OPEN, mode);
     }
 
-    private static Stream<Request> requests() {
+    static Stream<Request> requests() {
         Stream<Request> creates = Arrays.stream(CreateMode.values()).map(SubmissionFormatTest::create);
         return Stream.concat(
                 creates,
@@ -67,7 +67,7 @@ class SubmissionFormatTest {
                         new Request.TransferLeadership(3)));
     }
 
-    private static Submission submission(Request request) {
+    static Submission submission(Request request) {
         return new Submission(0xfe00_0000_0000_0001L, 1L << 33, CALLER, new Note("ann", "why", 7), request);
     }
 

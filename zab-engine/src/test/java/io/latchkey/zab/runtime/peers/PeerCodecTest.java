@@ -145,7 +145,7 @@ class PeerCodecTest {
         return new LinkWriter(new LinkWriter.ProposalFrameCache());
     }
 
-    private static List<byte[]> allFrames() {
+    static List<byte[]> allFrames() {
         LinkWriter writer = writer();
         MESSAGES.forEach(writer::write);
         List<byte[]> frames = new ArrayList<>(writer.drain());
