@@ -11,21 +11,23 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 public final class BareScalarCheck {
     private BareScalarCheck() {}
 
-    /** Returns whether a value is a scalar instead of a document. An empty value is not. Expands no aliases. */
+    /**
+     * Returns whether a value is a scalar instead of a document. An empty value is not, and neither is any JSON, in which a
+     * file name is a syntax error. Expands no aliases.
+     */
     public static boolean isScalar(ValueFormat format, byte[] value) {
-        String text = PropertyParser.supports(format) && !PropertyParser.isEncrypted(value)
-                ? SyntaxValidator.text(value)
-                : null;
+        String text =
+                (format == ValueFormat.YAML || format == ValueFormat.PROPERTIES) && !PropertyParser.isEncrypted(value)
+                        ? SyntaxValidator.text(value)
+                        : null;
         if (text == null || text.isBlank()) {
             return false;
         }
         try {
-            return switch (format) {
-                case YAML -> hasOnlyScalars(text);
-                case JSON -> "{[".indexOf(text.stripLeading().charAt(0)) < 0;
-                default ->
-                    PropertyParser.parse(format, value).stream().allMatch(document -> document.shape() == Shape.SCALAR);
-            };
+            return format == ValueFormat.YAML
+                    ? hasOnlyScalars(text)
+                    : PropertyParser.parse(format, value).stream()
+                            .allMatch(document -> document.shape() == Shape.SCALAR);
         } catch (MalformedValueException | YamlEngineException e) {
             return false; // The syntax check reports this.
         }

@@ -17,7 +17,7 @@ class BareScalarCheckTest {
             YAML       | a: 1     | ---               | false
             YAML       | a: 1     | {}                | false
             YAML       | one      | two               | false
-            JSON       | {"a": 1} | 30                | true
+            JSON       | {"a": 1} | null              | false
             JSON       | 20       | 30                | false
             PROPERTIES | a=1      | ./app.properties  | true
             PROPERTIES | a=1      | my app.properties | true
