@@ -1,5 +1,6 @@
 package io.latchkey.cli.migration;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
@@ -107,6 +108,8 @@ public final class ApolloReleases {
             }
             foundRelease = true;
             return new TreeMap<>(Json.mapper().readValue(response.body(), new TypeReference<Map<String, String>>() {}));
+        } catch (JsonProcessingException e) { // Its message can quote a value.
+            throw failure(uri, "the response must be a JSON object of strings");
         } catch (IOException e) {
             throw failure(uri, String.valueOf(e.getMessage() == null ? e : e.getMessage()));
         }

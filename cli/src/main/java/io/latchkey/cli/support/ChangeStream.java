@@ -292,7 +292,7 @@ public final class ChangeStream {
         try {
             return Json.parse(event.data());
         } catch (JsonProcessingException e) {
-            throw new CliException("the server sent an event that is not valid JSON: " + event.data());
+            throw new CliException("the server sent an event that is not valid JSON");
         }
     }
 

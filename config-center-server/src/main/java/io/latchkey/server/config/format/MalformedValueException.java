@@ -1,6 +1,6 @@
 package io.latchkey.server.config.format;
 
-/** Thrown if a value cannot be parsed into properties. The message may quote a part of the value. */
+/** Thrown if a value cannot be parsed into properties. The message may quote the name of a property. */
 public final class MalformedValueException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -35,6 +37,11 @@ public final class SchemaValidator {
     /** An error at one of these keywords only reports that a subschema has an error. */
     private static final Set<String> WRAPPER_KEYWORDS =
             Set.of("properties", "additionalProperties", "patternProperties", "items", "prefixItems", "allOf", "$ref");
+
+    /** The number that starts the error of a numeric keyword. The library's other errors quote no value of the document. */
+    private static final Pattern NUMBER = Pattern.compile("^\\S+(?= is (?:less than|greater than|not a multiple of) )");
+
+    private static final String UNREADABLE = "cannot be validated against the schema: ";
 
     private final CpuBudget budget;
     private final IdentityHashMap<JsonObject, BoundedValidator> validators = new IdentityHashMap<>();
@@ -69,9 +76,14 @@ public final class SchemaValidator {
                 }
             }
             return null;
+        } catch (MarkedYamlEngineException e) {
+            return whole(UNREADABLE
+                    + e.getProblemMark()
+                            .map(mark -> "line " + (mark.getLine() + 1) + ": ")
+                            .orElse("")
+                    + ParserMessages.reason(e.getProblem()));
         } catch (IOException | YamlEngineException e) {
-            return whole("cannot be validated against the schema: "
-                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            return whole(UNREADABLE + ParserMessages.reason(e.getMessage()));
         } catch (SchemaException | PatternSyntaxException e) {
             return whole("invalid schema: " + e.getMessage());
         } catch (TooManyValuesException e) {
@@ -104,7 +116,8 @@ public final class SchemaValidator {
                 .findFirst()
                 .orElse(errors.get(errors.size() - 1));
         String path = error.getInstanceLocation().replaceFirst("^#/?", "");
-        return new SyntaxFault(0, 0, path, String.valueOf(error.getError()));
+        return new SyntaxFault(
+                0, 0, path, NUMBER.matcher(String.valueOf(error.getError())).replaceFirst("the number"));
     }
 
     /**

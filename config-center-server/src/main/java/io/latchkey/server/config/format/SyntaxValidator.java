@@ -51,6 +51,7 @@ import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 
 /**
  * Checks that a value is well-formed in a format. Time and memory are bounded by the input size, regardless of content.
+ * A fault never quotes a value.
  */
 public final class SyntaxValidator {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -139,8 +140,6 @@ public final class SyntaxValidator {
      */
     private static final class XmlSyntax {
         private static final int DEPTH_MAX = 1_000;
-        private static final Pattern PLACE =
-                Pattern.compile("(?s)^ParseError at \\[row,col]:\\[\\d+,\\d+]\\s*Message: ");
 
         private XmlSyntax() {}
 
@@ -169,7 +168,7 @@ public final class SyntaxValidator {
                 }
                 return null;
             } catch (XMLStreamException e) {
-                String reason = PLACE.matcher(String.valueOf(e.getMessage())).replaceFirst("");
+                String reason = ParserMessages.reason(e.getMessage());
                 return e.getLocation() == null
                         ? SyntaxFault.at(1, 1, reason)
                         : SyntaxFault.at(
@@ -213,7 +212,7 @@ public final class SyntaxValidator {
                 }
                 return null;
             } catch (MarkedYamlEngineException e) {
-                return at(e.getProblemMark(), e.getProblem());
+                return at(e.getProblemMark(), ParserMessages.reason(e.getProblem()));
             } catch (ReaderException e) {
                 return SyntaxFault.at(
                         text,
@@ -234,7 +233,7 @@ public final class SyntaxValidator {
                 levels.pop();
             } else if (event instanceof NodeEvent node) {
                 if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
-                    return "undefined anchor &" + alias.getAlias().getValue();
+                    return "undefined alias; define its anchor first, or quote a value that starts with *";
                 }
                 String twice = onNodeStart(node);
                 if (!(node instanceof AliasEvent)) {
@@ -273,7 +272,6 @@ public final class SyntaxValidator {
     /** Checks TOML 1.0. */
     static final class TomlSyntax {
         static final ObjectReader TOML = new TomlMapper().reader();
-        private static final int MESSAGE_LENGTH_MAX = 200;
 
         private TomlSyntax() {}
 
@@ -282,11 +280,7 @@ public final class SyntaxValidator {
                 TOML.readTree(text);
                 return null;
             } catch (JsonProcessingException e) {
-                SyntaxFault fault = JsonSyntax.fault(e);
-                String reason = fault.message(); // The message may quote a number with a million digits.
-                return reason.length() <= MESSAGE_LENGTH_MAX
-                        ? fault
-                        : SyntaxFault.at(fault.line(), fault.column(), reason.substring(0, MESSAGE_LENGTH_MAX) + "...");
+                return JsonSyntax.fault(e);
             }
         }
     }
@@ -296,10 +290,6 @@ public final class SyntaxValidator {
         private static final JsonFactory JSON = JsonFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .build();
-
-        /** Matches the parts of a message that describe the parser rather than the document. */
-        private static final Pattern PARSER_DETAILS =
-                Pattern.compile(" \\(start marker at .*|: enable `.*|, from `[^`]*`", Pattern.DOTALL);
 
         private JsonSyntax() {}
 
@@ -333,10 +323,7 @@ public final class SyntaxValidator {
         /** Converts a Jackson error, including those of its parsers for other formats. */
         static SyntaxFault fault(JsonProcessingException e) {
             JsonLocation place = e.getLocation();
-            String parserMessage = e.getOriginalMessage();
-            String reason = parserMessage.contains("non-standard) comment")
-                    ? "comments are not allowed in JSON"
-                    : PARSER_DETAILS.matcher(parserMessage).replaceAll("");
+            String reason = ParserMessages.reason(e.getOriginalMessage());
             return place == null ? SyntaxFault.at(1, 1, reason) : at(place, reason);
         }
 

@@ -2,7 +2,6 @@ package io.latchkey.server.config.format;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.Event;
@@ -11,15 +10,14 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
  * Finds unquoted words and numbers that Spring resolves with the {@link Yaml11Schema}, while other readers, such as
- * {@code lock-client}, keep the literal text.
+ * {@code lock-client}, keep the literal text. A warning never quotes the value, which may be a secret.
  */
 public final class Yaml11AmbiguityCheck {
     /** Words that mean the same in every version of YAML. */
     private static final Pattern UNAMBIGUOUS = Pattern.compile("(?i)true|false|[-+]?\\.inf|\\.nan");
 
     /** A key followed by a separator other than a colon and a space, which makes the key and value one string. */
-    private static final Pattern MISTYPED_KEY =
-            Pattern.compile("([\\w.-]+)(?::[\\u00a0\\u3000]|\\uff1a)(.*)", Pattern.DOTALL);
+    private static final Pattern MISTYPED_KEY = Pattern.compile("[\\w.-]+(?::[\\u00a0\\u3000]|\\uff1a)");
 
     private static final int WARNINGS_MAX = 1_000;
 
@@ -52,25 +50,23 @@ public final class Yaml11AmbiguityCheck {
             return null;
         }
         String written = scalar.getValue();
-        Matcher noKey = MISTYPED_KEY.matcher(written);
-        if (noKey.matches()) {
+        if (MISTYPED_KEY.matcher(written).lookingAt()) {
             return at(
                     scalar,
-                    "'" + written + "' is one text, since no colon with a space divides it: write " + noKey.group(1)
-                            + ": " + noKey.group(2).strip() + ", or put it into quotes");
+                    "this is one string, because its colon or the space after it is not ASCII; type both again,"
+                            + " or quote the string");
         }
         Object value =
                 UNAMBIGUOUS.matcher(written).matches() ? null : Yaml11Schema.value(Yaml11Schema.tag(written), written);
-        return value == null || value.toString().equals(written) ? null : difference(scalar, written, value);
+        return value == null || value.toString().equals(written) ? null : difference(scalar, value);
     }
 
-    private static SyntaxFault difference(Event event, String written, Object value) {
+    private static SyntaxFault difference(Event event, Object value) {
         return at(
                 event,
-                "'" + written + "' without quotes is " + value
-                        + " for Spring and other YAML 1.1 readers, but the Java client keeps the text: write "
-                        + value
-                        + ", or \"" + written + "\"");
+                "this unquoted value is " + (value instanceof Boolean ? "a boolean" : "a number")
+                        + " for Spring and other YAML 1.1 readers, but the Java client keeps the text; quote it, or write "
+                        + (value instanceof Boolean ? "true or false" : "the number in plain decimal form"));
     }
 
     private static SyntaxFault at(Event event, String reason) {

@@ -45,6 +45,31 @@ class SchemaValidatorTest {
         assertInvalid(ValueFormat.JSON, "null", "", "Expected object");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"maximum": 1}              | 7979
+            {"exclusiveMaximum": 1}     | 79.79
+            {"minimum": 1}              | -7979
+            {"exclusiveMinimum": 1}     | -7979
+            {"multipleOf": 2}           | 7979
+            {"const": "a"}              | QZ
+            {"enum": ["a"]}             | QZ
+            {"type": "integer"}         | QZ
+            {"pattern": "a"}            | QZ
+            {"format": "url"}           | QZ
+            {"uniqueItems": true}       | [QZ, QZ]
+            {"anyOf": [{"maximum": 1}]} | 7979
+            {}                          | !QZ
+            {}                          | !!int QZ
+            {}                          | !!binary QZ%
+            """)
+    void schema_errors_quote_no_value(String schema, String value) {
+        SyntaxFault fault =
+                new SchemaValidator().fault(new JsonObject(schema), ValueFormat.YAML, value.getBytes(UTF_8));
+        assertThat(fault).isNotNull();
+        assertThat(fault.message()).doesNotContain("QZ", "79");
+    }
+
     @Test
     void yaml_merge_keys_are_resolved_before_validation() {
         String merged = "pool:\n  <<: {max: 3}\n  <<: [{min: 2}, {max: 0}]";
@@ -136,7 +161,9 @@ class SchemaValidatorTest {
             assertThat(difference).isNotNull();
             assertThat(difference.location()).isEqualTo("line 2, column 5");
             assertThat(difference.message())
-                    .contains("'" + value + "' without quotes is " + springValue + " for Spring");
+                    .contains((type.equals("boolean") ? "a boolean" : "a number") + " for Spring")
+                    .doesNotContain(value);
+            assertThat(Yaml11Schema.value(Yaml11Schema.tag(value), value)).hasToString(springValue);
         }
     }
 
@@ -145,7 +172,7 @@ class SchemaValidatorTest {
     void key_with_a_full_width_colon_or_no_break_space_is_reported(String text) {
         SyntaxFault fault = Yaml11AmbiguityCheck.differences(text).get(0);
         assertThat(fault.line()).isEqualTo(2);
-        assertThat(fault.message()).contains("is one text", "write port: 8080");
+        assertThat(fault.message()).contains("is one string").doesNotContain("8080");
         assertThat(Yaml11AmbiguityCheck.differences("greeting: 时间\uff1a八点\nurl: 'port\uff1a8080'"))
                 .isEmpty();
     }

@@ -11,7 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which documents are rejected and at which position, and that validation is bounded in time and memory. */
 class SyntaxValidatorTest {
@@ -61,22 +65,50 @@ class SyntaxValidatorTest {
 
     @Test
     void syntax_errors_report_line_column_and_reason() {
-        assertInvalid(JSON, "{\"a\": 1,\n \"b\": }", 2, 7, "Unexpected character ('}'");
+        assertInvalid(JSON, "{\"a\": 1,\n \"b\": }", 2, 7, "expected a value");
         assertInvalid(JSON, "{\n// why\n}", 2, 1, "comments are not allowed in JSON");
         assertInvalid(JSON, "{\"a\": 1,\n \"a\": 2}", 2, 5, "Duplicate field 'a'");
         assertInvalid(JSON, "{}\n{}", 2, 1, "after the end of the document");
-        assertInvalid(JSON, "{\"a\": [1", 1, 9, "Unexpected end-of-input");
+        assertInvalid(JSON, "{\"a\": [1", 1, 9, "unexpected end of the document");
         assertInvalid(JSON, "", 1, 1, "expected a JSON value");
         assertInvalid(YAML, "a: 1\n b: 2", 2, 3, "mapping values are not allowed here");
         assertInvalid(YAML, "a:\n  b: 1\n  b: 2", 3, 3, "duplicate key 'b'");
         assertInvalid(YAML, "pool: 1\n\"pool\": 2", 2, 1, "duplicate key 'pool'");
-        assertInvalid(YAML, "a: 1\nb: *c", 2, 4, "&c");
+        assertInvalid(YAML, "a: 1\nb: *c", 2, 4, "undefined alias");
         assertInvalid(YAML, "a: 1\nb: \u0001", 2, 4, "U+0001");
         assertInvalid(TOML, "a = 1\nb = = 2", 2, 5, "Unknown token");
-        assertInvalid(XML, "<a>\n <b></a>", 2, 7, "</b>");
+        assertInvalid(XML, "<a>\n <b></a>", 2, 7, "end tag");
         assertInvalid(PROPERTIES, "# \\u\na=1\nb=c:\\users", 3, 5, "four hexadecimal digits");
         assertInvalid(YAML, "a: \u4e2d".getBytes(Charset.forName("GBK")), 1, 4, "as UTF-8");
         assertInvalid(TEXT, "a".getBytes(StandardCharsets.UTF_16), 1, 1, "UTF-16");
+    }
+
+    /** Inserts each punctuation character at each position, so that the parsers report as many kinds of errors as possible. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            JSON | {"a": "QZQZ", "b": [7979]}
+            JSON | {"a": QZQZ}
+            YAML | a: QZQZ
+            YAML | a: "QZQZQZQZ7979"
+            YAML | a: !QZ QZQZ
+            YAML | %QZQZ 7979
+            TOML | a = "QZQZ"
+            TOML | a = 79799797979797979797979
+            XML  | <a b="QZQZ">QZQZ</a>
+            XML  | <?xml version="7979" encoding="QZQZ"?><a/>
+            """)
+    void syntax_errors_quote_no_character_of_a_value(ValueFormat format, String text) {
+        List<String> messages = new ArrayList<>();
+        for (int at = 0; at <= text.length(); at++) {
+            for (String insertion : "! \" # % & ' * , - : < > @ [ \\ \\u \\x ] { | } \t \n".split(" ", -1)) {
+                String mistyped = text.substring(0, at) + insertion + text.substring(at);
+                SyntaxFault fault = SyntaxValidator.fault(format, mistyped.getBytes(UTF_8));
+                if (fault != null) {
+                    messages.add(fault.message());
+                }
+            }
+        }
+        assertThat(messages).isNotEmpty().noneMatch(message -> message.matches("(?s).*[QZ79].*"));
     }
 
     @Test
