@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * @param othersExited whether a process that was not exposed has exited
  * @param quietMs the time since a canary or the last process exited, or since the leader first saw the application
  * @param holdKept whether a canary has used the values since the hold started
+ * @param awaitsSuccessor whether the last hold continues after a clean exit, but cannot pass until another process starts
  */
 record ApplicationEvidence(
         String name,
@@ -25,7 +26,8 @@ record ApplicationEvidence(
         List<String> exited,
         boolean othersExited,
         long quietMs,
-        boolean holdKept) {
+        boolean holdKept,
+        boolean awaitsSuccessor) {
     List<ProcessEvidence> processesThat(Predicate<ProcessEvidence> test) {
         return processes.stream().filter(test).toList();
     }

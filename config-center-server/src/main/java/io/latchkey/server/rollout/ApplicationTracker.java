@@ -76,6 +76,12 @@ final class ApplicationTracker {
     private long canaryExitMs;
     private Loss loss = Loss.NONE;
 
+    /** The exits that have not interrupted the hold, minus the processes that have started during it. */
+    private int unreplaced;
+
+    /** When {@link #unreplaced} last became positive. */
+    private long unreplacedSinceMs;
+
     /** The processes of an instance that stop together are one exit. */
     private record Exit(String name, int generation) {}
 
@@ -112,6 +118,14 @@ final class ApplicationTracker {
         }
     }
 
+    /** Must be called for each transition. A process that has just started may be the successor of one that still runs. */
+    void startHold(Moment moment) {
+        long recent = tracks.stream()
+                .filter(track -> track.state.isRunning() && track.startedMs > moment.nowMs() - timeouts.timeoutMs())
+                .count();
+        unreplaced = (int) Math.max(-recent, Math.min(0, roster(moment).vacancies(size)));
+    }
+
     /** Stops holding the processes that have ended against the values, because a user repeats the step. */
     void forgetEnded() {
         tracks.forEach(track -> track.exposed &= track.state.isRunning());
@@ -124,7 +138,7 @@ final class ApplicationTracker {
                 .withLoss(loss);
     }
 
-    /** Returns whether a canary has exited or disconnected since the last call. */
+    /** Returns whether an exit or a disconnection of a canary interrupts the hold. */
     boolean update(List<ProcessReport> reports, Moment moment) {
         interrupted = false;
         earlierGenerations = generations;
@@ -161,7 +175,7 @@ final class ApplicationTracker {
         } else if (scaledIn) {
             expected -= Math.max(0, roster.vacancies(size)); // The remaining canaries must still pass a whole hold.
         }
-        return interrupted;
+        return interrupted || (unreplaced > 0 && moment.nowMs() - unreplacedSinceMs >= timeouts.timeoutMs());
     }
 
     private void countProcesses(Moment moment) {
@@ -191,6 +205,7 @@ final class ApplicationTracker {
         if (report.isConnected() || moment.reliable()) {
             track.enter(State.CONNECTED, moment);
             track.expose(report.selected());
+            unreplaced -= track.isCanary(moment) ? 1 : 0;
         } else {
             track.exposed =
                     report.selected() && contains(moment.rollout().canaries().exposed(), report.name());
@@ -228,7 +243,7 @@ final class ApplicationTracker {
                             || running.getOrDefault(instance, 0) < processes.getOrDefault(instance, 0));
             boolean representative =
                     canary && !supervisor && track.response == (allOverride ? Status.OVERRIDDEN : Status.APPLIED);
-            holdKept |= representative && track.appliedSinceMs <= moment.transitionMs();
+            holdKept |= representative && track.state.isRunning() && track.appliedSinceMs <= moment.transitionMs();
             all.add(new ProcessEvidence(
                     track.report,
                     track.state,
@@ -249,7 +264,8 @@ final class ApplicationTracker {
                 exited.stream().map(Exit::name).toList(),
                 othersExited,
                 moment.nowMs() - canaryExitMs,
-                holdKept);
+                holdKept,
+                unreplaced > 0);
     }
 
     /** Returns whether no canary of this step uses the values, has used them, or can be expected to. */
@@ -377,8 +393,28 @@ final class ApplicationTracker {
         }
 
         private void onExit(Moment moment) {
+            boolean wasInterrupted = interrupted;
             onDisconnection(moment);
             onEnd(moment);
+            if (isTurnover(moment)) {
+                interrupted = wasInterrupted;
+                if (++unreplaced == 1) {
+                    unreplacedSinceMs = moment.nowMs();
+                }
+            }
+        }
+
+        /**
+         * Returns whether a successor can make up for this clean exit. In the last step every process is a canary, so an
+         * autoscaled fleet would never complete a hold without one. A process that exits soon after its start may have failed.
+         */
+        private boolean isTurnover(Moment moment) {
+            Rollout rollout = moment.rollout();
+            return rollout.isHolding()
+                    && rollout.step() > 1
+                    && rollout.step() == rollout.spec().plan().steps().size()
+                    && isCanary(moment)
+                    && (startedMs < moment.transitionMs() || moment.nowMs() - startedMs >= timeouts.steadyMs());
         }
 
         private void onEnd(Moment moment) {

@@ -30,7 +30,7 @@ record Evidence(
     enum Hold {
         /** There is no hold, or the leader has not seen all of it. */
         UNOBSERVED,
-        /** A canary has exited or disconnected. */
+        /** A canary has exited or disconnected, other than by being replaced in the last hold. */
         INTERRUPTED,
         RUNNING,
         ELAPSED,

@@ -52,7 +52,8 @@ final class EvidenceCollector {
             trackers.values().forEach(ApplicationTracker::startStep);
             startups.startStep();
         }
-        if (rollout.eventCount() != eventCount) {
+        boolean transitioned = rollout.eventCount() != eventCount;
+        if (transitioned) {
             eventCount = rollout.eventCount();
             transitionMs = nowMs;
             hold = rollout.isHolding() && !first ? Evidence.Hold.RUNNING : Evidence.Hold.UNOBSERVED;
@@ -82,6 +83,9 @@ final class EvidenceCollector {
 
         ApplicationTracker.Moment moment =
                 new ApplicationTracker.Moment(rollout, coverage, nowMs, settled && !first, transitionMs);
+        if (transitioned) {
+            trackers.values().forEach(tracker -> tracker.startHold(moment));
+        }
         List<ApplicationEvidence> applications = new ArrayList<>();
         boolean interrupted = false;
         for (Map.Entry<String, ApplicationTracker> each : trackers.entrySet()) {

@@ -208,11 +208,13 @@ final class StepPolicy {
             return restartHold("canaries restarted, exited or reconnected");
         }
         for (ApplicationEvidence each : judged) {
-            if (!each.holdKept() || each.vacancies() > 0) {
+            if (!each.holdKept() || (each.vacancies() > 0 && !each.awaitsSuccessor())) {
                 return restartHold("no canary of " + each.describe() + " has used the values since the hold started");
             }
         }
-        if (evidence.hold() == Evidence.Hold.ELAPSED) {
+        if (judged.stream().anyMatch(ApplicationEvidence::awaitsSuccessor)) {
+            return null;
+        } else if (evidence.hold() == Evidence.Hold.ELAPSED) {
             return new Decision(rollout, audience);
         }
         boolean answered = !anyCanary(each -> each.isCanaryWith(Status.PENDING));

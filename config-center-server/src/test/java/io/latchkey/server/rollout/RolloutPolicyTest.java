@@ -376,6 +376,97 @@ class RolloutPolicyTest {
         assertOutcome(Transition.COMPLETED, null, 2);
     }
 
+    /** Replaces an instance every 12 seconds until the rollout ends, at most nine times, and returns the elapsed time. */
+    private long replaceInstances(boolean successorFirst) {
+        long startMs = shop.nowMs;
+        for (Instance old : List.copyOf(shop.fleet.subList(0, 9))) {
+            Runnable start = () -> shop.add("app", old.subscriber.instance() + "-next", HttpSubscribers.FEED);
+            Runnable stop = () -> old.stop(true);
+            for (Runnable action : successorFirst ? List.of(start, stop) : List.of(stop, start)) {
+                if (shop.rollout().state().isActive()) {
+                    action.run();
+                    shop.run(3 * TICK_MS);
+                }
+            }
+        }
+        return shop.nowMs - startMs;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void replaced_instances_do_not_restart_the_last_hold(boolean successorFirst) {
+        shop.start("1,all").runToHold(2);
+        assertThat(replaceInstances(successorFirst)).isBetween(HOLD_MS, 2 * HOLD_MS);
+        assertThat(shop.published()).isEqualTo(NEW);
+    }
+
+    @Test
+    void successor_may_start_before_the_last_hold() {
+        shop.start("1,all").runUntil(rollout -> rollout.step() == 2);
+        shop.add("app", "successor");
+        shop.runToHold(2);
+        shop.fleet.get(0).stop(true);
+        shop.run(HOLD_MS + 3 * TICK_MS);
+        assertThat(shop.published()).isEqualTo(NEW);
+    }
+
+    @Test
+    void replaced_instances_restart_the_hold_of_the_first_step() {
+        shop.start("all").runToHold(1);
+        replaceInstances(true);
+        assertThat(shop.published()).isEqualTo(OLD);
+    }
+
+    /** Instances that were added long ago are not successors. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void exit_without_a_successor_restarts_the_last_hold(boolean scaledOut) {
+        shop.holdMs = 3 * HOLD_MS;
+        shop.start("1,all").runToHold(1);
+        if (scaledOut) {
+            shop.add("app", "additional");
+        }
+        shop.runToHold(2);
+        shop.run(shop.holdMs - TICK_MS);
+        shop.fleet.get(0).stop(true);
+        long exitMs = shop.nowMs;
+
+        assertOutcome(Transition.COMPLETED, null, 2);
+        assertThat(shop.nowMs - exitMs).isGreaterThan(shop.holdMs);
+    }
+
+    @Test
+    void successor_that_exits_soon_after_its_start_restarts_the_last_hold() {
+        shop.start("1,all").runToHold(2);
+        shop.run(2 * TICK_MS);
+        Instance successor = shop.add("app", "successor");
+        shop.run(2 * TICK_MS);
+        successor.stop(true);
+        shop.run(TICK_MS);
+        assertThat(shop.rollout().latest().type()).isEqualTo(Transition.HOLD_RESTARTED);
+    }
+
+    @Test
+    void last_hold_restarts_if_every_instance_is_replaced() {
+        shop = new SimulatedRollout(2).start("1,all");
+        shop.runToHold(2);
+        shop.run(2 * TICK_MS);
+        for (Instance old : List.copyOf(shop.fleet)) {
+            shop.add("app", old.subscriber.instance() + "-next");
+            old.stop(true);
+        }
+        shop.run(TICK_MS);
+        assertThat(shop.rollout().latest().type()).isEqualTo(Transition.HOLD_RESTARTED);
+    }
+
+    @Test
+    void crash_in_the_last_step_causes_a_rollback_despite_a_successor() {
+        shop.start("1,all").runToHold(2);
+        shop.add("app", "successor");
+        shop.fleet.get(0).stop(false);
+        assertOutcome(Transition.ROLLED_BACK, Cause.CRASHED, 2);
+    }
+
     @Test
     void manual_pause_prevents_an_automatic_resume() {
         shop = new SimulatedRollout(0).start("1,all");
