@@ -33,20 +33,21 @@ record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
         }
     }
 
-    /** Returns whether the namespace is known not to exist. An overlay inherits settings even before it exists. */
+    /** Returns whether the namespace is known not to exist. A requirement applies even then. */
     boolean isAbsent(ApiClient client, KeyName namespace) throws InterruptedException {
         return notFound
-                || (isInherited()
+                || (isRequired()
                         && !Table.texts(client.get("/namespaces").path("namespaces"), "name")
                                 .contains(namespace.namespace()));
     }
 
     /** Returns whether a rollout is the default way to publish. */
     boolean isDefault() {
-        return settings != null
-                && (isInherited()
-                        || settings.has(PLAN)
-                        || settings.path(REQUIRED).asBoolean());
+        return isRequired() || (settings != null && settings.has(PLAN));
+    }
+
+    boolean isRequired() {
+        return isInherited() || (settings != null && settings.path(REQUIRED).asBoolean());
     }
 
     /** Returns the plan of a rollout that specifies none. */
@@ -59,7 +60,7 @@ record NamespacePlan(@Nullable JsonNode settings, boolean notFound) {
     }
 
     /** Returns whether this is an overlay that the requirement of another namespace covers. */
-    boolean isInherited() {
+    private boolean isInherited() {
         return settings != null && settings.has("rolloutRequiredBecauseOf");
     }
 

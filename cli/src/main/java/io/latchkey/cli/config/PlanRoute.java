@@ -44,7 +44,7 @@ record PlanRoute(
         RolloutPlan rolloutPlan = plan.changes().isEmpty() ? null : options.planFor(publisher, plan.to());
         if (rolloutPlan != null
                 && plan.createsNamespace()
-                && !NamespacePlan.read(publisher.client(), plan.to()).isInherited()) {
+                && !NamespacePlan.read(publisher.client(), plan.to()).isRequired()) {
             publisher
                     .notes()
                     .accept(plan.to().namespace()

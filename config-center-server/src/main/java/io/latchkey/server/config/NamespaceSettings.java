@@ -106,12 +106,6 @@ public record NamespaceSettings(
                 : baseOf(tree, namespace, settings -> settings.rollouts.required() && settings.rollouts.overlays());
     }
 
-    /** Returns whether another namespace requires rollouts for this one, which need not exist. */
-    public static boolean inheritsRollouts(DataTree tree, String namespace) {
-        String requiring = rolloutNamespace(tree, namespace);
-        return requiring != null && !requiring.equals(namespace);
-    }
-
     /** Returns the rollout policy that applies to a namespace, which an overlay may inherit. */
     public static RolloutSettings rolloutPolicy(DataTree tree, String namespace) {
         return of(tree, Objects.requireNonNullElse(rolloutNamespace(tree, namespace), namespace)).rollouts;

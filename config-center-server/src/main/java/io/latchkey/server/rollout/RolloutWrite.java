@@ -85,10 +85,10 @@ public sealed interface RolloutWrite extends ConfigWrite {
             return KeyWrite.names(edits);
         }
 
-        /** Creates a new overlay, as the direct publish would that its inherited requirement rejects. */
+        /** Creates a new overlay or a deleted namespace, as the direct publish would that the requirement rejects. */
         @Override
         public List<Request> prerequisites(ConfigTree config, Provenance by) {
-            return NamespaceSettings.inheritsRollouts(config.tree(), namespace)
+            return NamespaceSettings.rolloutPolicy(config.tree(), namespace).required()
                     ? new CreateNamespace(namespace, false).plan(config, by).requests()
                     : List.of();
         }

@@ -77,8 +77,8 @@ public record SettingsRoutes(HttpLoopContext loop, DraftPlans plans) {
     private void get(ApiRequest request) {
         String namespace = request.namespace();
         loop.read(request, tree -> {
-            // The first change to an overlay must already follow the plan that it inherits.
-            ConfigTree config = NamespaceSettings.inheritsRollouts(tree, namespace)
+            // The change that creates an overlay, or re-creates a deleted namespace, must already follow the plan.
+            ConfigTree config = NamespaceSettings.rolloutPolicy(tree, namespace).required()
                     ? new ConfigTree(tree)
                     : ConfigRoutes.requireNamespace(tree, namespace);
             return ApiResponse.ok(json(request, config));

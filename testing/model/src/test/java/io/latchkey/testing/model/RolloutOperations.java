@@ -45,7 +45,12 @@ final class RolloutOperations {
         return effective;
     }
 
+    /** Predicts the start of a rollout from drafts or retained values, which never creates a namespace. */
     static void predictStart(Attempt attempt, Map<String, String> changes, Origin origin, Plan plan) {
+        predictRequest(attempt.rejectIf(!attempt.namespace.exists, Rejection.NOT_FOUND), changes, origin, plan);
+    }
+
+    private static void predictRequest(Attempt attempt, Map<String, String> changes, Origin origin, Plan plan) {
         attempt.submits(changes, origin)
                 .rejectIf(!origin.waived() && !attempt.namespace.policy().accepts(plan), Rejection.UNSTAGED);
         predictConflicts(attempt, changes, plan);
@@ -53,7 +58,7 @@ final class RolloutOperations {
 
     private static void predictConflicts(Attempt attempt, Map<String, String> changes, Plan plan) {
         Namespace namespace = attempt.namespace;
-        attempt.rejectIf(!namespace.exists, Rejection.NOT_FOUND);
+        attempt.rejectIf(!namespace.exists && !namespace.policy().rolloutRequired(), Rejection.NOT_FOUND);
         changes.forEach((key, value) -> attempt.rejectIf(
                 value == null
                         && namespace.value(key) == null
@@ -115,8 +120,9 @@ final class RolloutOperations {
         Namespace namespace = attempt.namespace;
         JsonObject body = Run.body(changes).mergeIn(requested.json());
         Plan plan = omitFields(attempt, random, requested, body);
-        predictStart(attempt, changes, attempt.origin(), plan);
+        predictRequest(attempt, changes, attempt.origin(), plan);
         if (attempt.send("POST", namespace.path() + "/rollouts", body)) {
+            namespace.exists = true;
             started(
                     attempt.run,
                     namespace,
