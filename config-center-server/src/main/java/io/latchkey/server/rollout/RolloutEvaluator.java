@@ -129,32 +129,13 @@ final class RolloutEvaluator {
                 Decision decision =
                         rollout.state().isActive() ? decide(round, store, rollout, state) : confirmEnd(store, rollout);
                 if (decision != null) {
-                    proposals.add(propose(round, store, rollout, decision));
+                    int version = new ConfigTree(round.tree()).writeCount(path);
+                    proposals.add(new Proposal(rollout, new RolloutWrite.Commit(decision, version)));
                 }
             }
         }
         driven.keySet().retainAll(paths);
         return proposals;
-    }
-
-    /**
-     * A schedule first supersedes its predecessor, so that the later value wins. Publishing would not suffice, because
-     * deleting a key that exists only in the predecessor writes nothing.
-     */
-    private static Proposal propose(Round round, RolloutStore store, Rollout rollout, Decision decision) {
-        RolloutState next = decision.next().state();
-        boolean starts = rollout.isScheduled() && (next == RolloutState.RUNNING || next == RolloutState.COMPLETED);
-        Rollout earlier = starts ? new KeySchedules(store, rollout).runningPredecessor() : null;
-        Rollout subject = earlier == null ? rollout : earlier;
-        Decision first = earlier == null
-                ? decision
-                : new Decision(earlier.after(RolloutEvent.of(
-                        RolloutEvent.Transition.SUPERSEDED,
-                        round.wallMs(),
-                        earlier.step(),
-                        "scheduled rollout " + rollout.number() + " is due")));
-        int version = new ConfigTree(round.tree()).writeCount(store.path(subject.number()));
-        return new Proposal(subject, new RolloutWrite.Commit(first, version));
     }
 
     private @Nullable Decision decide(Round round, RolloutStore store, Rollout rollout, Driven state) {

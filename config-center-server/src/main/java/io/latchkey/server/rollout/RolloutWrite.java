@@ -183,6 +183,34 @@ public sealed interface RolloutWrite extends ConfigWrite {
             return decision.next().spec().keyNames();
         }
 
+        /**
+         * A due schedule supersedes its predecessor in the same transaction, so a rejected start leaves that running.
+         * Publishing would not suffice, because deleting a key that exists only in the predecessor writes nothing.
+         */
+        @Override
+        public List<Request> prerequisites(ConfigTree config, Provenance by) {
+            RolloutStore store = new RolloutStore(config.tree(), namespace());
+            Rollout before = store.get(decision.next().number());
+            Rollout earlier =
+                    before != null && starts(before) ? new KeySchedules(store, before).runningPredecessor() : null;
+            if (earlier == null) {
+                return List.of();
+            }
+            RolloutEvent superseded = RolloutEvent.of(
+                    RolloutEvent.Transition.SUPERSEDED,
+                    decision.next().latest().timeMs(),
+                    earlier.step(),
+                    "scheduled rollout " + decision.next().number() + " is due");
+            return new Commit(new Decision(earlier.after(superseded)), config.writeCount(store.path(earlier.number())))
+                    .plan(config, by)
+                    .requests();
+        }
+
+        private boolean starts(Rollout before) {
+            RolloutState next = decision.next().state();
+            return before.isScheduled() && (next == RolloutState.COMPLETED || next == RolloutState.RUNNING);
+        }
+
         @Override
         public WritePlan plan(ConfigTree config, Provenance by) {
             return plan(config, by, true);
@@ -196,7 +224,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
             config.requireVersion(path, seen, next.toString());
             Rollout before = store.require(next.number());
             boolean completes = next.state() == RolloutState.COMPLETED;
-            boolean starts = before.isScheduled() && (completes || next.state() == RolloutState.RUNNING);
+            boolean starts = starts(before);
             if (starts && !next.latest().isRequested() && !new KeySchedules(store, before).mayStart()) {
                 throw new ConfigWriteException(
                         ConfigFailureReason.CHANGED_SINCE, "the schedule must wait for another change");

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -228,6 +229,26 @@ class RolloutApiTest extends RolloutApiTestBase {
         await("timed/rollouts/2", json -> json.getBoolean("waiting", false) || !json.getBoolean("active"));
         ok(send("timed/rollouts/1/abort", ""));
         awaitState("timed/rollouts/2", "running");
+    }
+
+    @Test
+    @Tag("e2e")
+    void due_schedule_supersedes_its_predecessor_only_if_it_starts() throws Exception {
+        publish("series", "max", "1");
+        String both = "'changes': [{'key': 'max', 'value': '3'}, {'key': 'min', 'value': '3'}], 'steps': ['1'], ";
+        ok(send("series/gray", "'changes': [{'key': 'min', 'value': '2'}], 'percent': 1"));
+        startSoon(time -> start("series", "'steps': ['1'], " + time));
+        await("series/rollouts/1", json -> json.containsKey("gray"));
+
+        startSoon(time -> send("series/rollouts", both + time));
+        awaitState("series/rollouts/2", "cancelled");
+        assertThat(read("series/rollouts/1").getBoolean("active")).isTrue();
+
+        ok(server.delete(API + "series/gray/1", "Authorization", admin));
+        startSoon(time -> send("series/rollouts", both + time));
+        await("series/rollouts/3", json -> json.containsKey("gray") || !json.getBoolean("active"));
+        assertThat(read("series/rollouts/3").getBoolean("active")).isTrue();
+        assertThat(read("series/rollouts/1").getString("state")).isEqualTo("superseded");
     }
 
     private HttpResponse<String> draft(String key, String plan, String authorization) {

@@ -257,8 +257,13 @@ final class SimulatedRollout {
 
     /** Applies a write as the leader would, and returns false if it is rejected. */
     boolean commit(ConfigWrite write) {
+        Provenance by = Provenance.of(NOTE, RequestAttribution.SERVER);
         try {
-            return commit(write.plan(new ConfigTree(tree), Provenance.of(NOTE, RequestAttribution.SERVER)));
+            List<Request> earlier = write.prerequisites(configTree(), by);
+            DataTree base =
+                    earlier.isEmpty() ? tree : apply(new Request.Multi(earlier)).tree();
+            return commit(new WritePlan(earlier)
+                    .withRequests(write.plan(new ConfigTree(base), by).requests()));
         } catch (ConfigWriteException rejected) {
             return false;
         }
@@ -268,10 +273,14 @@ final class SimulatedRollout {
         return commit(new Request.Multi(plan.requests()));
     }
 
-    private boolean commit(Request request) {
+    private DataTree.Applied apply(Request request) {
         Submission submission = new Submission(0, 0, Caller.SERVER, NOTE, request);
-        DataTree.Applied applied = preparer.prepare(tree, tree.zxid() + 1, 0, 0, START_MS + nowMs, submission)
+        return preparer.prepare(tree, tree.zxid() + 1, 0, 0, START_MS + nowMs, submission)
                 .applied();
+    }
+
+    private boolean commit(Request request) {
+        DataTree.Applied applied = apply(request);
         tree = applied.tree();
         published = new String(configTree().get(KEY).value(), StandardCharsets.UTF_8);
         RolloutStore store = new RolloutStore(tree, "shop");
