@@ -59,6 +59,9 @@ public final class PlanExecutor {
     public Outcome perform(List<ChangePlan> plans) throws InterruptedException {
         PreflightReport report = preflight(plans);
         report.enforce(dryRun, allowIrreversible, publisher.notes());
+        for (ChangePlan plan : plans) {
+            new EmergencyWarnings(publisher.client(), plan, publisher.notes()).print();
+        }
         return perform(plans, report);
     }
 

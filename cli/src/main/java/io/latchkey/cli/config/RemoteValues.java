@@ -22,8 +22,16 @@ import org.jspecify.annotations.Nullable;
 public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
     private static final String NONE = "0";
 
-    /** @param version the key's version */
-    public record Value(byte[] bytes, int version) {}
+    /** @param zxid the transaction that wrote this version */
+    public record Value(byte[] bytes, int version, long zxid) {
+        /** Decodes a key or a change in a response. */
+        public static Value of(JsonNode entry) {
+            return new Value(
+                    ValueFormatter.bytes(entry),
+                    entry.path("version").asInt(),
+                    entry.path("zxid").asLong());
+        }
+    }
 
     public RemoteValues {
         byKey = Collections.unmodifiableSortedMap(new TreeMap<>(byKey));
@@ -71,11 +79,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
                     + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
             for (JsonNode entry : page.path("entries")) {
                 String key = entry.path("key").asText().substring(from.key().length());
-                values.put(
-                        key,
-                        new Value(
-                                ValueFormatter.bytes(entry),
-                                entry.path("version").asInt()));
+                values.put(key, Value.of(entry));
             }
             zxid = zxid.isEmpty() ? page.path("zxid").asText() : zxid;
             after = page.path("next").asText("");
@@ -118,8 +122,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
     /** Returns null if the key does not exist. */
     public static @Nullable Value readKey(ApiClient client, KeyName key) throws InterruptedException {
         try {
-            JsonNode entry = client.get(key.apiPath("keys"));
-            return new Value(ValueFormatter.bytes(entry), entry.path("version").asInt());
+            return Value.of(client.get(key.apiPath("keys")));
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
                 return null;

@@ -242,15 +242,21 @@ public record Rollout(JsonNode json) {
 
     /** Returns whether it makes exactly these changes. */
     boolean delivers(List<ChangePlan.Step> changes) {
+        return json.path("changes").size() == changes.size()
+                && keysWithValuesOf(changes).size() == changes.size();
+    }
+
+    /** Returns the keys to which it gives the same value as these changes. */
+    List<String> keysWithValuesOf(List<ChangePlan.Step> changes) {
         Map<String, byte @Nullable []> values = new HashMap<>();
         for (JsonNode change : json.path("changes")) {
             JsonNode after = change.path("after");
             values.put(change.path("key").asText(), after.hasNonNull("value") ? ValueFormatter.bytes(after) : null);
         }
-        return values.size() == changes.size()
-                && changes.stream()
-                        .allMatch(step ->
-                                values.containsKey(step.key()) && Arrays.equals(values.get(step.key()), step.value()));
+        return changes.stream()
+                .filter(step -> values.containsKey(step.key()) && Arrays.equals(values.get(step.key()), step.value()))
+                .map(ChangePlan.Step::key)
+                .toList();
     }
 
     String name() {

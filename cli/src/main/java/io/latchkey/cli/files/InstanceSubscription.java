@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.RemoteValues;
-import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.AuthenticationRequiredException;
 import io.latchkey.cli.support.CliException;
@@ -171,9 +170,7 @@ final class InstanceSubscription {
                 gray.compute(change.path("key").asText(), (key, was) -> version < -1 ? version : null);
                 next.compute(
                         change.path("key").asText(),
-                        (key, was) -> change.path("value").isNull()
-                                ? null
-                                : new RemoteValues.Value(ValueFormatter.bytes(change), version));
+                        (key, was) -> change.path("value").isNull() ? null : RemoteValues.Value.of(change));
             }
             boolean more = page.path("more").asBoolean();
             if (!more && unconfirmed != null) {

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -305,6 +306,45 @@ class GitRolloutTest {
         commit("held", "1");
         apply(ExitCode.OK);
         assertThat(server.rolloutState("held", 1)).isEqualTo("aborted");
+    }
+
+    @Test
+    void plan_warns_if_it_undoes_an_emergency_change() throws Exception {
+        server.runOk("put", "urgent/max", "0");
+        server.runOk("put", "urgent/max", "1");
+        server.runOk("namespace", "urgent", "--steps", "1", "--require-rollout", "true");
+        commit("urgent", "2");
+        assertThat(apply(ExitCode.OK, "--dry-run")).doesNotContain("undoes", "repeats");
+
+        Map<String, String> warnings = new LinkedHashMap<>();
+        warnings.put("rollback urgent/max", "changing max undoes the rollback by ann in release 3: outage");
+        warnings.put("put urgent/max 9 --override", "changing max undoes the override by ann in release 4: outage");
+        warnings.put("rm urgent/max --override", "changing max undoes the override by ann in release 5: outage");
+        warnings.put("put urgent/kill on --override", "changing kill undoes the override by ann in release 6: outage");
+        warnings.forEach((command, warning) -> {
+            server.runOk((command + " --author ann -m outage").split(" ", -1));
+            assertThat(apply(ExitCode.OK, "--prune", "--dry-run")).contains("WARNING: urgent: " + warning);
+        });
+
+        assertThat(apply(ExitCode.OK, "--detach", "-o", "json"))
+                .contains("release 5")
+                .doesNotContain("release 6");
+        server.runOk("rollout", "abort", "urgent", "--author", "bob", "-m", "slow");
+        assertThat(apply(ExitCode.OK, "--dry-run"))
+                .contains("changing max repeats rollout 1, which was aborted (requested by bob): slow");
+        commit("urgent", "3");
+        assertThat(apply(ExitCode.OK, "--dry-run")).doesNotContain("repeats");
+    }
+
+    @Test
+    void deleted_namespace_is_created_again_with_its_required_rollout() throws Exception {
+        server.runOk("put", "reborn/max", "1");
+        server.runOk("namespace", "reborn", "--steps", "1", "--hold", "1h", "--require-rollout", "true");
+        commit("reborn", "2");
+        for (String option : List.of("--rollout", "--prune")) {
+            server.runOk("rm", "reborn", "-r", "--yes", "--override", "-m", "retired", "--allow-irreversible");
+            assertThat(apply(ExitCode.OK, option, "--detach")).contains("running: max", "hold 1h");
+        }
     }
 
     @Test
