@@ -15,10 +15,8 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,10 +37,6 @@ import picocli.CommandLine.Option;
             "  latchkey apply -f config --prune --owns 'shop*'  also prune namespaces that have no directory"
         })
 public final class ApplyCommand extends ApiCommand {
-    /** Hidden files, documentation and build scripts. Any other file may be a key, such as {@code pool.max}. */
-    private static final Pattern REPOSITORY_FILE = Pattern.compile(
-            "\\.(?!env).*|.*\\.(?:md|adoc|rst|sh)|[A-Z][a-z]+file|(?:README|LICENSE|NOTICE|CHANGELOG|(?:CODE)?OWNERS)(?:\\.txt)?");
-
     @Mixin
     private final PlanOptions options = new PlanOptions();
 
@@ -97,11 +91,11 @@ public final class ApplyCommand extends ApiCommand {
                     from + " has no namespace directories with files; for example, the keys of 'orders' belong in "
                             + from + "/orders. Nothing was changed");
         }
-        if (prune && !folders.keySet().stream().allMatch(this::isOwned)) {
-            requireNoSkippedKeys(given, folders.keySet());
-        }
         options.check().rejectUnintendedContent(given.files());
         ApiClient client = client();
+        if (prune && !folders.keySet().stream().allMatch(this::isOwned)) {
+            new DirectoryLevelCheck(client, from, given).requireParentOfNamespaces(folders.keySet());
+        }
         for (JsonNode one : owned.isEmpty()
                 ? List.<JsonNode>of()
                 : client.get("/namespaces").path("namespaces")) {
@@ -132,19 +126,6 @@ public final class ApplyCommand extends ApiCommand {
             }
         }
         return outcome.asResult();
-    }
-
-    /** Keys at the top level suggest the directory of one namespace, whose subdirectories are key prefixes. */
-    private void requireNoSkippedKeys(InputFiles given, Set<String> namespaces) {
-        for (String path : given.files().keySet()) {
-            if (!path.contains("/") && !REPOSITORY_FILE.matcher(path).matches()) {
-                throw new CliException(
-                        "cannot prune, because " + path + " is not in a namespace directory; nothing was changed. If "
-                                + from
-                                + " is one namespace, apply its parent directory. If its subdirectories are namespaces, add --owns "
-                                + KeyName.shellQuote(String.join(",", namespaces)));
-            }
-        }
     }
 
     private boolean isOwned(String namespace) {

@@ -134,11 +134,29 @@ class PropertyPreviewTest {
     @Test
     void apply_one_level_too_deep_does_not_prune() throws Exception {
         server.runOk("put", "db/size", "9");
-        file("shop/pool.max", "1");
-        file("shop/db/url", "x");
-        assertFails(run("apply -f @shop --prune"), ExitCode.FAILED, "pool.max", "--owns db");
+        file("orders/pool.max", "1");
+        file("orders/db/url", "x");
+        assertFails(run("apply -f @orders/. --prune"), ExitCode.FAILED, "'orders'", "pool.max", "--owns db");
+        file("renamed/app.yaml", LIVE);
+        file("renamed/db/url", "x");
+        assertFails(run("apply -f @renamed --prune"), ExitCode.FAILED, "'orders'", "app.yaml");
+        server.runOk("put", "nested/db/url", "x");
+        file("nested/db/url", "x");
+        assertFails(run("apply -f @nested --prune"), ExitCode.FAILED, "'nested'", "db/url");
         assertThat(server.runOk("get", "db/size")).isEqualTo("9\n");
-        assertThat(run("apply -f @shop --prune --owns db").exitCode()).isZero();
+        assertThat(run("apply -f @orders --prune --owns db").exitCode()).isZero();
+    }
+
+    @Test
+    void apply_prunes_a_repository_with_other_files_at_its_top() throws Exception {
+        for (String repository : List.of("config", "orders")) {
+            server.runOk("put", "orders/old", "1");
+            file(repository + "/renovate.json", "{}");
+            file(repository + "/app.yaml", "template: true");
+            file(repository + "/" + KEY, LIVE);
+            assertThat(server.runOk("apply", "-f", dir.resolve(repository).toString(), "--prune"))
+                    .contains("- orders/old");
+        }
     }
 
     @Test

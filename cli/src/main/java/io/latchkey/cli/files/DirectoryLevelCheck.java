@@ -1,0 +1,77 @@
+package io.latchkey.cli.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.Table;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Detects the directory of one namespace, whose key prefixes {@code apply --prune} would treat as namespaces. */
+record DirectoryLevelCheck(ApiClient client, Path directory, InputFiles given) {
+    /** Hidden files, documentation and build scripts, which any directory may have. */
+    private static final Pattern REPOSITORY_FILE = Pattern.compile(
+            "\\.(?!env).*|.*\\.(?:md|adoc|rst|sh)|[A-Z][a-z]+file|(?:README|LICENSE|NOTICE|CHANGELOG|(?:CODE)?OWNERS)(?:\\.txt)?");
+
+    private static final int KEYS_PER_PAGE = 10_000;
+
+    /** @throws CliException if the directory resembles an existing namespace */
+    void requireParentOfNamespaces(Set<String> subdirectories) throws InterruptedException {
+        List<String> files = given.files().keySet().stream()
+                .filter(path -> !REPOSITORY_FILE.matcher(path).matches())
+                .toList();
+        List<String> topLevel =
+                files.stream().filter(path -> !path.contains("/")).toList();
+        String name = String.valueOf(directory.toAbsolutePath().normalize().getFileName())
+                .replaceFirst("\\.zip$", "");
+        for (String namespace : Table.texts(client.get("/namespaces").path("namespaces"), "name")) {
+            // A repository is often named after one of the namespaces that it contains.
+            boolean named = namespace.equals(name) && !subdirectories.contains(name);
+            String evidence = named && !topLevel.isEmpty()
+                    ? "it has that name and contains " + topLevel.get(0)
+                    : matchingKey(namespace, named ? files : topLevel);
+            if (evidence != null) {
+                throw new CliException("cannot prune, because " + directory + " looks like the namespace '" + namespace
+                        + "': " + evidence
+                        + "; nothing was changed. If it is one namespace, apply its parent directory."
+                        + " If its subdirectories are namespaces, add --owns "
+                        + KeyName.shellQuote(String.join(",", subdirectories)));
+            }
+        }
+    }
+
+    /** Describes a file that is a key of the namespace, unless the namespace's subdirectory explains that key. */
+    private @Nullable String matchingKey(String namespace, Collection<String> files) throws InterruptedException {
+        Set<String> candidates = files.stream()
+                .filter(path -> !given.files().containsKey(namespace + "/" + path))
+                .map(KeyPathMapper::key)
+                .collect(Collectors.toSet());
+        String path = new KeyName(namespace, "").namespaceApiPath() + "/keys?limit=" + KEYS_PER_PAGE;
+        String after = "";
+        boolean more = !candidates.isEmpty();
+        try {
+            while (more) {
+                JsonNode page = client.get(path + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
+                for (String key : Table.texts(page.path("keys"), "key")) {
+                    if (candidates.contains(key)) {
+                        return "both contain " + key;
+                    }
+                }
+                after = page.path("next").asText("");
+                more = !after.isEmpty();
+            }
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) { // The namespace was deleted concurrently.
+                throw e;
+            }
+        }
+        return null;
+    }
+}
