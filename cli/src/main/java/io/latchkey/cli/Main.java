@@ -14,7 +14,6 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
-import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +49,7 @@ public final class Main {
     }
 
     private static void warn(String message) {
-        PrintWriter err = new CommandOutput(utf8(System.err));
+        PrintWriter err = new CommandOutput(new StandardWriter(System.err, 2));
         err.println("latchkey: " + message);
         err.flush();
     }
@@ -78,25 +77,17 @@ public final class Main {
     }
 
     private static int run(ProcessContext context, String[] args) {
-        PrintWriter err = utf8(System.err);
+        PrintWriter err = new StandardWriter(System.err, 2);
         Integer plain = ServerLauncher.runIfSimple(context, new CommandOutput(err), args);
         if (plain != null) {
             return plain;
         }
         StandardOutput output = new StandardOutput();
-        PrintWriter out = new StandardWriter(output);
+        PrintWriter out = new StandardWriter(output, 1);
         int code = LatchkeyCommand.execute(
                 LatchkeyCommand.commandLine(context, args).setOut(out).setErr(err), args);
         out.flush();
         return output.exitCode(code, new CommandOutput(err));
-    }
-
-    /**
-     * Writes UTF-8 regardless of the locale, so that a script under LANG=C gets the published value rather than
-     * question marks.
-     */
-    private static PrintWriter utf8(PrintStream stream) {
-        return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
     }
 
     /**
@@ -121,8 +112,11 @@ public final class Main {
         private static final int FILE_TYPE = 0xf000;
         private static final int CHARACTER_DEVICE = 0x2000;
 
-        StandardWriter(StandardOutput output) {
+        private final int descriptor;
+
+        StandardWriter(OutputStream output, int descriptor) {
             super(new OutputStreamWriter(output, StandardCharsets.UTF_8), true);
+            this.descriptor = descriptor;
         }
 
         /** Prefers the file type to {@link System#console}, which is null whenever standard input is redirected. */
@@ -130,7 +124,7 @@ public final class Main {
         @SuppressWarnings("SystemConsoleNull")
         public boolean isTerminal() {
             try {
-                Path output = Path.of("/dev/fd/1");
+                Path output = Path.of("/dev/fd/" + descriptor);
                 int mode = (Integer) Files.getAttribute(output, "unix:mode");
                 return (mode & FILE_TYPE) == CHARACTER_DEVICE && !Files.isSameFile(output, Path.of("/dev/null"));
             } catch (IOException | UnsupportedOperationException e) {

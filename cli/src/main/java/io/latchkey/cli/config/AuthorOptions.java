@@ -1,8 +1,10 @@
 package io.latchkey.cli.config;
 
+import io.latchkey.cli.support.ValueOutput;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options for the author and comment of a request. */
+/** The options of every command that changes configuration: its author and comment, and whether it prints values. */
 final class AuthorOptions {
     @Option(
             names = "--author",
@@ -15,6 +17,13 @@ final class AuthorOptions {
             paramLabel = "TEXT",
             description = "Comment to record in the history.")
     private String comment = "";
+
+    @Mixin
+    private final ValueOutput values = new ValueOutput();
+
+    ValueOutput values() {
+        return values;
+    }
 
     Attribution attribution() {
         return new Attribution(author, comment, false);

@@ -2,6 +2,7 @@ package io.latchkey.cli.config;
 
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import io.latchkey.server.config.description.DescriptionText;
@@ -15,20 +16,23 @@ import java.util.function.Consumer;
 
 /**
  * Stores the descriptions of imported, copied or restored keys, after their values. It reports every text that it does
- * not store in full. A rejection is only a warning, so that these commands also work below feature level 6.
+ * not store in full. A cluster that predates descriptions causes only a warning, so that these commands work during an upgrade.
  *
  * @param overwrite whether to replace the descriptions that keys already have
  */
 public record DescriptionImport(
         ApiClient client, boolean overwrite, boolean dryRun, PrintWriter out, Consumer<String> notes) {
-    /** @param source the texts by key, without the prefix of {@code to} */
-    public void store(KeyName to, Map<String, String> source) throws InterruptedException {
+    /**
+     * @param source the texts by key, without the prefix of {@code to}
+     * @return the exit code; a rejection does not throw, so that the command still completes its other work
+     */
+    public int store(KeyName to, Map<String, String> source) throws InterruptedException {
         Map<String, String> texts = valid(to, source);
-        if (texts.isEmpty()) {
-            return;
-        }
         try {
-            storeDifferences(to, texts);
+            if (!texts.isEmpty()) {
+                storeDifferences(to, texts);
+            }
+            return ExitCode.OK;
         } catch (CliException e) {
             String message =
                     to + ": the values " + (dryRun ? "would be" : "are") + " stored, but not all descriptions: "
@@ -36,7 +40,10 @@ public record DescriptionImport(
             if (e.isTemporary()) {
                 throw new CliException(e.exitCode(), message);
             }
-            notes.accept("WARNING: " + message);
+            boolean unsupported =
+                    message.contains(KeyDescriptions.UNSUPPORTED) || message.contains(" requires feature level ");
+            notes.accept((unsupported ? "WARNING: " : "") + message);
+            return unsupported ? ExitCode.OK : e.exitCode();
         }
     }
 

@@ -11,6 +11,7 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
+import io.latchkey.cli.support.ValueOutput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,8 @@ public final class GrayCommand extends CommandGroup {
             audience.addTo(body);
             KeyChange change = new KeyChange(name.key(), value.read(context().stdin()), null);
             body.putArray("changes").add(change.json());
-            PlanPreview.readDocuments(client(), name, List.of(change)).noteExistingDocuments(this::printNote);
+            PlanPreview.readDocuments(client(), name, List.of(change))
+                    .noteExistingDocuments(signature.values(), this::printNote);
             JsonNode answer = client().sendJson("POST", name.namespaceApiPath() + "/gray", check.headers(), body);
             ForceOption.printWarnings(answer, this::printNote);
             warnAboutAudience(answer, this::printNote);
@@ -215,7 +217,7 @@ public final class GrayCommand extends CommandGroup {
     /** Promotes or aborts a gray release. */
     private abstract static class EndGray extends ApiCommand {
         @Mixin
-        private final ReleaseOptions signature = new ReleaseOptions();
+        final ReleaseOptions signature = new ReleaseOptions();
 
         @Parameters(index = "0", paramLabel = "NAMESPACE", description = "Namespace name.")
         private String namespace = "";
@@ -287,12 +289,14 @@ public final class GrayCommand extends CommandGroup {
                     String key = change.path("key").asText();
                     String by = live.path("author").asText() + " "
                             + live.path("comment").asText();
-                    ValueFormatter.diff(
-                                    key + " version " + live.path("version").asText() + " by " + by.strip(),
-                                    live,
-                                    key + " gray release " + path.substring(path.lastIndexOf('/') + 1),
-                                    change.path("after"))
-                            .forEach(out()::println);
+                    String label = key + " version " + live.path("version").asText() + " by " + by.strip();
+                    if (signature.values().isShown()) {
+                        String gray = key + " gray release " + path.substring(path.lastIndexOf('/') + 1);
+                        ValueFormatter.diff(label, live, gray, change.path("after"))
+                                .forEach(out()::println);
+                    } else {
+                        out().println(label + "; to compare the values, add " + ValueOutput.FLAG);
+                    }
                 }
             }
         }

@@ -310,7 +310,7 @@ public final class PlanExecutor {
         }
         PlanPreview preview = PlanPreview.of(publisher.client(), plan);
         shown.put(plan, preview);
-        preview.lines().forEach(out::println);
+        preview.lines(publisher.values()).forEach(out::println);
         if (plan.unchanged() > 0) {
             out.println("  " + plan.to().namespace() + ": " + plan.unchanged() + " unchanged");
         }

@@ -1,6 +1,7 @@
 package io.latchkey.cli.config;
 
 import io.latchkey.cli.support.ApiClient;
+import io.latchkey.cli.support.ValueOutput;
 import java.io.PrintWriter;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +34,18 @@ public final class PlanOptions {
         return signature.attribution();
     }
 
+    public ValueOutput values() {
+        return signature.values();
+    }
+
     /** @param rollouts null to publish directly even if the namespace has a rollout policy */
     public PlanExecutor executor(
             ApiClient client, @Nullable RolloutOptions rollouts, PrintWriter out, Consumer<String> notes) {
         FollowOptions follow = rollouts == null ? new FollowOptions() : rollouts.follow();
         return new PlanExecutor(
-                new Publisher(client, attribution(), check, follow, out, notes), dryRun, allowIrreversible, rollouts);
+                new Publisher(client, attribution(), check, follow, values(), out, notes),
+                dryRun,
+                allowIrreversible,
+                rollouts);
     }
 }

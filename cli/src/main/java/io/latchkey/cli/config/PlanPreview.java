@@ -6,6 +6,7 @@ import io.latchkey.cli.support.AccessDeniedException;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.ValueOutput;
 import io.latchkey.server.config.format.PropertyDiff;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,23 +76,24 @@ public record PlanPreview(String namespace, List<Row> rows) {
                         : properties.changes(step.key(), current == null ? null : current.bytes(), step.value()));
     }
 
-    List<String> lines() {
+    List<String> lines(ValueOutput values) {
+        boolean withValues = values.isShown();
         List<String> lines = new ArrayList<>();
         for (Row row : rows) {
             ChangePlan.Step step = row.step();
             lines.add(step.kind().sign + " " + namespace + "/" + step.key()
                     + (step.version() == 0 ? "" : "  (version " + step.version() + ")"));
-            lines.addAll(PropertyPreview.describe(row.properties()));
+            lines.addAll(PropertyPreview.describe(row.properties(), withValues));
         }
         return lines;
     }
 
     /** Prints the rows of documents that already exist. */
-    public void noteExistingDocuments(Consumer<String> notes) {
+    public void noteExistingDocuments(ValueOutput values, Consumer<String> notes) {
         List<Row> documents = rows.stream()
                 .filter(row -> row.properties() != null && row.step().current() != null)
                 .toList();
-        new PlanPreview(namespace, documents).lines().forEach(notes);
+        new PlanPreview(namespace, documents).lines(values).forEach(notes);
     }
 
     ArrayNode json() {

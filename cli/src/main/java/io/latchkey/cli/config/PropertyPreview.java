@@ -38,7 +38,7 @@ public final class PropertyPreview {
     /** Returns indented lines with secrets masked, or none if the key is not a document. A null value is absent. */
     public List<String> lines(String key, byte @Nullable [] before, byte @Nullable [] after)
             throws InterruptedException {
-        return describe(changes(key, before, after));
+        return describe(changes(key, before, after), true);
     }
 
     @Nullable
@@ -82,7 +82,8 @@ public final class PropertyPreview {
         return formats.format(key);
     }
 
-    public static List<String> describe(@Nullable PropertyDiff changes) {
+    /** @param withValues false to list only the names */
+    public static List<String> describe(@Nullable PropertyDiff changes, boolean withValues) {
         if (changes == null) {
             return List.of();
         } else if (changes.problem() != null) {
@@ -93,20 +94,22 @@ public final class PropertyPreview {
         List<String> lines = new ArrayList<>();
         lines.add(INDENT + "properties: " + changes.removed() + " removed, " + changes.changed() + " changed, "
                 + changes.added() + " added");
-        changes.changes().forEach(change -> lines.add(INDENT + line(change).replace("\n", "\\n")));
+        changes.changes()
+                .forEach(change -> lines.add(INDENT + line(change, withValues).replace("\n", "\\n")));
         if (changes.omitted() > 0) {
             lines.add(INDENT + "and " + changes.omitted() + " more");
         }
         return lines;
     }
 
-    private static String line(PropertyDiff.Change change) {
+    private static String line(PropertyDiff.Change change, boolean withValues) {
+        String values = Stream.of(change.before(), change.after())
+                .filter(Objects::nonNull)
+                .map(value -> value.isEmpty() || !value.equals(value.strip()) ? '"' + value + '"' : value)
+                .collect(Collectors.joining(" -> "));
         return (change.before() == null ? "+ " : change.after() == null ? "- " : "~ ")
-                + change.name() + " = "
-                + Stream.of(change.before(), change.after())
-                        .filter(Objects::nonNull)
-                        .map(value -> value.isEmpty() || !value.equals(value.strip()) ? '"' + value + '"' : value)
-                        .collect(Collectors.joining(" -> "))
+                + change.name()
+                + (withValues ? " = " + values : "")
                 + (change.condition().isEmpty() ? "" : "  (" + change.condition() + ")");
     }
 }

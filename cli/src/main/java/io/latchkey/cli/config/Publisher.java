@@ -8,6 +8,7 @@ import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponseException;
+import io.latchkey.cli.support.ValueOutput;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,7 @@ record Publisher(
         Attribution by,
         ForceOption force,
         FollowOptions follow,
+        ValueOutput values,
         PrintWriter out,
         Consumer<String> notes) {
     /** Publishes, schedules or rolls out a change, and returns the outcome. */
@@ -61,7 +63,7 @@ record Publisher(
         if (effect.rows().isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, "key " + target + " does not exist");
         }
-        effect.lines().forEach(out::println);
+        effect.lines(values).forEach(out::println);
         if (creates) {
             out.println("would create namespace " + target.namespace());
         }
@@ -92,7 +94,7 @@ record Publisher(
 
     /** Lists the effect on existing documents on standard error, because scripts parse the standard output. */
     void noteProperties(ChangeRequest request) throws InterruptedException {
-        PlanPreview.readDocuments(client, request.target(), request.changes()).noteExistingDocuments(notes);
+        PlanPreview.readDocuments(client, request.target(), request.changes()).noteExistingDocuments(values, notes);
     }
 
     /** Validates a rollout as if the one in progress had been aborted. */

@@ -103,7 +103,13 @@ public final class PutCommand extends ApiCommand {
         KeyName target = folder ? KeyName.parsePrefix(key) : KeyName.parse(key);
         List<KeyChange> changes = folder ? filesAsKeys(target) : List.of(singleKey(target));
         Publisher publisher = new Publisher(
-                client(), signature.attribution(), check, rollouts.follow(), humanOutput(), this::printNote);
+                client(),
+                signature.attribution(),
+                check,
+                rollouts.follow(),
+                signature.values(),
+                humanOutput(),
+                this::printNote);
         RolloutPlan plan = rollouts.planFor(publisher, target);
         if (at != null) {
             plan = Objects.requireNonNullElse(plan, RolloutPlan.EMPTY).startingAt(at);

@@ -1,5 +1,6 @@
 package io.latchkey.cli.config;
 
+import io.latchkey.cli.support.ValueOutput;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -13,6 +14,10 @@ final class ReleaseOptions {
             description =
                     "Bypass review and a required rollout. Requires --comment and the administer permission on the namespace.")
     private boolean override;
+
+    ValueOutput values() {
+        return author.values();
+    }
 
     Attribution attribution() {
         return author.attribution().withOverride(override);

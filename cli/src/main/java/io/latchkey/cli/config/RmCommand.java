@@ -99,7 +99,13 @@ public final class RmCommand extends KeyCommand {
 
     private Publisher publisher(PrintWriter out) {
         return new Publisher(
-                client(), signature.attribution(), new ForceOption(), rollouts.follow(), out, this::printNote);
+                client(),
+                signature.attribution(),
+                new ForceOption(),
+                rollouts.follow(),
+                signature.values(),
+                out,
+                this::printNote);
     }
 
     private CommandResult all(KeyName name, boolean namespace) throws InterruptedException {

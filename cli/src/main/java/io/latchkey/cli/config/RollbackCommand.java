@@ -238,7 +238,7 @@ public final class RollbackCommand extends ApiCommand {
     }
 
     private void show(PlanPreview preview, ObjectNode json) {
-        preview.lines().forEach(humanOutput()::println);
+        preview.lines(signature.values()).forEach(humanOutput()::println);
         json.set("changes", preview.json());
     }
 

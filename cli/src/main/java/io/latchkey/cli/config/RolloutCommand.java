@@ -199,8 +199,14 @@ public final class RolloutCommand extends CommandGroup {
             following.rejectIf(
                     detach || requested.at() != null,
                     "cannot be combined with --detach or --at; use it with 'rollout status --follow'");
-            Publisher publisher =
-                    new Publisher(client(), signature.attribution(), check, following, humanOutput(), this::printNote);
+            Publisher publisher = new Publisher(
+                    client(),
+                    signature.attribution(),
+                    check,
+                    following,
+                    signature.values(),
+                    humanOutput(),
+                    this::printNote);
             ChangeRequest request = new ChangeRequest(name, changes, requested);
             publisher.noteProperties(request);
             return dryRun ? preview(publisher.preview(request)) : publisher.submit(request, detach);

@@ -105,7 +105,7 @@ public final class RestoreCommand extends PrintingCommand {
                 ? new BackupSource.OfStream(context().stdin(), "standard input")
                 : new BackupSource.OfFile(file);
         if (keys.wanted()) {
-            return print(new CommandResult(keys.publish(backup, humanOutput(), this::printNote), List.of()));
+            return print(keys.publish(backup, humanOutput(), this::printNote));
         }
         ServerDataOptions.DataDirectories to = data.find(context());
         try {
@@ -174,12 +174,9 @@ public final class RestoreCommand extends PrintingCommand {
             return only != null;
         }
 
-        /**
-         * Shows the differences and publishes them, unless this is a dry run.
-         *
-         * @return the JSON result
-         */
-        JsonNode publish(BackupSource backup, PrintWriter out, Consumer<String> output) throws InterruptedException {
+        /** Shows the differences and publishes them, unless this is a dry run. */
+        CommandResult publish(BackupSource backup, PrintWriter out, Consumer<String> output)
+                throws InterruptedException {
             KeyName wanted = KeyName.parsePrefix(only == null ? "" : only);
             boolean folder = wanted.key().isEmpty() || wanted.key().endsWith("/");
             if (prune && !folder) {
@@ -208,7 +205,7 @@ public final class RestoreCommand extends PrintingCommand {
                 RolloutCommand.abortAfterRestore(client, wanted, run, output);
             }
             DescriptionStore described = new DescriptionStore(config.tree(), wanted.namespace());
-            new DescriptionImport(client, true, run.dryRun(), out, output)
+            int exitCode = new DescriptionImport(client, true, run.dryRun(), out, output)
                     .store(
                             wanted,
                             then.keySet().stream()
@@ -222,7 +219,7 @@ public final class RestoreCommand extends PrintingCommand {
                 output.accept("" + others + (others == 1 ? " key is" : " keys are") + " missing from " + backup
                         + " and left unchanged; --prune deletes such keys");
             }
-            return done;
+            return new CommandResult(done, List.of()).with(exitCode);
         }
 
         private static ConfigTree load(BackupSource backup) {

@@ -96,18 +96,16 @@ public final class CopyCommand extends KeyCommand {
         if (draft && options.isDryRun()) {
             DraftBatch.unsaved(client, plan); // Reports conflicting drafts.
         } else if (draft) {
-            CommandResult saved = DraftBatch.saveAll(client, List.of(plan), options.attribution(), this::printNote);
-            descriptions.store(target, texts);
-            return saved;
+            CommandResult saved = DraftBatch.saveAll(client, List.of(plan), options, this::printNote);
+            return saved.with(descriptions.store(target, texts));
         }
         CommandResult result = options.executor(client, rollouts, humanOutput(), this::printNote)
                 .perform(List.of(plan))
                 .asResult();
         if (result.exitCode() == ExitCode.OK) {
-            descriptions.store(target, texts);
-        } else {
-            descriptions.skip(target, texts);
+            return result.with(descriptions.store(target, texts));
         }
+        descriptions.skip(target, texts);
         return result;
     }
 

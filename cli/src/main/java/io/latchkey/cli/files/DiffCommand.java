@@ -108,7 +108,7 @@ public final class DiffCommand extends ClientCommand {
         List<String> properties(String key, byte @Nullable [] before, byte @Nullable [] after)
                 throws InterruptedException {
             return preview == null
-                    ? PropertyPreview.describe(PropertyDiff.between(key, ValueFormat.ofKey(key), before, after))
+                    ? PropertyPreview.describe(PropertyDiff.between(key, ValueFormat.ofKey(key), before, after), true)
                     : preview.lines(prefix + key, before, after);
         }
     }

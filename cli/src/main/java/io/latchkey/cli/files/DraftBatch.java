@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.latchkey.cli.config.Attribution;
 import io.latchkey.cli.config.ChangePlan;
+import io.latchkey.cli.config.PlanOptions;
 import io.latchkey.cli.config.PlanPreview;
 import io.latchkey.cli.config.ValueFormatter;
 import io.latchkey.cli.support.ApiClient;
@@ -36,7 +37,7 @@ final class DraftBatch {
     private DraftBatch() {}
 
     /** Checks all plans before it saves any. */
-    static CommandResult saveAll(ApiClient client, List<ChangePlan> plans, Attribution by, Consumer<String> notes)
+    static CommandResult saveAll(ApiClient client, List<ChangePlan> plans, PlanOptions options, Consumer<String> notes)
             throws InterruptedException {
         List<List<ChangePlan.Step>> steps = new ArrayList<>();
         for (ChangePlan plan : plans) {
@@ -46,8 +47,8 @@ final class DraftBatch {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < plans.size(); i++) {
             KeyName target = plans.get(i).to();
-            PlanPreview.of(client, plans.get(i)).noteExistingDocuments(notes);
-            ArrayNode drafts = save(client, target.namespace(), steps.get(i), by);
+            PlanPreview.of(client, plans.get(i)).noteExistingDocuments(options.values(), notes);
+            ArrayNode drafts = save(client, target.namespace(), steps.get(i), options.attribution());
             all.addAll(drafts);
             lines.add(target + ": " + drafts.size() + (drafts.size() == 1 ? " draft" : " drafts")
                     + " saved; publish with: latchkey drafts publish " + KeyName.shellQuote(target.namespace()));

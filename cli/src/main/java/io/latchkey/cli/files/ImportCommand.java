@@ -198,9 +198,9 @@ public final class ImportCommand extends ApiCommand {
         DescriptionImport descriptions = new DescriptionImport(
                 client, onConflict == OnConflict.overwrite, options.isDryRun(), humanOutput(), this::printNote);
         if (draft && !options.isDryRun()) {
-            CommandResult saved = DraftBatch.saveAll(client, plans, options.attribution(), this::printNote);
+            CommandResult saved = DraftBatch.saveAll(client, plans, options, this::printNote);
             for (ImportBatch one : incoming) {
-                storeMetadata(client, one, descriptions);
+                saved = saved.with(Math.max(saved.exitCode(), storeMetadata(client, one, descriptions)));
             }
             return saved;
         }
@@ -212,18 +212,19 @@ public final class ImportCommand extends ApiCommand {
         incoming.subList(imported, incoming.size()).forEach(one -> descriptions.skip(one.to(), one.descriptions()));
         for (int i = 0; i < imported; i++) {
             ImportBatch one = incoming.get(i);
-            storeMetadata(client, one, descriptions);
+            exitCode = Math.max(exitCode, storeMetadata(client, one, descriptions));
             printSummary(one, before.get(i), done.get(i));
         }
         return new CommandResult(done, List.of()).with(exitCode);
     }
 
-    private void storeMetadata(ApiClient client, ImportBatch one, DescriptionImport descriptions)
+    /** Returns the exit code. */
+    private int storeMetadata(ApiClient client, ImportBatch one, DescriptionImport descriptions)
             throws InterruptedException {
         if (!options.isDryRun() && !one.formats().isEmpty()) {
             setFormats(client, one.to(), one.formats());
         }
-        descriptions.store(one.to(), one.descriptions());
+        return descriptions.store(one.to(), one.descriptions());
     }
 
     private List<ImportBatch> incoming(Path from, InputFiles given, @Nullable KeyName to) throws InterruptedException {

@@ -43,7 +43,7 @@ public abstract class PrintingCommand extends ClientCommand {
     }
 
     protected final void printJson(JsonNode value) {
-        out().printlnExact(Json.pretty(value));
+        out().printlnExact(Json.pretty(ValueOutput.filter(spec().commandLine(), value)));
     }
 
     /** Prints one event of a stream as a line of JSON. */

@@ -3,6 +3,7 @@ package io.latchkey.cli.config;
 import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
@@ -142,8 +143,8 @@ class DescriptionsTest {
                 "full/application.properties",
                 "[{\"key\": \"a\", \"value\": \"1\", \"comment\": \"" + "x".repeat(1_000) + "\"}]");
 
-        assertThat(server.run("import", "full", export).err())
-                .contains("WARNING", "not all descriptions", "memory limit");
+        CliRun.assertFails(
+                server.run("import", "full", export), ExitCode.CONFLICT, "not all descriptions", "memory limit");
 
         server.runOk("namespace", "full", "--bytes", "5000");
         server.runOk("import", "full", export);

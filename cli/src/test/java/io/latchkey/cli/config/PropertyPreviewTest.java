@@ -86,13 +86,13 @@ class PropertyPreviewTest {
         assertThat(run("rollout start orders/app.yaml {} --dry-run").err()).contains(REMOVAL);
         assertThat(run("gray start orders/app.yaml {} --percent 5 --dry-run").err())
                 .contains(REMOVAL);
-        assertThat(run("rm orders -r").out()).as("before the prompt").contains(REMOVAL);
+        assertThat(run("rm orders -r").out()).as("before the prompt").contains("    - pool.max\n");
         assertThat(server.runOk("get", KEY)).isEqualTo(LIVE);
 
         server.runOk("drafts", "save", KEY, MISTYPED);
         assertThat(server.runOk("drafts", "diff", "orders")).contains(REMOVAL);
 
-        CliRun published = server.run("put", KEY, MISTYPED);
+        CliRun published = server.run("put", KEY, MISTYPED, "--show-values");
         assertThat(published.out()).isEqualTo(KEY + " version 3\n");
         assertThat(published.err()).contains(REMOVAL).doesNotContain("hunter", "namespace");
     }

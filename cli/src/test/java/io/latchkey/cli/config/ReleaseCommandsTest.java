@@ -190,6 +190,8 @@ class ReleaseCommandsTest {
         assertThat(conflict.exitCode()).isEqualTo(ExitCode.CONFLICT);
         assertThat(conflict.err()).contains("'rate'", "version 2", "force");
         assertThat(conflict.out())
+                .isEqualTo("rate version 2 by ben incident; to compare the values, add --show-values\n");
+        assertThat(run("gray", "promote", "bank", "1", "--show-values").out())
                 .isEqualTo("--- rate version 2 by ben incident\n+++ rate gray release 1\n@@ -1,1 +1,1 @@\n-5\n+50\n");
         assertThat(runOk("get", "bank/rate")).isEqualTo("5\n");
         assertThat(runOk("gray", "promote", "bank", "1", "--force", "-o", "json"))
