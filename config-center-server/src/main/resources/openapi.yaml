@@ -2329,7 +2329,10 @@ paths:
       tags: [cluster]
       operationId: endSession
       x-permission: administer server
-      summary: Close a session and release its locks immediately
+      summary: Expire a session immediately
+      description: >-
+        Its locks are lost, and are granted again after any lock-delay or minimum hold. Their holder may not have
+        noticed the loss by then.
       parameters:
         - name: session
           in: path

@@ -72,7 +72,8 @@ async function withLock(name, work) {
     return await work({ token, keepAlive, valid });
   } finally {
     over = true;
-    await call("DELETE", `/leases/${lease}`); // releases the lock; if this fails, the lease expires
+    // Deleting the lease releases the lock. Otherwise it expires, which the servers record as a loss.
+    if (valid()) await call("DELETE", `/leases/${lease}`);
   }
 }
 

@@ -88,7 +88,8 @@ class Lock:
 
     def __exit__(self, *problem: object) -> None:
         self.over.set()
-        call("DELETE", f"/leases/{self.lease}")  # releases the lock; if this fails, the lease expires
+        if self.valid():  # otherwise the lease expires, which the servers record as a loss
+            call("DELETE", f"/leases/{self.lease}")  # releases the lock
 
 
 with Lock("nightly-report") as lock:

@@ -10,6 +10,10 @@ public final class Xid {
     public static final int ENTRY = -16;
     /** Marks a frame with pushed keys for a subscription. */
     public static final int PUSH = -17;
+    /** Marks the close of a session that its client has given up, and whose locks it has reported as lost. */
+    public static final int CLOSE_AFTER_LOSS = -18;
+    /** Marks the close of a session that its client has given up while it held no lock. */
+    public static final int CLOSE_WITHOUT_LOSS = -19;
 
     private Xid() {}
 }

@@ -179,7 +179,7 @@ final class LockTracker {
         for (Change change : committed.changes()) {
             if (change instanceof Change.SessionClosed closed) {
                 owners.remove(closed.id());
-                sessionEnd = closed.expired() ? ReleaseCause.SESSION_EXPIRED : ReleaseCause.SESSION_CLOSED;
+                sessionEnd = causeOf(closed, committed);
             } else if (change instanceof Change.Created created) {
                 forced |= created.path().startsWith(ForcedReleases.PATH_PREFIX);
                 if (EntryQueue.isEntry(created.path(), created.node().kind())) {
@@ -208,6 +208,17 @@ final class LockTracker {
         inUse = committed.tree().queuePaths().size();
         ReleaseCause end = sessionEnd != null ? sessionEnd : forced ? ReleaseCause.FORCED : null;
         queues.forEach((path, touched) -> apply(path, touched, before, committed, end));
+    }
+
+    /**
+     * Every end that loses a session's locks is an expiry. A server closes a session only to delete a lease, which is
+     * how HTTP clients release their locks.
+     */
+    private static ReleaseCause causeOf(Change.SessionClosed closed, Committed committed) {
+        if (closed.expired()) {
+            return ReleaseCause.SESSION_EXPIRED;
+        }
+        return committed.txn().sessionId() == closed.id() ? ReleaseCause.SESSION_CLOSED : ReleaseCause.RELEASED;
     }
 
     /** Starts the term of a candidate that its queue had granted, but that had to wait for a Curator latch. */

@@ -182,10 +182,11 @@ sealed interface ClientRequest {
         }
     }
 
-    record CloseSession(long sessionId) implements Ordered {
+    /** @param lost whether the client has lost the session's locks, instead of releasing them with this request */
+    record CloseSession(long sessionId, boolean lost) implements Ordered {
         @Override
         public Request request() {
-            return new Request.CloseSession(sessionId);
+            return lost ? new Request.ExpireSession(sessionId) : new Request.CloseSession(sessionId);
         }
 
         @Override

@@ -75,7 +75,7 @@ final class RequestCodec {
             case SET_WATCHES -> setWatches(in, false);
             case SET_WATCHES2 -> setWatches(in, true);
             case SYNC -> new ClientRequest.Sync(in.path());
-            case CLOSE_SESSION -> new ClientRequest.CloseSession(sessionId);
+            case CLOSE_SESSION -> new ClientRequest.CloseSession(sessionId, false);
             case AUTH -> auth(in);
             case SASL -> new ClientRequest.Sasl(in.buffer());
             case MULTI -> multi(in);

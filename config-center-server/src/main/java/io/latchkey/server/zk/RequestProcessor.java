@@ -2,6 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.protocol.Xid;
 import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
@@ -53,6 +54,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private long attachment;
     private int extension;
     private boolean readOnly;
+    private boolean firstRequest = true;
 
     RequestProcessor(
             ZkConnection connection,
@@ -160,7 +162,11 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         loop.traffic.received(Integer.BYTES + bytes);
         connection.trace(type == OpCode.PING.type() ? TraceMask.PINGS : TraceMask.REQUESTS, xid, type);
         connection.touch();
-        ClientRequest request = admit(resolved(RequestCodec.decode(type, frame, sessionId, extension > 0)));
+        ClientRequest request = admit(
+                reportsLoss(xid, type)
+                        ? new ClientRequest.CloseSession(sessionId, true)
+                        : resolved(RequestCodec.decode(type, frame, sessionId, extension > 0)));
+        firstRequest = false;
         if (request instanceof ClientRequest.Auth r) {
             auth.handle(xid, r);
         } else if (request instanceof ClientRequest.Sasl r) {
@@ -183,6 +189,15 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         } else {
             order.add(xid, request, bytes, RequestMetadata.NOT_VALIDATED);
         }
+    }
+
+    /**
+     * Returns whether a request closes a session whose locks the client has lost. Earlier Latchkey clients do not mark
+     * it, but a holder that continues its session always rejoins its queues before it can close the session.
+     */
+    private boolean reportsLoss(int xid, int type) {
+        return type == OpCode.CLOSE_SESSION.type()
+                && (xid == Xid.CLOSE_AFTER_LOSS || (xid != Xid.CLOSE_WITHOUT_LOSS && extension > 0 && firstRequest));
     }
 
     /** Rejects values that do not match their declared format. */

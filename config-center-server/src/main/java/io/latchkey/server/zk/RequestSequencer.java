@@ -193,7 +193,10 @@ final class RequestSequencer {
 
     private boolean isSubmitted(QueuedRequest one, ClientRequest.Ordered r) {
         Request request = r.request();
-        Caller caller = HiddenDefaultNodes.withMultipartResult(processor.caller(), request);
+        // The leader accepts an expiry only from a server.
+        Caller caller = request instanceof Request.ExpireSession
+                ? Caller.SERVER
+                : HiddenDefaultNodes.withMultipartResult(processor.caller(), request);
         Submission submission = new Submission(
                 processor.sessionId(),
                 processor.attachment(),

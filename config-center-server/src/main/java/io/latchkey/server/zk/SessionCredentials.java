@@ -122,15 +122,15 @@ final class SessionCredentials {
         RequestProcessor processor = connection.processor;
         boolean renewable = deferred || !loop.bindsSessions();
         if (renewable && !awaitingOwner && !processor.isReadOnly()) {
-            closeSession(processor.sessionId());
+            expireSession(processor.sessionId());
         }
         connection.close("the credentials are no longer valid: " + reason);
     }
 
     /** Without a binding that all servers enforce, the client could keep the session alive by reconnecting. */
-    private void closeSession(long id) {
+    private void expireSession(long id) {
         loop.view()
-                .submit(Submission.ofServer(new Request.CloseSession(id)))
+                .submit(Submission.ofServer(new Request.ExpireSession(id)))
                 .onFailure(e -> loop.logRejection(
                         "revoked",
                         "cannot close session 0x" + Long.toHexString(id)

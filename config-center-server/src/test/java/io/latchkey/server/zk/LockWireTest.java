@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.LockDelay;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.zk.LockRecords.Entry;
 import io.latchkey.server.zk.LockRecords.NewEntry;
@@ -438,6 +439,24 @@ class LockWireTest {
                                 .get(0)
                                 .state())
                         .isEqualTo(GRANTED);
+            }
+        }
+    }
+
+    /** Released Java clients do this after their own deadline. The lock-delay shows that the session has expired. */
+    @Test
+    void session_that_is_resumed_only_to_be_closed_expires() throws IOException {
+        for (boolean rejoins : new boolean[] {false, true}) {
+            NewEntry delayed = new NewEntry("/locks/" + rejoins, 1, prefix("delay60000-lock-"));
+            try (Client first = open()) {
+                Entry held = first.acquireEntries(acquire(0, delayed)).get(0);
+                try (Client resumed = connect(first.session(), first.password())) {
+                    if (rejoins) {
+                        resumed.call(OpCode.REJOIN, rejoin(held.path()));
+                    }
+                    assertThat(resumed.raw().call(OpCode.CLOSE_SESSION).err()).isZero();
+                }
+                assertThat(exists(LockDelay.tombstone(held.path()))).isEqualTo(!rejoins);
             }
         }
     }

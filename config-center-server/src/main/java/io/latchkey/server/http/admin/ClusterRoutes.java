@@ -229,7 +229,9 @@ public record ClusterRoutes(HttpLoopContext loop) {
             throw ProblemException.notFound(
                     "session " + ApiJson.session(id) + " not found; it has expired or was closed");
         }
-        request.respond(loop.submit(new Submission(0, 0, request.caller().caller(), null, new Request.CloseSession(id)))
+        // The client has not released its locks, so they are lost as in a timeout.
+        Request expire = new Request.ExpireSession(id);
+        request.respond(loop.submit(new Submission(0, 0, request.caller().caller(), null, expire))
                 .map(committed -> ApiResponse.noContent()));
     }
 

@@ -130,11 +130,12 @@ public record LeaseRoutes(HttpLoopContext loop) {
     private void end(ApiRequest request) {
         loop.requireServing();
         Session revoked = revokedSession(request);
-        Future<Session> found = revoked != null
-                ? Future.succeededFuture(revoked)
-                : new LeaseSessions(loop, request.caller()).find(request.lease());
-        Future<ApiResponse> ended = found.compose(
-                        session -> loop.submit(Submission.ofServer(new Request.CloseSession(session.id()))))
+        Future<Request> ending = revoked != null
+                ? Future.succeededFuture(new Request.ExpireSession(revoked.id()))
+                : new LeaseSessions(loop, request.caller())
+                        .find(request.lease())
+                        .map(session -> new Request.CloseSession(session.id()));
+        Future<ApiResponse> ended = ending.compose(end -> loop.submit(Submission.ofServer(end)))
                 .map(committed -> {
                     if (committed.result() instanceof Result.Failed failed
                             && failed.why() != ErrorCode.SESSION_EXPIRED) {

@@ -123,7 +123,9 @@ final class LockHistory {
                     close.delayed().stream().map(close.ephemerals()::get).toList();
             int tombstones = queues.close(
                     close.id(),
-                    path -> minHolds.hasStarted(path) ? retained.contains(path) : byLeader && LockDelay.ms(path) > 0,
+                    path -> minHolds.hasStarted(path)
+                            ? retained.contains(path)
+                            : (byLeader || close.expired()) && LockDelay.ms(path) > 0,
                     sim.clock().nowMs());
             sim.rareStates().sawIf(tombstones > 0, RareState.TOMBSTONE_LEFT);
         }

@@ -51,6 +51,8 @@ public final class TurnBudget {
         int changes = 1;
         if (submission.request() instanceof Request.CloseSession r) {
             changes += tree.ephemeralCount(r.id());
+        } else if (submission.request() instanceof Request.ExpireSession r) {
+            changes += tree.ephemeralCount(r.id());
         } else if (submission.request() instanceof Request.Multi r) {
             changes += r.ops().size();
         }
