@@ -33,6 +33,8 @@ const CLEANUP_TIMEOUT = 1_000; // for best-effort requests that only save other 
 const IDLE_TIME_MAX = 1_000; // of a connection; short, because servers limit their connections
 const IDLE_CONNECTIONS_MAX = 8;
 const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position the servers retain for 5 seconds
+const REJECTED_PAUSE_MAX = 16_000; // of a view that the servers keep rejecting
+const LEASE_SHARE = 5 / 6; // of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
 const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
 const UNWIND_TIME = 10_000; // a process that outlives an uncaught exception by this long has survived it
@@ -885,10 +887,10 @@ export class Lease {
     this.#context = context;
     this.#session = session;
     this.#binding = binding;
-    this.#expiry = sent + context.sessionTimeout;
+    this.#expiry = sent + context.sessionTimeout * LEASE_SHARE;
     if (!openLeases.size) process.on("beforeExit", releaseAll);
     openLeases.add(this);
-    void this.#keepAlive();
+    void this.#keepAlive(sent);
   }
 
   get signal() {
@@ -968,7 +970,7 @@ export class Lease {
     this.#listeners.clear();
   }
 
-  async #keepAlive() {
+  async #keepAlive(opened) {
     const { cluster, sessionTimeout } = this.#context;
     const { signal } = this.#ended;
     const request = { method: "PUT", path: `leases/${this.#session}/keep-alive`, binding: this.#binding };
@@ -976,7 +978,7 @@ export class Lease {
     const failed = (error) => {
       if (now() < this.#expiry - 10) this.#renewalError = error; // a later timeout was caused by the expiry or a pause
     };
-    for (let due = this.#expiry - (sessionTimeout * 2) / 3; ; ) {
+    for (let due = opened + sessionTimeout / 3; ; ) {
       const pause = cluster.untilNewerToken(presented, signal); // a heartbeat moves the lease to a new secret
       await sleep(Math.min(due, this.#expiry) - now(), pause.signal, false);
       pause.dispose();
@@ -988,7 +990,7 @@ export class Lease {
         if (token && !response.locks.some((lock) => BigInt(lock.token) === token)) {
           this.#lose("it was force-released");
         } else if (this.valid()) {
-          this.#expiry = sent + sessionTimeout;
+          this.#expiry = sent + sessionTimeout * LEASE_SHARE;
           this.#renewalError = undefined;
         }
         due = sent + sessionTimeout / 3;
@@ -1792,18 +1794,25 @@ export class View {
     });
     trackSubscription(subscription);
     const { cluster } = this.#context;
-    for (let failures = 0, wait = 0; !stop.aborted; ) {
-      const step = wait > 0 ? cluster.untilNewerToken(cluster.tokens.current, stop) : linked(stop);
+    for (let failures = 0, wait = 0, backoff = 0; !stop.aborted; ) {
+      const token = cluster.tokens.current;
+      const step = wait > 0 ? cluster.untilNewerToken(token, stop) : linked(stop);
       this.#longPoll = wait > 0 ? step.controller : undefined;
       try {
         const timeout = Math.min(POLL_MARGIN * (1 + failures), 30_000);
         const values = await subscription.fetch(this.#received, this.#status(), wait, timeout, step.signal);
         if (!stop.aborted) await this.#update(values, stop);
-        failures = 0;
+        failures = backoff = 0;
         wait = POLL_WAIT;
       } catch (e) {
         wait = 0;
-        if (!step.signal.aborted) await this.#failed(e, ++failures, stop);
+        if (step.signal.aborted) continue;
+        await this.#failed(e, ++failures, stop);
+        if (e instanceof UnavailableError) continue;
+        const pause = cluster.untilNewerToken(token, stop); // only an operator or a new token can resolve the error
+        await sleep(random(0.5, 1) * backoff, pause.signal);
+        pause.dispose();
+        backoff = Math.min(2 * backoff + 1_000, REJECTED_PAUSE_MAX - 1_000);
       } finally {
         step.dispose();
       }

@@ -65,6 +65,8 @@ _CANCEL_LATENCY = 0.1  # blocking operations check for cancellation this often
 _IDLE_TIME_MAX = 1.0  # of a connection; short, because servers limit their connections
 _IDLE_CONNECTIONS_MAX = 8
 _RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position the servers retain for 5 seconds
+_REJECTED_PAUSE_MAX = 16.0  # of a view that the servers keep rejecting
+_LEASE_SHARE = 5 / 6  # of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 _REPROBE_INTERVAL = 60.0  # how often a view checks whether an old server has been upgraded
 _UNWIND_TIME = 3.0  # a process that outlives an exception by this long has handled it
 _TOKEN_CHECK_INTERVAL = 0.5  # how often a client in use reads its token file
@@ -1201,7 +1203,8 @@ class Lease:
         self._session = session
         self._binding = binding
         self._ttl = client.session_timeout
-        self._expiry = sent + self._ttl
+        self._validity = self._ttl * _LEASE_SHARE
+        self._expiry = sent + self._validity
         self._process = os.getpid()
         self._outcome: Optional[str] = None  # the reason for the loss, or "" after a release
         self._renewal_error: Optional[LatchkeyError] = None
@@ -1309,7 +1312,7 @@ class Lease:
     def _keep_alive(self) -> None:
         request = _Request("PUT", f"leases/{self._session}/keep-alive", binding=self._binding)
         presented = self._binding.token
-        pause = self._expiry - time.monotonic() - self._ttl * 2 / 3
+        pause = self._expiry - self._validity + self._ttl / 3 - time.monotonic()
         while self._await_heartbeat(pause, presented):
             presented = self._client.token
             token = self.token  # a response that was in flight during the grant does not list the lock
@@ -1319,7 +1322,7 @@ class Lease:
                 if token and not any(int(lock["token"]) == token for lock in response["locks"]):
                     self._lose("it was force-released")
                 elif self.valid():
-                    self._expiry, self._renewal_error = sent + self._ttl, None
+                    self._expiry, self._renewal_error = sent + self._validity, None
                     pause = sent + self._ttl / 3 - time.monotonic()
             except (UnavailableError, CancelledError):
                 continue  # the lease has expired or ended
@@ -2132,18 +2135,23 @@ class _ViewBase:
 
     def _run(self, subscription: _Subscription, stop: threading.Event) -> None:
         failures = 0
-        wait = 0.0
+        wait = backoff = 0.0
         try:
             while not stop.is_set():
                 try:
                     self._step(subscription, wait, min(_POLL_MARGIN * (1 + failures), 30), stop)
-                    failures, wait = 0, _POLL_WAIT
+                    failures, wait, backoff = 0, _POLL_WAIT, 0
                 except CancelledError:
                     wait = 0  # send the new report or token with a request that is not interrupted
                 except Exception as e:
                     failures, wait = failures + 1, 0
                     error = e if isinstance(e, LatchkeyError) else LatchkeyError(f"malformed response: {e!r}")
                     self._on_failure(error, failures, stop)
+                    if not isinstance(error, UnavailableError):  # only an operator or a new token can resolve it
+                        with contextlib.suppress(CancelledError):
+                            pause = random.uniform(0.5, 1) * backoff
+                            _sleep(pause, lambda: stop.is_set() or subscription.has_newer_token())
+                        backoff = min(2 * backoff + 1, _REJECTED_PAUSE_MAX - 1)
         finally:
             self._live_until = 0
             if self._closed:

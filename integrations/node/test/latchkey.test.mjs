@@ -175,6 +175,10 @@ scenario("a lock survives one unanswered heartbeat", async ({ name, connect, pro
   assert.ok(heartbeats > 1);
 });
 
+scenario("a lease ends a sixth of the session timeout before the server expires it", async ({ name, client }) => {
+  assert.ok((await client.lock(name).acquire()).remaining() <= 25_000);
+});
+
 scenario("a lost lock reports its reason, aborts the signal and fails withLock", async ({ name, connect, proxy, logged }) => {
   const url = await proxy((request) => (request.includes("/keep-alive") ? status(401) : undefined));
   const work = (lease) => {
@@ -423,6 +427,14 @@ scenario("a view is stale during an outage and recovers", async ({ name, connect
   await until(() => view.state === "STALE");
   response = undefined;
   await until(() => view.state === "LIVE" && view.get("key") === "1");
+});
+
+scenario("a rejected view backs off, and recovers", async ({ name, connect, proxy }) => {
+  const times = [];
+  const url = await proxy(() => (times.push(performance.now()) < 4 ? status(403) : undefined));
+  const view = connect(url).view(name);
+  await until(() => view.state === "LIVE");
+  assert.ok(times[3] - times[2] > 1_900);
 });
 
 scenario("a reload removes a key only if a server confirms its deletion", async ({ name, connect, proxy, publish }) => {

@@ -224,6 +224,14 @@ class LockTest(Base):
         until(lambda: len(heartbeats) > 1 or not lease.valid())
         self.assertGreater(len(heartbeats), 1)
 
+    def test_a_lease_ends_a_sixth_of_the_session_timeout_before_the_server_expires_it(self):
+        self.assertLessEqual(self.client.lock(self.name).acquire().remaining(), 25)
+
+    def test_a_release_is_recorded_as_a_release(self):
+        self.client.lock(self.name).acquire().release()
+        holds = api("GET", f"locks/history?path=/locks/{self.name}&consistency=linearizable")["holds"]
+        self.assertEqual([hold["outcome"] for hold in holds], ["RELEASED"])
+
     def test_a_lost_lock_is_logged_by_name(self):
         proxy = self.proxy(lambda request: UNAUTHORIZED if b"/keep-alive" in request else None)
         with self.assertLogs("latchkey") as logs:
@@ -589,6 +597,21 @@ class ConfigTest(Base):
             proxy.rule = lambda request: None
             until(lambda view=view: view.state == "LIVE")
             self.assertEqual((view.snapshot(), view.failure), ({}, None))
+
+    def test_a_rejected_view_backs_off_until_it_has_a_new_token(self):
+        times = []
+
+        def reject_the_old_token(request):
+            if b"Bearer old" in request:
+                times.append(time.monotonic())
+                return UNAUTHORIZED
+
+        client = self.connect(self.proxy(reject_the_old_token).url, token="old")
+        view = client.view(self.name)
+        until(lambda: len(times) > 3)
+        self.assertGreaterEqual(times[3] - times[2], 2)
+        client.token = None
+        until(lambda: view.state == "LIVE")
 
     def test_a_view_works_with_a_server_that_predates_subscriptions(self):
         self.publish("db/a", "1")
