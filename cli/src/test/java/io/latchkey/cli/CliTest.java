@@ -147,8 +147,7 @@ class CliTest {
         String plain = Files.createFile(dir.resolve("plain")).toString();
         for (Map.Entry<String, String> wrong : Map.of("no-such-program", "program not found", plain, "chmod +x")
                 .entrySet()) {
-            assertThatThrownBy(
-                            () -> ChildCommand.start(List.of(wrong.getKey()), Map.of(), Duration.ZERO, Duration.ZERO))
+            assertThatThrownBy(() -> ChildCommand.start(List.of(wrong.getKey()), Map.of(), Duration.ZERO))
                     .hasMessageStartingWith("cannot run " + wrong.getKey() + ": ")
                     .hasMessageContaining(wrong.getValue());
         }

@@ -65,7 +65,7 @@ public final class ConfigClient implements AutoCloseable {
      *     ServiceUnavailableException}
      */
     public static CompletionStage<ConfigClient> connectAsync(ClientOptions options) {
-        return SharedClientState.openAsync(options, RequestedFeatures.EXTENDED, hasSnapshots(options))
+        return SharedClientState.openAsync(options, RequestedFeatures.EXTENDED, hasSnapshots(options), 0)
                 .thenApply(core -> new ConfigClient(core, new TreeWatches(core), true));
     }
 

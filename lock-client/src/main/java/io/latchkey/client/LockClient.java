@@ -31,6 +31,8 @@ import java.util.concurrent.CompletionStage;
  * prefers a connection to the cluster leader, which orders all lock requests, but works with any server.
  */
 public final class LockClient implements AutoCloseable {
+    private static final Duration STOP_TIME_MAX = Duration.ofHours(1);
+
     final SharedClientState core;
     private final LockFactory locks;
     private final LockFactory elections;
@@ -75,7 +77,24 @@ public final class LockClient implements AutoCloseable {
      *     ServiceUnavailableException}
      */
     public static CompletionStage<LockClient> connectAsync(ClientOptions options) {
-        return SharedClientState.openAsync(options, RequestedFeatures.LEADER, false)
+        return connectAsync(options, Duration.ZERO);
+    }
+
+    /**
+     * Connects like {@link #connectAsync(ClientOptions)}, and reserves time for work that cannot stop immediately. The
+     * client requests a session timeout that is longer by {@code stopTime}, but reports a loss as if it were not. No
+     * other client is granted a lock for that long after it was lost, unless an administrator intervenes or this client
+     * is closed. The locks of a crashed client are released that much later.
+     *
+     * @param stopTime zero for none. The server's maximum session timeout can shorten it; see {@link #stopTime}.
+     * @throws IllegalArgumentException if the stop time is negative
+     */
+    public static CompletionStage<LockClient> connectAsync(ClientOptions options, Duration stopTime) {
+        if (stopTime.isNegative()) {
+            throw new IllegalArgumentException("the stop time must not be negative, but is " + stopTime);
+        }
+        int stopMillis = (int) (stopTime.compareTo(STOP_TIME_MAX) < 0 ? stopTime : STOP_TIME_MAX).toMillis();
+        return SharedClientState.openAsync(options, RequestedFeatures.LEADER, false, stopMillis)
                 .thenApply(LockClient::new);
     }
 
@@ -199,10 +218,19 @@ public final class LockClient implements AutoCloseable {
 
     /**
      * Returns the session timeout that the server granted, or empty while the client has no session. The server clamps
-     * {@link ClientOptions#sessionTimeout() the requested timeout} to its configured range.
+     * {@link ClientOptions#sessionTimeout() the requested timeout} to its configured range. The result excludes any
+     * {@link #stopTime}.
      */
     public Optional<Duration> sessionTimeout() {
         return Optional.ofNullable(core.session().serverSession()).map(open -> Duration.ofMillis(open.timeoutMillis()));
+    }
+
+    /**
+     * Returns how much of the {@linkplain #connectAsync(ClientOptions, Duration) requested stop time} the current session
+     * guarantees, or empty while the client has no session.
+     */
+    public Optional<Duration> stopTime() {
+        return Optional.ofNullable(core.session().serverSession()).map(open -> Duration.ofMillis(open.stopMillis()));
     }
 
     /**

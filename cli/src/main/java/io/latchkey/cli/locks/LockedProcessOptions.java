@@ -26,6 +26,10 @@ final class LockedProcessOptions {
     private static final Duration CONNECT_DEFAULT = Duration.ofSeconds(5);
     /** A JVM that has just started needs this long for a TLS handshake, even if the server responds immediately. */
     private static final Duration CONNECT_MIN = Duration.ofSeconds(1);
+    /** The default of the servers' minimum session timeout. */
+    private static final Duration SESSION_MIN_DEFAULT = Duration.ofSeconds(4);
+    /** Even killing a command without a grace period takes time. */
+    private static final Duration STOP_MIN = Duration.ofSeconds(1);
     /** The error code in the client's message when permission is denied. */
     private static final String NOT_ALLOWED = "NO_AUTH";
 
@@ -71,7 +75,7 @@ final class LockedProcessOptions {
             converter = DurationConverter.class,
             defaultValue = "10s",
             description =
-                    "Session timeout. The lock is released after this long without a heartbeat. Servers allow 4s to 40s by default. Default: ${DEFAULT-VALUE}.")
+                    "Session timeout. The lock is lost if no server responds within this time. Servers allow 4s to 40s by default. Default: ${DEFAULT-VALUE}.")
     private Duration session = Duration.ofSeconds(10);
 
     @Option(
@@ -86,7 +90,10 @@ final class LockedProcessOptions {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "5s",
-            description = "Grace period before COMMAND is killed. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Grace period before COMMAND is killed. With --on-lost stop, it is added to the session timeout"
+                            + " on the servers, so that COMMAND ends before its successor starts. If their maximum is too low"
+                            + " for that, a loss has a shorter grace period. Default: ${DEFAULT-VALUE}.")
     Duration killAfter = Duration.ofSeconds(5);
 
     /**
@@ -128,6 +135,10 @@ final class LockedProcessOptions {
 
     private static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
     }
 
     /** Describes a failed or lost connection, with advice. */
@@ -178,10 +189,16 @@ final class LockedProcessOptions {
         return reason.contains(NOT_ALLOWED) || reason.contains("SIGN_IN_REQUIRED");
     }
 
+    /** Returns the grace period after a loss, which must end before the servers can grant the lock again. */
+    Duration killAfterLoss(LockClient client) {
+        return onLost == OnLost.warn
+                ? killAfter
+                : shorter(killAfter, client.stopTime().orElse(Duration.ZERO));
+    }
+
     /** Leaves a margin, because part of the session timeout may have elapsed when this process dies. */
-    Duration killAfterDeath() {
-        Duration part = session.dividedBy(3);
-        return killAfter.compareTo(part) < 0 ? killAfter : part;
+    Duration killAfterDeath(LockClient client) {
+        return shorter(killAfterLoss(client), session.dividedBy(3));
     }
 
     /**
@@ -191,7 +208,18 @@ final class LockedProcessOptions {
      * @throws LatchkeyException if none opens a session in time
      */
     LockClient connect(Duration atMost, Consumer<String> output) throws InterruptedException {
-        LockClient client = open(client(atMost), output);
+        if (onLost == OnLost.warn) {
+            return connect(atMost, Duration.ZERO, output);
+        }
+        if (session.compareTo(SESSION_MIN_DEFAULT) < 0) {
+            connect(atMost, Duration.ZERO, output).close(); // The stop time would hide the server's minimum.
+        }
+        return connect(atMost, longer(killAfter, STOP_MIN), output);
+    }
+
+    private LockClient connect(Duration atMost, Duration stopTime, Consumer<String> output)
+            throws InterruptedException {
+        LockClient client = open(client(atMost), stopTime, output);
         Duration granted = client.sessionTimeout().orElse(session);
         if (granted.toMillis() != session.toMillis()) {
             output.accept("--session " + exact(session) + " is outside the range that the server allows; using "
@@ -201,12 +229,14 @@ final class LockedProcessOptions {
         return client;
     }
 
-    private static String exact(Duration time) {
+    static String exact(Duration time) {
         return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
 
-    private LockClient open(ClientOptions options, Consumer<String> output) throws InterruptedException {
-        CompletableFuture<LockClient> client = LockClient.connectAsync(options).toCompletableFuture();
+    private LockClient open(ClientOptions options, Duration stopTime, Consumer<String> output)
+            throws InterruptedException {
+        CompletableFuture<LockClient> client =
+                LockClient.connectAsync(options, stopTime).toCompletableFuture();
         try {
             try {
                 return client.get(

@@ -17,9 +17,9 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * Runs a user's command while a lock or leadership is held. From creation until it is closed, it handles Ctrl-C and
  * SIGTERM by terminating the command, releasing the lock and closing the client, so that other clients need not wait
  * for a session timeout.
+ *
+ * <p>The command ends before its successor starts: this class releases the lock only after the command has ended, and
+ * after a loss, it kills the command within the client's {@linkplain LockClient#stopTime stop time}.
  */
 public final class LockedProcessRunner implements AutoCloseable {
     private static final long RELEASE_MILLIS = 5_000;
@@ -44,9 +47,11 @@ public final class LockedProcessRunner implements AutoCloseable {
     private final LockedProcessOptions options;
     private final Consumer<String> output;
     private final Thread onSignal = new Thread(this::end, "latchkey-stop");
+    /** Held while the command is being started or stopped. */
     private final ReentrantLock lock = new ReentrantLock();
+
     private volatile boolean terminating;
-    private volatile @Nullable Running running;
+    private @Nullable Running running;
 
     /**
      * The lock or leadership held while the command runs.
@@ -62,7 +67,7 @@ public final class LockedProcessRunner implements AutoCloseable {
             CompletableFuture<LossReason> lost,
             Supplier<CompletionStage<Boolean>> release) {}
 
-    private record Running(ChildCommand child, HeldResource held) {}
+    private record Running(ChildCommand child, HeldResource held, Duration killAfterLoss) {}
 
     /**
      * Installs the signal handling.
@@ -82,10 +87,16 @@ public final class LockedProcessRunner implements AutoCloseable {
      */
     int run(List<String> command, HeldResource held) throws InterruptedException {
         try {
-            ChildCommand child = start(command, held);
-            return child == null ? ExitCode.INTERRUPTED : follow(child, held);
+            Running started = start(command, held);
+            return started == null ? ExitCode.INTERRUPTED : follow(started);
         } finally {
-            release(held);
+            // After a signal, the command's descendants can still be in their grace period.
+            lock.lock();
+            try {
+                release(held);
+            } finally {
+                lock.unlock();
+            }
         }
     }
 
@@ -95,22 +106,25 @@ public final class LockedProcessRunner implements AutoCloseable {
     }
 
     /** Returns null if this process is terminating. */
-    private @Nullable ChildCommand start(List<String> command, HeldResource held) {
+    private @Nullable Running start(List<String> command, HeldResource held) {
         lock.lock();
         try {
             if (terminating) {
                 return null;
             }
-            ChildCommand child = ChildCommand.start(
-                    command, options.withScope(held.variables()), options.killAfter, options.killAfterDeath());
-            running = new Running(child, held);
-            return child;
+            Duration killAfterLoss = options.killAfterLoss(client);
+            ChildCommand child =
+                    ChildCommand.start(command, options.withScope(held.variables()), options.killAfterDeath(client));
+            running = new Running(child, held, killAfterLoss);
+            return running;
         } finally {
             lock.unlock();
         }
     }
 
-    private int follow(ChildCommand child, HeldResource held) throws InterruptedException {
+    private int follow(Running current) throws InterruptedException {
+        ChildCommand child = current.child();
+        HeldResource held = current.held();
         try {
             CompletableFuture.anyOf(child.process().onExit(), held.lost()).get();
         } catch (ExecutionException e) {
@@ -124,32 +138,51 @@ public final class LockedProcessRunner implements AutoCloseable {
             output.accept(lost + "another client may hold it now");
             return child.process().waitFor();
         }
-        output.accept(lost + "terminating the command");
-        stop(child);
+        output.accept(lost + "terminating the command"
+                + (current.killAfterLoss().equals(options.killAfter)
+                        ? ""
+                        : " within " + LockedProcessOptions.exact(current.killAfterLoss())
+                                + ", because the server's maximum session timeout does not cover --kill-after"));
+        stop(current);
         return ExitCode.LOST;
     }
 
-    private void stop(ChildCommand child) throws InterruptedException {
-        for (ProcessHandle survivor : child.stop()) {
-            output.accept("cannot terminate process " + survivor.pid()
-                    + ", which belongs to another user and is STILL RUNNING"
-                    + survivor.info().command().map(command -> ": " + command).orElse(""));
-        }
-    }
-
-    private void end() {
+    /** Terminates the command, or waits until another thread has done so. */
+    private void stop(Running current) throws InterruptedException {
         lock.lock();
         try {
-            terminating = true; // No further command is started.
+            if (current.child().process().isAlive()) {
+                CompletableFuture<Boolean> graceEnd = endAfter(new CompletableFuture<>(), options.killAfter);
+                var unused = current.held().lost().thenCompose(reason -> endAfter(graceEnd, current.killAfterLoss()));
+                current.child().stop(graceEnd).forEach(this::reportSurvivor);
+            }
         } finally {
             lock.unlock();
         }
-        Running current = running;
+    }
+
+    private static CompletableFuture<Boolean> endAfter(CompletableFuture<Boolean> period, Duration time) {
+        return period.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void reportSurvivor(ProcessHandle survivor) {
+        output.accept("cannot terminate process " + survivor.pid()
+                + ", which belongs to another user and is STILL RUNNING"
+                + survivor.info().command().map(command -> ": " + command).orElse(""));
+    }
+
+    private void end() {
+        Running current;
+        terminating = true; // No further command is started.
+        lock.lock();
+        try {
+            current = running;
+        } finally {
+            lock.unlock();
+        }
         try {
             if (current != null) {
-                if (current.child().process().isAlive()) {
-                    stop(current.child());
-                }
+                stop(current);
                 release(current.held());
             }
         } catch (InterruptedException e) {
@@ -179,28 +212,45 @@ public final class LockedProcessRunner implements AutoCloseable {
     }
 
     /** A user's command that inherits this process's terminal. Thread-safe. */
-    public record ChildCommand(Process process, Duration killAfter) {
+    public static final class ChildCommand {
+        private final Process process;
+        private final Watchdog watch;
+        private volatile boolean stopping;
+
+        private ChildCommand(Process process, Watchdog watch) {
+            this.process = process;
+            this.watch = watch;
+        }
+
         /**
          * Starts a command.
          *
          * @param variables additions to its environment
-         * @param killAfter the grace period after a termination request
          * @param afterDeath the grace period if this process crashes
          */
-        public static ChildCommand start(
-                List<String> command, Map<String, String> variables, Duration killAfter, Duration afterDeath) {
+        public static ChildCommand start(List<String> command, Map<String, String> variables, Duration afterDeath) {
             ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
             CommandJvmOptions.restoreVariables(builder);
             builder.environment().putAll(variables);
             Watchdog watch = Watchdog.start(afterDeath);
             try {
-                Process process = builder.start();
-                watch.watch(process.pid());
-                var unused = process.onExit().thenRun(watch::end);
-                return new ChildCommand(process, killAfter);
+                ChildCommand child = new ChildCommand(builder.start(), watch);
+                watch.watch(List.of(child.process.toHandle()));
+                var unused = child.process.onExit().thenRun(child::onExit);
+                return child;
             } catch (IOException e) {
                 watch.end();
                 throw new CliException("cannot run " + command.get(0) + ": " + describeFailure(command.get(0), e));
+            }
+        }
+
+        Process process() {
+            return process;
+        }
+
+        private void onExit() {
+            if (!stopping) {
+                watch.end();
             }
         }
 
@@ -225,10 +275,17 @@ public final class LockedProcessRunner implements AutoCloseable {
         /**
          * Terminates the command and all its descendants.
          *
+         * @param graceEnd completes when they must be killed
          * @return the processes that belong to another user and cannot be terminated
          */
-        List<ProcessHandle> stop() throws InterruptedException {
-            return Watchdog.terminateTree(process.toHandle(), killAfter);
+        List<ProcessHandle> stop(CompletableFuture<?> graceEnd) throws InterruptedException {
+            stopping = true;
+            // List the descendants first, because they cannot be found once the command has exited.
+            List<ProcessHandle> all = Watchdog.tree(process.toHandle()).toList();
+            watch.watch(all);
+            List<ProcessHandle> survivors = Watchdog.terminate(all, graceEnd);
+            watch.end();
+            return survivors;
         }
     }
 
@@ -242,6 +299,8 @@ public final class LockedProcessRunner implements AutoCloseable {
         static final String OVER = "over";
 
         private static final String SCRIPT = "keeper-watch.sh";
+        /** A killed process runs no more code, but appears alive until its parent reaps it, which may never happen. */
+        private static final Duration REAP_WAIT = Duration.ofSeconds(1);
 
         /**
          * Starts the watchdog before the command.
@@ -292,9 +351,12 @@ public final class LockedProcessRunner implements AutoCloseable {
             }
         }
 
-        /** Makes the watchdog terminate that process if this one dies. */
-        void watch(long pid) {
-            send(Long.toString(pid));
+        /**
+         * Makes the watchdog terminate these processes if this one dies. A second call lists processes whose grace period
+         * has started, and which get no further one.
+         */
+        void watch(List<ProcessHandle> processes) {
+            send(processes.stream().map(each -> Long.toString(each.pid())).collect(Collectors.joining(" ")));
         }
 
         /** Stops the watchdog once the command has exited. */
@@ -320,14 +382,20 @@ public final class LockedProcessRunner implements AutoCloseable {
             public static void main(String[] args) throws IOException, InterruptedException {
                 ignoreSignalsUntil(Thread.currentThread());
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-                String pid = in.readLine();
-                if (pid == null || pid.equals(Watchdog.OVER) || in.readLine() != null) {
-                    return;
+                List<String> lines = new ArrayList<>();
+                for (String line = in.readLine(); line != null; line = in.readLine()) {
+                    if (line.equals(Watchdog.OVER)) {
+                        return;
+                    }
+                    lines.add(line);
                 }
-                Optional<ProcessHandle> command = ProcessHandle.of(Long.parseLong(pid));
-                if (command.isPresent()) {
-                    terminateTree(command.get(), Duration.ofSeconds(Long.parseLong(args[0])));
-                }
+                List<ProcessHandle> all = lines.stream()
+                        .flatMap(line -> Stream.of(line.split(" ", -1)))
+                        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                        .flatMap(Watchdog::tree)
+                        .toList();
+                Duration grace = Duration.ofSeconds(lines.size() > 1 ? 0 : Long.parseLong(args[0]));
+                terminate(all, endAfter(new CompletableFuture<>(), grace));
             }
 
             /**
@@ -349,44 +417,40 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /**
-         * Sends SIGTERM to a process and its descendants, except detached ones such as daemons, and SIGKILL after the
-         * grace period. Windows has no graceful termination.
+         * Sends SIGTERM to processes, and SIGKILL after the grace period. Windows has no graceful termination.
          *
-         * @return the processes that belong to another user and cannot be terminated; all others have exited
+         * @param all parents before their children, so that a script does not continue with its next line
+         * @return the processes that belong to another user and cannot be terminated
          */
-        static List<ProcessHandle> terminateTree(ProcessHandle root, Duration killAfter) throws InterruptedException {
-            // List the descendants first, because they cannot be found once the command has exited. Signal the command
-            // before them, so that a script does not continue with its next line.
-            List<ProcessHandle> all = from(root).toList();
+        static List<ProcessHandle> terminate(List<ProcessHandle> all, CompletableFuture<?> graceEnd)
+                throws InterruptedException {
             all.forEach(ProcessHandle::destroy);
-            CompletableFuture<?>[] ends =
-                    all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
-            try {
-                CompletableFuture.allOf(ends).get(killAfter.toMillis(), TimeUnit.MILLISECONDS);
-                return List.of();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("the exit future of a process never fails", e);
-            } catch (TimeoutException e) {
-                return kill(all);
-            }
-        }
-
-        private static List<ProcessHandle> kill(List<ProcessHandle> all) {
+            awaitExit(all, graceEnd);
             List<ProcessHandle> late = all.stream()
                     .filter(ProcessHandle::isAlive)
-                    .flatMap(Watchdog::from)
+                    .flatMap(Watchdog::tree)
                     .distinct()
                     .toList();
             Map<Boolean, List<ProcessHandle>> killed =
                     late.stream().collect(Collectors.partitioningBy(ProcessHandle::destroyForcibly));
-            killed.getOrDefault(true, List.of())
-                    .forEach(handle -> handle.onExit().join());
+            awaitExit(killed.getOrDefault(true, List.of()), endAfter(new CompletableFuture<>(), REAP_WAIT));
             return killed.getOrDefault(false, List.of()).stream()
                     .filter(ProcessHandle::isAlive)
                     .toList();
         }
 
-        private static Stream<ProcessHandle> from(ProcessHandle first) {
+        private static void awaitExit(List<ProcessHandle> all, CompletableFuture<?> limit) throws InterruptedException {
+            CompletableFuture<?>[] ends =
+                    all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
+            try {
+                CompletableFuture.anyOf(CompletableFuture.allOf(ends), limit).get();
+            } catch (ExecutionException e) {
+                throw new IllegalStateException("the exit future of a process never fails", e);
+            }
+        }
+
+        /** Returns a process and its descendants, except detached ones such as daemons. */
+        static Stream<ProcessHandle> tree(ProcessHandle first) {
             return Stream.concat(Stream.of(first), first.descendants());
         }
     }

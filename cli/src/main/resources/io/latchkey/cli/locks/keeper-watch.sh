@@ -1,9 +1,14 @@
 # shellcheck shell=sh disable=SC2046,SC2086 # PID lists are split on purpose
-# Reads a PID from standard input. If the input then closes without another line, terminates that process and its descendants.
+# Reads a PID from standard input. If the input then closes without the line "over", terminates that process and its descendants.
+# A further line lists processes whose grace period has already started, and which are killed immediately.
 # $1: grace period before SIGKILL, in seconds.
 trap '' INT TERM HUP QUIT
-read -r pid && [ "$pid" != over ] || exit
-read -r _ && exit
+read -r pids && [ "$pids" != over ] || exit
+left=$1
+while read -r stopping; do
+  [ "$stopping" != over ] || exit
+  pids=$stopping left=0
+done
 
 # Prints each PID and its parent's. Reads /proc where it exists, because ps may not be installed.
 processes() {
@@ -24,18 +29,21 @@ tree() {
   done
 }
 
+trees() {
+  for pid in $pids; do tree "$pid"; done
+}
+
 any_left() {
   for one in $all; do kill -0 "$one" && return; done
   return 1
 }
 
 list=$(processes)
-all=$(tree "$pid")
+all=$(trees)
 kill $all
-left=$1
 while [ "$left" -gt 0 ] && any_left; do
   sleep 1
   left=$((left - 1))
 done
 list=$(processes)
-kill -9 $all $(tree "$pid")
+kill -9 $all $(trees)

@@ -31,6 +31,19 @@ class ProcessWatchdogTest {
         assertKillsProcessTree(Watchdog.javaCommand("60"));
     }
 
+    @Test
+    void watchdog_gives_no_second_grace_period() throws Exception {
+        for (List<String> watchdogCommand :
+                List.of(List.of("sh", "-c", script(), "watch", "3600"), Watchdog.javaCommand("3600"))) {
+            Process command = new ProcessBuilder("sh", "-c", "trap '' TERM; echo started; exec sleep 600").start();
+            assertThat(command.inputReader().readLine()).isEqualTo("started");
+            try (var stdin = new ProcessBuilder(watchdogCommand).start().outputWriter()) {
+                stdin.write(command.pid() + "\n" + command.pid() + "\n");
+            }
+            assertThat(command.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        }
+    }
+
     private static void assertKillsProcessTree(List<String> watchdogCommand) throws Exception {
         Process command = new ProcessBuilder("sh", "-c", "sleep 600 & echo started; wait").start();
         assertThat(command.inputReader().readLine()).isEqualTo("started");

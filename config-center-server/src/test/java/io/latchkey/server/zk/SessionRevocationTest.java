@@ -133,6 +133,27 @@ class SessionRevocationTest extends ThreeServerTestBase {
     }
 
     @Test
+    void revoked_holder_with_a_stop_time_confirms_the_loss_only_when_it_closes() throws Exception {
+        JsonObject token = token("stopping", "lock shop/");
+        Duration half = Duration.ofMillis(LONG_MS / 2);
+        ClientOptions options = ClientOptions.builder("127.0.0.1:" + clientPort(2))
+                .connectTimeout(Waiting.BOUND)
+                .sessionTimeout(half)
+                .token(token.getString("token"))
+                .build();
+        try (LockClient next = successor()) {
+            try (LockClient holder = Waiting.get(LockClient.connectAsync(options, half))) {
+                LockLease held = holder.lock("shop/stopping").acquire();
+                revoke(token);
+                Waiting.get(held.lost());
+                assertThat(next.lock("shop/stopping").tryAcquire(Duration.ofMillis(300)))
+                        .isEmpty();
+            }
+            assertThat(next.lock("shop/stopping").tryAcquire(half)).isPresent();
+        }
+    }
+
+    @Test
     @Tag("access-19")
     void a_partitioned_holder_loses_its_lock_before_the_successor_gets_it() throws Exception {
         JsonObject token = token("partitioned", "lock shop/");

@@ -5,6 +5,7 @@ import io.latchkey.client.LeaseLostException;
 import io.latchkey.client.LockGuard;
 import io.latchkey.client.LossReason;
 import io.latchkey.client.MultiLease;
+import io.latchkey.client.session.Loop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -37,14 +38,27 @@ final class DefaultMultiLease implements MultiLease {
         return ((DefaultMultiLease) lease).holds;
     }
 
-    /** Releases the other locks after one is lost. */
+    /** Releases the other locks after one is lost, once the holder has had its stop time or closes the lease. */
     private void onLost(LossReason reason) {
+        if (reason == LossReason.MAX_HOLD) {
+            holds.forEach(HeldLock::onMaxHoldElapsed); // They share the limit.
+        }
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         if (released.compareAndSet(null, mine)) {
             mine.complete(false);
             lost.complete(reason);
-            releaseAll(false, new CompletableFuture<>());
+            long stopMillis = holds.get(0).ownerSession.stopWindowMillis();
+            if (stopMillis == 0) {
+                releaseRest();
+            } else {
+                Loop.Timer unused = queues.core.loop().after(stopMillis, this::releaseRest);
+            }
         }
+    }
+
+    /** Idempotent. Confined to the event loop. */
+    private void releaseRest() {
+        releaseAll(false, new CompletableFuture<>());
     }
 
     private HeldLock hold(String lock) {
@@ -135,11 +149,17 @@ final class DefaultMultiLease implements MultiLease {
         boolean valid = isValid();
         CompletableFuture<Boolean> earlier = released.compareAndExchange(null, mine);
         if (earlier != null) {
+            if (lost.isDone()) {
+                queues.core.onLoop(this::releaseRest);
+            }
             return earlier;
         }
         queues.core.onLoop(() -> {
             if (!valid) {
-                holds.forEach(this::reportLoss);
+                holds.stream()
+                        .filter(hold -> hold.pendingLossReason() != null || hold.lost.isDone())
+                        .findFirst()
+                        .ifPresent(this::reportLoss);
             }
             releaseAll(valid, mine);
         });

@@ -75,7 +75,6 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
     private volatile boolean threadBound;
     private long grantedNanos;
     private Loop.@Nullable Timer timer;
-    private boolean delayed;
     private boolean counted;
 
     /** Creates a hold for a lock that was just granted, as far as the client knows. */
@@ -263,6 +262,10 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
             forget();
             if (reason == LossReason.ENTRY_REMOVED && entries.size() > 1) {
                 queues.leave(entries, ownerSession); // Entries created together are only useful together.
+            } else if (reason == LossReason.SESSION_EXPIRED) {
+                ownerSession.onLockLost(!options.lockDelay().isZero());
+            } else if (reason == LossReason.MAX_HOLD) {
+                markMaxHold();
             }
             if (counted) {
                 queues.counts.lost(reason);
@@ -286,17 +289,20 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
     }
 
     /** Reports the loss at the hold limit, before another client can acquire the lock. Confined to the event loop. */
-    private void onMaxHoldElapsed() {
+    void onMaxHoldElapsed() {
         if (state.get() == State.HELD) {
             lose(LossReason.MAX_HOLD);
-            // Servers count how holds end. If this write is lost, they count a release.
-            // The tombstone of a minimum hold inherits the data, which must therefore still name the owner.
-            String owner = Objects.requireNonNullElse(options.ownerInfo(), queues.core.owner());
-            byte[] marker = (MAX_HOLD_MARKER + (minHold == null ? "" : " " + owner)).getBytes(StandardCharsets.UTF_8);
-            for (String entry : entries) {
-                queues.session().submit(ZkRequest.writeNode(entry, marker, -1), ownerSession, outcome -> {});
-            }
             queues.leave(entries, ownerSession);
+        }
+    }
+
+    /** Servers record how holds end. If this write is lost, they record a release. */
+    private void markMaxHold() {
+        // The tombstone of a minimum hold inherits the data, which must therefore still name the owner.
+        String owner = Objects.requireNonNullElse(options.ownerInfo(), queues.core.owner());
+        byte[] marker = (MAX_HOLD_MARKER + (minHold == null ? "" : " " + owner)).getBytes(StandardCharsets.UTF_8);
+        for (String entry : entries) {
+            queues.session().submit(ZkRequest.writeNode(entry, marker, -1), ownerSession, outcome -> {});
         }
     }
 
@@ -315,10 +321,6 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
         if (timer != null) {
             timer.cancel();
         }
-        if (delayed) {
-            delayed = false;
-            ownerSession.adjustDelayedLocks(-1);
-        }
         queues.remove(this);
         for (String entry : entries) {
             queues.session().unwatch(entry, watcher);
@@ -333,10 +335,6 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
      */
     void startMonitoring(boolean followed) {
         queues.addHeld(this);
-        if (!options.lockDelay().isZero()) {
-            delayed = true;
-            ownerSession.adjustDelayedLocks(1);
-        }
         if (followed || queues.mayUseExtension()) {
             // Pushes start with the next connection at the latest. Unlike a watch, they survive a loss of permission.
             entries.forEach(entry -> queues.session().subscribeEntry(entry, this));

@@ -193,6 +193,11 @@ final class LockQueues {
      *     see {@link NodeRemoval}
      */
     void release(List<String> entries, ServerSession home, boolean valid, CompletableFuture<Boolean> released) {
+        if (!home.alive()) {
+            // The end of the session removes the entries. A deletion would be recorded as a release.
+            session().afterExpiry(home, () -> released.complete(false));
+            return;
+        }
         var unused = NodeRemoval.ofAll(core, entries, home).whenComplete((were, failure) -> {
             if (failure == null) {
                 released.complete(valid && were);

@@ -158,9 +158,18 @@ final class ServerConnection {
     }
 
     void sendClose() {
+        sendClose(nextXid);
+    }
+
+    /** Closes a locally expired session. Servers that do not support the marking xid treat it as an ordinary one. */
+    void sendClose(ServerSession expired) {
+        sendClose(expired.hasLostLocks() ? Xid.CLOSE_AFTER_LOSS : Xid.CLOSE_WITHOUT_LOSS);
+    }
+
+    private void sendClose(int xid) {
         closing = true;
         closeNanos = clock.nanos();
-        out.endFrame(header(nextXid, OpCode.CLOSE_SESSION));
+        out.endFrame(header(xid, OpCode.CLOSE_SESSION));
         flushLater();
     }
 
@@ -170,9 +179,14 @@ final class ServerConnection {
      */
     void confirmSessionLoss() {
         out.endFrame(header(nextXid, OpCode.CLOSE_SESSION));
-        flush();
         discarded = true;
+        connection.write(out.take());
         connection.close();
+    }
+
+    /** Stops calling the listener, but keeps the connection open for {@link #confirmSessionLoss}. */
+    void detach() {
+        discarded = true;
     }
 
     /** Sends the credentials. The server processes no further request until it has checked them. */

@@ -9,22 +9,36 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>The deadline is measured from when the last acknowledged request was <em>sent</em>, because the server's timer
  * cannot have started earlier. One sixth of the timeout is kept as a margin: a follower may need half a tick to report
  * a heartbeat to the leader, and may crash first.
+ *
+ * <p>With a stop time, the server's timeout is longer than the one that the client works with. The difference passes
+ * between the loss of a lock and its next grant, provided that the client does not end the session earlier.
  */
 public final class ServerSession {
     private static final int MARGIN_PARTS = 6;
+    /** If the server grants too little for the stop time, it may use the part of the margin that exceeds this. */
+    private static final int MARGIN_MILLIS_MIN = 1_000;
 
     private final long id;
     final byte[] password;
     final MonotonicClock clock;
-    private final int timeoutMillis;
-    private final SessionDeadline deadline;
-    private int delayedLocks;
+    /** The timeout on the server. */
+    final int grantedMillis;
 
-    ServerSession(MonotonicClock clock, HandshakeReply reply, long sentNanos) {
+    private final int timeoutMillis;
+    private final int requestedStopMillis;
+    private final SessionDeadline deadline;
+    private boolean lostLocks;
+    private boolean lostDelayedLocks;
+    private long lostNanos;
+
+    /** @param requestedMillis the requested timeout without the stop time, over which it takes precedence */
+    ServerSession(MonotonicClock clock, HandshakeReply reply, long sentNanos, int requestedMillis, int stopMillis) {
         this.clock = clock;
         this.id = reply.sessionId();
         this.password = reply.password();
-        this.timeoutMillis = reply.timeoutMillis();
+        this.grantedMillis = reply.timeoutMillis();
+        this.timeoutMillis = Math.max(grantedMillis - stopMillis, Math.min(requestedMillis, grantedMillis));
+        this.requestedStopMillis = stopMillis;
         this.deadline = new SessionDeadline(clock, sentNanos + windowNanos());
     }
 
@@ -32,9 +46,20 @@ public final class ServerSession {
         return id;
     }
 
-    /** Returns the timeout that the server granted. */
+    /** Returns the timeout that the server granted, without the stop time. */
     public int timeoutMillis() {
         return timeoutMillis;
+    }
+
+    /** Returns how much of the requested stop time is certain to pass between the deadline and a server's expiry. */
+    public int stopMillis() {
+        int spareMillis = Math.max(0, timeoutMillis / MARGIN_PARTS - MARGIN_MILLIS_MIN);
+        return Math.min(requestedStopMillis, grantedMillis - timeoutMillis + spareMillis);
+    }
+
+    /** Returns the stop time with its margin, or 0 if none was requested. */
+    public long stopWindowMillis() {
+        return requestedStopMillis == 0 ? 0 : grantedMillis - windowNanos() / 1_000_000;
     }
 
     /** Returns whether no server can have expired the session yet. Once false, it stays false. Thread-safe. */
@@ -47,14 +72,29 @@ public final class ServerSession {
         return deadline.remainingNanos();
     }
 
-    /** Adjusts the number of held locks that have a lock-delay. Confined to the event loop. */
-    public void adjustDelayedLocks(int more) {
-        delayedLocks += more;
+    /**
+     * Records that a lock was lost with this session. Confined to the event loop.
+     *
+     * @param delayed whether the lock has a lock-delay
+     */
+    public void onLockLost(boolean delayed) {
+        lostLocks = true;
+        lostDelayedLocks |= delayed;
+        lostNanos = clock.nanos();
     }
 
-    /** Returns whether the session must be left to expire, because closing it would skip the lock-delays. */
+    boolean hasLostLocks() {
+        return lostLocks;
+    }
+
+    /** Returns whether the holders of lost locks are still within their stop time. */
+    boolean isStopping() {
+        return lostLocks && clock.nanos() - lostNanos < stopWindowMillis() * 1_000_000;
+    }
+
+    /** Returns whether the session must be left to expire. Earlier servers skip the lock-delays of a closed session. */
     boolean mustExpire() {
-        return delayedLocks > 0;
+        return lostDelayedLocks || isStopping();
     }
 
     void acknowledged(long sentNanos) {

@@ -48,7 +48,7 @@ public final class SharedClientState {
     private final ReentrantLock afterClose = new ReentrantLock();
     private volatile boolean authRejected;
 
-    private SharedClientState(ClientOptions options, RequestedFeatures offer) {
+    private SharedClientState(ClientOptions options, RequestedFeatures offer, int stopMillis) {
         this.options = options;
         this.loop = options.loop() != null ? options.loop() : NetworkLoop.own();
         this.callbacks = new Callbacks(options.executor(), loop.network());
@@ -60,7 +60,8 @@ public final class SharedClientState {
                 options.stockProtocol() ? RequestedFeatures.STOCK : offer,
                 QUEUED_MAX,
                 options.tls(),
-                options.signIn());
+                options.signIn(),
+                stopMillis);
         this.session = new ZkSession(config, loop, options.clock());
     }
 
@@ -86,7 +87,7 @@ public final class SharedClientState {
 
     /** @param withoutServer whether to keep connecting in the background after a timeout or rejected credentials */
     public static SharedClientState open(ClientOptions options, RequestedFeatures offer, boolean withoutServer) {
-        SharedClientState core = new SharedClientState(options, offer);
+        SharedClientState core = new SharedClientState(options, offer, 0);
         CompletableFuture<Boolean> connected = core.connect();
         boolean open = false;
         try {
@@ -111,12 +112,13 @@ public final class SharedClientState {
      * Connects without blocking.
      *
      * @param withoutServer as for {@link #open(ClientOptions, RequestedFeatures, boolean)}
+     * @param stopMillis see {@link SessionConfig#stopMillis}
      * @return a future that completes on the client's executor when the first session is open, or fails with {@link
      *     ServiceUnavailableException}; cancelling it closes the client
      */
     public static CompletableFuture<SharedClientState> openAsync(
-            ClientOptions options, RequestedFeatures offer, boolean withoutServer) {
-        SharedClientState core = new SharedClientState(options, offer);
+            ClientOptions options, RequestedFeatures offer, boolean withoutServer, int stopMillis) {
+        SharedClientState core = new SharedClientState(options, offer, stopMillis);
         CompletableFuture<SharedClientState> opened = new CompletableFuture<>();
         var unused = core.connect()
                 .thenAccept(open -> core.callbacks.execute(() -> {

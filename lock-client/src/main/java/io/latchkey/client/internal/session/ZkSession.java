@@ -25,8 +25,8 @@ import org.slf4j.helpers.NOPLogger;
  *
  * <p>Once the local clock indicates that a session may have expired, it <em>is</em> expired, even if a server would
  * still accept it. The old session is closed on the server before a new one is opened, so that none of its ephemerals
- * remain. The exception is a session that held locks with a lock-delay, which starts only when the servers expire the
- * session.
+ * remain. The exception is a session whose locks have a lock-delay or are within their stop time, which is left to
+ * expire.
  */
 public final class ZkSession {
     static final String NO_RESPONSE = "no server has responded yet";
@@ -83,6 +83,9 @@ public final class ZkSession {
     private volatile @Nullable ServerSession serverSession;
     private volatile String lastError = NO_RESPONSE;
     private @Nullable ServerSession sessionToClose;
+    /** The connection on which a server rejected the session during its stop time. Closing confirms the loss there. */
+    private @Nullable ServerConnection unconfirmed;
+
     private @Nullable ServerConnection link;
     private @Nullable StandbyConnection standby;
 
@@ -327,13 +330,16 @@ public final class ZkSession {
             closed.run();
             return;
         }
+        confirmLoss();
         ServerSession last = serverSession;
+        // After the deadline, the session is left to expire, because a close would hide the loss of its locks.
+        boolean expired = last != null && !last.alive();
         if (last != null) {
             last.end();
         }
         serverSession = null;
         List<PendingRequest<?>> rest = queue.takeAll();
-        boolean graceful = state == ConnectionState.CONNECTED && link != null;
+        boolean graceful = state == ConnectionState.CONNECTED && link != null && !expired;
         transitionTo(ConnectionState.CLOSED, last);
         retries.close();
         if (rotation != null) {
@@ -398,12 +404,15 @@ public final class ZkSession {
         ServerConnection opened =
                 new ServerConnection(loop, clock, connection, chroot, watches, new ConnectionEvents());
         link = opened;
+        if (sessionToClose != null && sessionToClose.mustExpire()) {
+            sessionToClose = null;
+        }
         ServerSession wanted = sessionToClose != null ? sessionToClose : serverSession;
         if (wanted == null) {
             // Send the last seen zxid so that a lagging server cannot serve older data.
-            opened.sendHandshake(seen, config.timeoutMillis(), 0, new byte[0], featuresFor(null));
+            opened.sendHandshake(seen, config.timeoutMillis() + config.stopMillis(), 0, new byte[0], featuresFor(null));
         } else {
-            opened.sendHandshake(seen, wanted.timeoutMillis(), wanted.id(), wanted.password, featuresFor(wanted));
+            opened.sendHandshake(seen, wanted.grantedMillis, wanted.id(), wanted.password, featuresFor(wanted));
         }
     }
 
@@ -434,7 +443,7 @@ public final class ZkSession {
         }
         dataLossDetector.reset();
         if (sessionToClose != null) {
-            closeOldSession(link, reply);
+            closeOldSession(link, reply, sessionToClose);
             return;
         }
         ServerSession current = serverSession;
@@ -443,7 +452,8 @@ public final class ZkSession {
                 broken("the server rejected the session request");
                 return;
             }
-            ServerSession opened = new ServerSession(clock, reply, link.handshakeNanos());
+            ServerSession opened =
+                    new ServerSession(clock, reply, link.handshakeNanos(), config.timeoutMillis(), config.stopMillis());
             serverSession = opened;
             if (rotation != null) {
                 rotation.onNewSession();
@@ -453,11 +463,25 @@ public final class ZkSession {
             sessionToClose = null;
             this.link = null; // Keep it open until the listeners have been notified.
             expire(current, "the server reported the expiry");
-            link.confirmSessionLoss();
+            if (unconfirmed != null) {
+                var unused = unconfirmed.discard();
+            }
+            link.detach();
+            unconfirmed = link;
+            if (state == ConnectionState.CLOSED || !current.isStopping()) {
+                confirmLoss();
+            }
             dial();
         } else if (checkAlive()) {
             current.acknowledged(link.handshakeNanos());
             authenticate(link, current);
+        }
+    }
+
+    private void confirmLoss() {
+        if (unconfirmed != null) {
+            unconfirmed.confirmSessionLoss();
+            unconfirmed = null;
         }
     }
 
@@ -485,13 +509,13 @@ public final class ZkSession {
     }
 
     /** Closes a locally expired session on the server. */
-    private void closeOldSession(ServerConnection link, HandshakeReply reply) {
+    private void closeOldSession(ServerConnection link, HandshakeReply reply, ServerSession old) {
         if (reply.isRejected()) {
             sessionToClose = null;
             link.confirmSessionLoss();
             broken("the previous session has been closed");
         } else {
-            link.sendClose();
+            link.sendClose(old);
         }
     }
 
@@ -678,12 +702,23 @@ public final class ZkSession {
         }
     }
 
+    /** Runs a task once a session whose deadline has passed is replaced, so that no further request fails with it. */
+    public void afterExpiry(ServerSession ended, Runnable then) {
+        Runnable check = () -> {
+            checkAlive();
+            then.run();
+        };
+        if (ended != serverSession || !loop.offer(check)) {
+            then.run();
+        }
+    }
+
     private boolean checkAlive() {
         ServerSession current = serverSession;
         if (current == null || current.alive()) {
             return true;
         }
-        sessionToClose = current.mustExpire() ? null : current;
+        sessionToClose = current;
         long stillMillis = (clock.nanos() - lastCheckNanos) / 1_000_000;
         if (stillMillis > current.timeoutMillis() / 2) {
             lastError = "this process was paused for " + stillMillis

@@ -123,6 +123,25 @@ class LockCommandsIT {
     }
 
     @Test
+    void terminated_lock_holds_the_lock_and_guards_the_descendants_after_the_command_has_exited() throws Exception {
+        String work = "sh -c 'trap \"\" TERM; echo deaf=$$; " + Shell.RUN_UNTIL_KILLED + "; true'; true";
+        try (Program holder = shell.start("lock", "it/slow", "--kill-after", "1h", "--", "sh", "-c", work)) {
+            holder.awaitOutput("deaf=");
+            ProcessHandle ignoresSigterm = ProcessHandle.of(
+                            Long.parseLong(holder.output().strip().replaceAll("(?s).*deaf=", "")))
+                    .orElseThrow();
+            ProcessHandle command = ignoresSigterm.parent().orElseThrow();
+            holder.terminate();
+            Waiting.get(command.onExit());
+            assertThat(shell.runInProcess("lock", "it/slow", "--timeout", "1s", "--", "true")
+                            .exitCode())
+                    .isNotZero();
+            holder.kill();
+            Waiting.until("the descendant is killed", () -> !ignoresSigterm.isAlive());
+        }
+    }
+
+    @Test
     void lock_waits_for_a_server_within_its_timeout() throws Exception {
         cluster.kill(IntStream.of(1));
         try (Program early = shell.start(
