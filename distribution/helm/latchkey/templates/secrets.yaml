@@ -66,8 +66,8 @@ data:
   {{- with (lookup "v1" "Secret" .Release.Namespace (include "latchkey.tlsSecret" .)).data }}
   {{- toYaml . | nindent 2 }}
   {{- else }}
-  {{- $ca := genCA (printf "%s CA" $name) 3650 }}
-  {{- $certificate := genSignedCert $name nil $dnsNames 3650 $ca }}
+  {{- $ca := genCAWithKey (printf "%s CA" $name) 3650 (genPrivateKey "ecdsa") }}
+  {{- $certificate := genSignedCertWithKey $name nil $dnsNames 3650 $ca (genPrivateKey "ecdsa") }}
   ca.crt: {{ b64enc $ca.Cert }}
   tls.crt: {{ b64enc $certificate.Cert }}
   tls.key: {{ b64enc $certificate.Key }}
