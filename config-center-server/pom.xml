@@ -225,6 +225,12 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <!-- The default TLS engine, which the distribution adds. -->
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <!-- Generates test certificates in process. -->
           <groupId>io.netty</groupId>
           <artifactId>netty-pkitesting</artifactId>

@@ -356,7 +356,7 @@ public final class NodeVerticle extends VerticleBase {
         return vertx.executeBlocking(components::clientTls)
                 .compose(tls -> {
                     if (tls != null) {
-                        tls.tls().watch(vertx);
+                        tls.tls().watch(vertx, "client");
                         remember("client", tls.tls());
                     }
                     return ZkServer.start(
@@ -442,7 +442,7 @@ public final class NodeVerticle extends VerticleBase {
                         AdminKeyFile.watch(vertx, settings.adminKey(), keyFile, attention);
                     }
                     if (settings.tls() != null) {
-                        settings.tls().watch(vertx);
+                        settings.tls().watch(vertx, "HTTP");
                     } else if (!PeerAddress.isLoopback(settings.address())) {
                         warn("http.insecure is set: passwords, access tokens and values are sent in plaintext");
                     }

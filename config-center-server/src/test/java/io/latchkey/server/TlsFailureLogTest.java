@@ -6,6 +6,7 @@ import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.security.tls.HandshakeFailureLog;
+import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
@@ -15,10 +16,12 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("e2e")
 class TlsFailureLogTest {
@@ -27,11 +30,14 @@ class TlsFailureLogTest {
 
     private static final int ATTEMPTS = 30;
 
-    @Test
-    void every_port_logs_failed_handshakes_with_the_address_and_a_rate_limit(@TempDir Path dir) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"true, BoringSSL", "false, 'the JDK, because engine.nativeTls is false'"})
+    void every_port_logs_its_engine_and_failed_handshakes_with_the_address_and_a_rate_limit(
+            boolean nativeTls, String engine, @TempDir Path dir) throws Exception {
         TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
         int peers = Ports.free();
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
+        settings.put(Settings.ENGINE_NATIVE_TLS, String.valueOf(nativeTls));
         settings.put(Settings.CLIENT_TLS_PORT, "0");
         settings.put(Settings.PEERS_SERVERS, "1=127.0.0.1:" + peers);
         settings.put(
@@ -41,9 +47,13 @@ class TlsFailureLogTest {
                 Settings.PEERS_TLS_AUTHORITY.file(), certificate.certificate().toString());
         try (LogCapture handshakes = new LogCapture(HandshakeFailureLog.class);
                 LogCapture clientPort = new LogCapture(Class.forName("io.latchkey.server.zk.ZkLoop"));
+                LogCapture engines = new LogCapture(ServerTls.class);
                 LogCapture vertx = new LogCapture(ConnectionBase.class)) {
             try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
                 nodes.start(1, settings);
+                for (String port : List.of("client", "HTTP", "peer")) {
+                    assertThat(engines.messages()).contains("TLS on the " + port + " port uses " + engine);
+                }
                 failHandshakes(nodes.node(1).httpPort(), handshakes, "the HTTP client");
                 failHandshakes(peers, handshakes, "the peer");
                 failHandshakes(nodes.node(1).clientTlsPort(), clientPort, "the client");

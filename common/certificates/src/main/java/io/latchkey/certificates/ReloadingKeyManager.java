@@ -112,6 +112,16 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         return true;
     }
 
+    /** Returns a key manager for the current keys, which later reloads do not affect. */
+    public X509ExtendedKeyManager current() {
+        return loaded.keys();
+    }
+
+    /** Returns the current certificate chain. */
+    public List<X509Certificate> chain() {
+        return loaded.chain();
+    }
+
     /** Returns the expiry of the first certificate in the chain. */
     public Instant expires() {
         return loaded.chain().stream()

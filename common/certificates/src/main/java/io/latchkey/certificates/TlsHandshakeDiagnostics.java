@@ -6,6 +6,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Explains TLS handshake failures, for which Java often reports only that a check failed. */
@@ -20,6 +21,15 @@ public final class TlsHandshakeDiagnostics {
 
     /** Java's error when OpenSSL rejects a certificate in TLS 1.3, because OpenSSL does not encrypt that alert. */
     private static final String UNENCRYPTED_ALERT = "Insufficient buffer remaining for AEAD cipher fragment (2)";
+
+    private static final String ABORTED =
+            "the peer aborted the handshake, probably because it timed out or does not trust "
+                    + LOCAL_CERTIFICATE_REJECTED;
+
+    private static final String NO_CERTIFICATE = "the peer presented no certificate from a trusted CA";
+
+    /** Precedes the name of the error in BoringSSL's messages. */
+    private static final String BORINGSSL = ":OPENSSL_internal:";
 
     private TlsHandshakeDiagnostics() {}
 
@@ -47,16 +57,33 @@ public final class TlsHandshakeDiagnostics {
             }
         }
         String text = last.getMessage() == null ? last.toString() : last.getMessage();
+        if (text.contains(BORINGSSL)) {
+            return describeBoringSsl(text.substring(text.indexOf(BORINGSSL) + BORINGSSL.length()));
+        }
+        text = text.replaceFirst("^\\([a-z_]+\\) ", ""); // Newer JDKs start with the name of the alert.
         if (text.startsWith(ALERT)) {
             return describeAlert(text.substring(ALERT.length()));
         }
         if (text.startsWith(UNENCRYPTED_ALERT)) {
-            return "the peer aborted the handshake, probably because it timed out or does not trust "
-                    + LOCAL_CERTIFICATE_REJECTED;
+            return ABORTED;
         }
-        return text.equals("Empty client certificate chain")
-                ? "the peer presented no certificate from a trusted CA"
-                : text;
+        return text.equals("Empty client certificate chain") ? NO_CERTIFICATE : text;
+    }
+
+    /** @param error a name such as TLSV1_ALERT_UNKNOWN_CA */
+    private static String describeBoringSsl(String error) {
+        String name = error.toLowerCase(Locale.ROOT);
+        String alert = name.replaceFirst("^(sslv3|tlsv1)_(alert_)?", "");
+        if (!alert.equals(name)) {
+            return describeAlert(alert);
+        }
+        return switch (name) {
+            case "peer_did_not_return_a_certificate" ->
+                NO_CERTIFICATE + "; if its key is not RSA, ECDSA P-256 or ECDSA P-384, set engine.nativeTls to false";
+            case "bad_packet_length" -> ABORTED; // OpenSSL's unencrypted alert.
+            case "no_shared_cipher", "wrong_curve" -> "no cipher suites or curves in common";
+            default -> name.replace('_', ' ');
+        };
     }
 
     private static @Nullable X509Certificate judged(CertPathValidatorException invalid) {
@@ -83,7 +110,10 @@ public final class TlsHandshakeDiagnostics {
                 "the peer reports that " + LOCAL_CERTIFICATE_REJECTED + " is revoked (" + ALERT + name + ")";
             case "unknown_ca", "certificate_unknown", "bad_certificate" ->
                 "the peer does not trust " + LOCAL_CERTIFICATE_REJECTED + " (" + ALERT + name + ")";
-            case "certificate_required" -> "the peer requires a client certificate (" + ALERT + name + ")";
+            // A client withholds a certificate whose CA the server does not list.
+            case "certificate_required" ->
+                "the peer requires a client certificate, or does not trust " + LOCAL_CERTIFICATE_REJECTED + " (" + ALERT
+                        + name + ")";
             default -> ALERT + name;
         };
     }

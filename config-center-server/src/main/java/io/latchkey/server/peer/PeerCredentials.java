@@ -55,14 +55,16 @@ public record PeerCredentials(
      * @param certificate this server's certificate and key, with any intermediate CAs
      * @param authority the CAs, one of which must have signed a peer's certificate
      * @param revoked the CRLs in PEM or DER, or null
+     * @param nativeTls whether to use BoringSSL where possible
      */
     public record Tls(
             KeyStoreSource certificate,
             KeyStoreSource authority,
-            @Nullable Path revoked) {
-        /** Uses PEM files. */
+            @Nullable Path revoked,
+            boolean nativeTls) {
+        /** Uses PEM files and the default engine. */
         public Tls(Path certificate, Path key, Path authority, @Nullable Path revoked) {
-            this(new KeyStoreSource(certificate, key, null), new KeyStoreSource(authority), revoked);
+            this(new KeyStoreSource(certificate, key, null), new KeyStoreSource(authority), revoked, true);
         }
 
         /** Uses no CRLs. */
@@ -74,7 +76,7 @@ public record PeerCredentials(
         public ServerTls.Config port() {
             RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
             return new ServerTls.Config(
-                    certificate, authority, check, ClientAuth.REQUIRED, CertificateNameMapping.NONE);
+                    certificate, authority, check, ClientAuth.REQUIRED, CertificateNameMapping.NONE, nativeTls);
         }
     }
 }

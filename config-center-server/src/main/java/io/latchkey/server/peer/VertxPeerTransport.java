@@ -103,7 +103,7 @@ public final class VertxPeerTransport implements PeerTransport {
 
     private void watchCertificates() {
         if (tls != null) {
-            tls.watch(vertx);
+            tls.watch(vertx, "peer");
         }
     }
 

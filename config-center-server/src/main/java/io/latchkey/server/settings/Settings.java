@@ -434,6 +434,8 @@ public final class Settings {
             "for testing: start a new epoch every 255 transactions, at the end of the counter range");
     public static final Setting<Boolean> ENGINE_IO_URING =
             flag("engine.ioUring", true, "use io_uring for sockets and small journal writes where Linux permits it");
+    public static final Setting<Boolean> ENGINE_NATIVE_TLS =
+            flag("engine.nativeTls", true, "use BoringSSL for TLS where possible; false selects the JDK on all ports");
 
     public static final List<Setting<?>> ALL = withProvided();
 

@@ -26,17 +26,17 @@ public final class CertificateCheck {
         CertificateCheck check = new CertificateCheck();
         ServerTls.Config http = config.protection().http();
         if (http != null) {
-            check.load("the HTTP port", () -> ServerTls.load(http));
+            check.load("the HTTP port", () -> ServerTls.check(http));
         }
         ServerConfig.ClientPort clients = config.protection().clients();
         if (clients != null) {
-            check.load("the client port", () -> ServerTls.load(clients.tls()));
+            check.load("the client port", () -> ServerTls.check(clients.tls()));
         }
         PeerConfig peers = config.peers();
         PeerCredentials.Tls peerFiles =
                 peers == null ? null : peers.credentials().tls();
         if (peerFiles != null) {
-            check.load("the peer port", () -> ServerTls.load(peerFiles.port()));
+            check.load("the peer port", () -> ServerTls.check(peerFiles.port()));
         }
         AuditSyslog.Collector syslog = config.protection().collector();
         if (syslog != null) {

@@ -106,7 +106,11 @@ record PeerConfigReader(SettingsValidator settings) {
         checkReadable(Settings.PEERS_TLS_AUTHORITY.file());
         if (certificate != null && authority != null) {
             checkReadable(Settings.PEERS_TLS_REVOKED);
-            return new PeerCredentials.Tls(certificate, authority, settings.find(Settings.PEERS_TLS_REVOKED));
+            return new PeerCredentials.Tls(
+                    certificate,
+                    authority,
+                    settings.find(Settings.PEERS_TLS_REVOKED),
+                    settings.get(Settings.ENGINE_NATIVE_TLS));
         }
         if (certificate != null || authority != null || settings.find(key) != null) {
             settings.problems()

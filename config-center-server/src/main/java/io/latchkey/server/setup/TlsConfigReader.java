@@ -88,7 +88,8 @@ record TlsConfigReader(SettingsValidator settings) {
         ClientAuth auth = authority == null ? ClientAuth.NONE : ClientAuth.REQUEST;
         Path revoked = crlFile(Settings.HTTP_TLS_REVOKED, authority, "http.tlsCa");
         RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
-        return new ServerTls.Config(certificate, authority, check, auth, userName());
+        return new ServerTls.Config(
+                certificate, authority, check, auth, userName(), settings.get(Settings.ENGINE_NATIVE_TLS));
     }
 
     /** Returns the CRL file. Only CRLs issued by the configured CAs apply. */
@@ -204,6 +205,12 @@ record TlsConfigReader(SettingsValidator settings) {
         return new ServerConfig.ClientPort(
                 address == null ? settings.get(Settings.CLIENT_ADDRESS) : address,
                 port,
-                new ServerTls.Config(certificate, authority, clientsRevoked(authority), auth, userName()));
+                new ServerTls.Config(
+                        certificate,
+                        authority,
+                        clientsRevoked(authority),
+                        auth,
+                        userName(),
+                        settings.get(Settings.ENGINE_NATIVE_TLS)));
     }
 }

@@ -6,6 +6,9 @@ import io.latchkey.client.testing.LogCapture;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.security.tls.TestRevocations;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.CertificateBuilder.Algorithm;
+import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -114,6 +117,32 @@ class MutualTlsTest extends PeerSocketTestBase {
         start(config(2, trusting("renewed", "renewed"), 1, 2, 3), two);
         one.expect("up 2"); // dialed by 2
         three.expect("up 2"); // dials 2
+    }
+
+    /** BoringSSL cannot verify the Ed25519 key of server 1, so only the JDK can link the servers. */
+    @Test
+    void servers_with_different_key_types_and_engines_are_linked() throws Exception {
+        X509Bundle ca = new CertificateBuilder()
+                .ecp256()
+                .subject("CN=ca")
+                .setIsCertificateAuthority(true)
+                .buildSelfSigned();
+        Files.writeString(dir.resolve("ca.crt"), ca.getCertificatePEM());
+        for (Algorithm key : List.of(Algorithm.ed25519, Algorithm.ecp256)) {
+            X509Bundle issued = new CertificateBuilder()
+                    .algorithm(key)
+                    .subject("CN=" + key)
+                    .addSanIpAddress("127.0.0.1")
+                    .buildIssuedBy(ca);
+            Files.writeString(dir.resolve(key + ".crt"), issued.getCertificatePEM());
+            Files.writeString(dir.resolve(key + ".key"), issued.getPrivateKeyPEM());
+        }
+        RecordingListener one = new RecordingListener();
+        start(config(1, trusting("ed25519", "ca"), 1, 2), one);
+        RecordingListener two = new RecordingListener();
+        start(config(2, trusting("ecp256", "ca"), 1, 2), two);
+        one.expect("up 2");
+        two.expect("up 1");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.latchkey.server.security.tls;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.common.WallClock;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -160,8 +161,12 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        loaded.trust().checkClientTrusted(chain, authType, engine);
-        checkRevoked(chain);
+        try {
+            loaded.trust().checkClientTrusted(chain, authType, engine);
+            checkRevoked(chain);
+        } catch (CertificateException e) {
+            throw engine instanceof ReferenceCountedOpenSslEngine ? BoringSsl.withAlert(e) : e;
+        }
     }
 
     @Override
@@ -180,8 +185,12 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        loaded.trust().checkServerTrusted(chain, authType, engine);
-        checkRevoked(chain);
+        try {
+            loaded.trust().checkServerTrusted(chain, authType, engine);
+            checkRevoked(chain);
+        } catch (CertificateException e) {
+            throw engine instanceof ReferenceCountedOpenSslEngine ? BoringSsl.withAlert(e) : e;
+        }
     }
 
     /**

@@ -80,6 +80,16 @@ public final class ClientTls {
         }
     }
 
+    static X509TrustManager trustingNoCa() throws IOException {
+        try {
+            KeyStore empty = KeyStore.getInstance(KeyStore.getDefaultType());
+            empty.load(null, null);
+            return trustManager(empty);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("this JVM does not support TLS: " + e.getMessage(), e);
+        }
+    }
+
     /** @param store null for the JVM truststore */
     private static X509TrustManager trustManager(@Nullable KeyStore store) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -36,7 +36,8 @@ public final class HandshakeFailureLog {
                 ? remote.getAddress().getHostAddress()
                 : "an unknown address";
         var unused = handler.handshakeFuture().addListener(done -> {
-            if (done.cause() instanceof SSLException) { // Otherwise the client disconnected, as probes do.
+            // Otherwise the client disconnected, as probes do.
+            if (done.cause() instanceof SSLException && !TlsErrorFormatter.isDisconnect(done.cause())) {
                 report(address, done.cause());
             }
         });

@@ -4,13 +4,14 @@ import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.certificates.ReloadingKeyManager;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.server.common.WallClock;
+import io.netty.buffer.ByteBufAllocator;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServerOptions;
-import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -19,13 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,16 +32,17 @@ public final class ServerTls {
     private static final Logger log = LoggerFactory.getLogger(ServerTls.class);
     private static final long RELOAD_INTERVAL_MS = TimeUnit.SECONDS.toMillis(10);
     private static final Duration WARNING = Duration.ofDays(30);
+    /** The JDK's limit. BoringSSL would resume a session for a week, even after the client's certificate has expired. */
+    private static final long RESUMPTION_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final Config config;
     private final ReloadingKeyManager keys;
     private static final String REPLACE = "; replace the file, which is reloaded without a restart";
 
     private final @Nullable CertificateTrustStore trust;
-    /** Replaced when a file changes, which discards all resumable sessions. */
-    private volatile SSLContext context;
+    private final TlsEngines engines;
 
-    private final String[] suites;
+    private volatile long renewedNanos = System.nanoTime();
     private volatile @Nullable String warned;
     /** The reason that a changed file was not loaded, or null. */
     private volatile @Nullable String reloadError;
@@ -57,44 +55,50 @@ public final class ServerTls {
      * @param revoked the revocation check, or null for none
      * @param clientAuth whether a client certificate is required
      * @param userName the certificate field that holds the user name
+     * @param nativeTls whether to use BoringSSL where possible
      */
     public record Config(
             KeyStoreSource certificate,
             @Nullable KeyStoreSource authorities,
             @Nullable RevocationCheck revoked,
             ClientAuth clientAuth,
-            CertificateNameMapping userName) {
-        /** Uses the common name as the user name and does not check revocation. */
+            CertificateNameMapping userName,
+            boolean nativeTls) {
+        /** Uses the common name as the user name and the default engine, and does not check revocation. */
         public Config(KeyStoreSource certificate, @Nullable KeyStoreSource authorities, ClientAuth clientAuth) {
-            this(certificate, authorities, null, clientAuth, CertificateNameMapping.COMMON_NAME);
+            this(certificate, authorities, null, clientAuth, CertificateNameMapping.COMMON_NAME, true);
         }
     }
 
-    private ServerTls(
-            Config config, ReloadingKeyManager keys, @Nullable CertificateTrustStore trust, SSLContext context) {
-        this.context = context;
-        this.suites = suites(context);
+    private ServerTls(Config config) throws IOException {
         this.config = config;
-        this.keys = keys;
-        this.trust = trust;
+        this.keys = ReloadingKeyManager.of(config.certificate());
+        this.trust = loadTrust(config);
+        this.engines = new TlsEngines(config, keys, trust == null ? ClientTls.trustingNoCa() : trust);
     }
 
-    /** Loads the files. Blocks. */
+    /** Loads the files and selects the engine. Blocks. */
     public static ServerTls load(Config config) throws IOException {
-        ReloadingKeyManager keys = ReloadingKeyManager.of(config.certificate());
-        CertificateTrustStore trust =
-                config.authorities() == null ? null : CertificateTrustStore.of(config.authorities(), config.revoked());
-        return new ServerTls(config, keys, trust, newContext(keys, trust));
+        return new ServerTls(config);
     }
 
-    private static SSLContext newContext(ReloadingKeyManager keys, @Nullable CertificateTrustStore trust)
-            throws IOException {
-        TrustManager[] trusted = trust == null ? new TrustManager[0] : new TrustManager[] {trust};
-        return ClientTls.context(new KeyManager[] {keys}, trusted);
+    /** Fails if {@link #load} would reject the files, but loads no native library. Blocks. */
+    public static void check(Config config) throws IOException {
+        ReloadingKeyManager.of(config.certificate());
+        loadTrust(config);
     }
 
-    /** Polls the files for changes until Vert.x closes. */
-    public void watch(Vertx vertx) {
+    private static @Nullable CertificateTrustStore loadTrust(Config config) throws IOException {
+        return config.authorities() == null ? null : CertificateTrustStore.of(config.authorities(), config.revoked());
+    }
+
+    /**
+     * Logs the engine, and polls the files for changes until Vert.x closes.
+     *
+     * @param port the port's name in the log, such as "HTTP"
+     */
+    public void watch(Vertx vertx, String port) {
+        log.info("TLS on the {} port uses {}", port, engines.description());
         warn();
         Callable<Void> look = () -> {
             refresh();
@@ -105,6 +109,15 @@ public final class ServerTls {
 
     /** Reloads the files that have changed. Blocks. */
     public void refresh() {
+        refresh(System.nanoTime());
+    }
+
+    void refresh(long nowNanos) {
+        String engine = engines.description();
+        if (nowNanos - renewedNanos >= RESUMPTION_NANOS) {
+            renewedNanos = nowNanos;
+            engines.renew();
+        }
         reloadError = null;
         if (reload(keys::refresh)) {
             log.info(
@@ -117,6 +130,9 @@ public final class ServerTls {
         }
         if (trust != null && reload(trust::refreshCrls)) {
             log.info("reloaded {}; certificates that it revokes are now rejected", config.revoked());
+        }
+        if (!engine.equals(engines.description())) {
+            log.info("TLS with {} now uses {}", config.certificate(), engines.description());
         }
         warn();
     }
@@ -133,7 +149,7 @@ public final class ServerTls {
         try {
             boolean changed = files.refresh();
             if (changed) {
-                context = newContext(keys, trust);
+                engines.renew();
             }
             return changed;
         } catch (IOException e) {
@@ -206,7 +222,8 @@ public final class ServerTls {
     public @Nullable String revocationReason(@Nullable SSLSession session) {
         try {
             if (trust != null && clientCertificate(session) != null && session != null) {
-                trust.checkRevoked((X509Certificate[]) session.getPeerCertificates());
+                Certificate[] chain = session.getPeerCertificates();
+                trust.checkRevoked(Arrays.copyOf(chain, chain.length, X509Certificate[].class));
             }
             return null;
         } catch (SSLPeerUnverifiedException e) {
@@ -225,37 +242,15 @@ public final class ServerTls {
         }
     }
 
-    /**
-     * Returns the cipher suites with forward secrecy, so that a leaked key cannot decrypt recorded traffic. Suites
-     * configured for old clients through Java's own server setting take precedence.
-     */
-    private static String[] suites(SSLContext context) {
-        SSLEngine server = context.createSSLEngine();
-        server.setUseClientMode(false);
-        String[] all = server.getEnabledCipherSuites();
-        return !Arrays.equals(all, context.getDefaultSSLParameters().getCipherSuites())
-                ? all
-                : Stream.of(all)
-                        .filter(suite -> !suite.startsWith("TLS_RSA_") && !suite.startsWith("TLS_ECDH_"))
-                        .toArray(String[]::new);
-    }
-
-    /** Creates the server-side engine for one connection. */
+    /** Creates the server-side engine for one connection. Pass it to an {@code SslHandler}, which frees it. */
     public SSLEngine engine() {
-        SSLEngine engine = context.createSSLEngine();
-        engine.setUseClientMode(false);
-        engine.setEnabledCipherSuites(suites);
-        if (config.clientAuth() == ClientAuth.REQUIRED) {
-            engine.setNeedClientAuth(true);
-        } else {
-            engine.setWantClientAuth(config.clientAuth() == ClientAuth.REQUEST);
-        }
-        return engine;
+        return engines.accept(ByteBufAllocator.DEFAULT, List.of());
     }
 
     /** Enables TLS for outgoing connections to such ports, with host name verification. */
     public NetClientOptions configureClient(NetClientOptions options) {
-        return ClientTls.clientOptions(options, keys, trust).setSslEngineOptions(engineOptions(null));
+        return ClientTls.clientOptions(options, null, null)
+                .setSslEngineOptions(new VertxEngineOptions(engines, true, null));
     }
 
     /** Enables TLS on a listener that does not log failed handshakes. */
@@ -265,16 +260,9 @@ public final class ServerTls {
 
     /** Enables TLS on a listener. */
     public <T extends NetServerOptions> T configureServer(T options, @Nullable InboundHandshakes inbound) {
-        options.setSsl(true).setKeyCertOptions(KeyCertOptions.wrap(keys)).setClientAuth(config.clientAuth());
-        Stream.of(suites).forEach(options::addEnabledCipherSuite);
-        if (trust != null) {
-            options.setTrustOptions(TrustOptions.wrap(trust));
-        }
-        options.setSslEngineOptions(engineOptions(inbound));
+        options.setSsl(true)
+                .setKeyCertOptions(KeyCertOptions.wrap(keys)) // Vert.x requires a key.
+                .setSslEngineOptions(new VertxEngineOptions(engines, false, inbound));
         return options;
-    }
-
-    private RenewingEngineOptions engineOptions(@Nullable InboundHandshakes inbound) {
-        return new RenewingEngineOptions(() -> context, inbound);
     }
 }

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A TLS port that checks CRLs, and clients with real certificates. */
 @Tag("e2e")
@@ -57,6 +59,10 @@ class RevokedCertificatesTest {
 
     /** Trusts both clients, each of which is its own CA. */
     private static ServerTls port(Path revoked) throws IOException {
+        return port(revoked, true);
+    }
+
+    private static ServerTls port(Path revoked, boolean nativeTls) throws IOException {
         Path both = Files.writeString(
                 dir.resolve("authorities.crt"),
                 Files.readString(robot.certificate()) + Files.readString(other.certificate()));
@@ -66,7 +72,8 @@ class RevokedCertificatesTest {
                 authorities,
                 new RevocationCheck(revoked, false),
                 ClientAuth.REQUIRED,
-                CertificateNameMapping.COMMON_NAME));
+                CertificateNameMapping.COMMON_NAME,
+                nativeTls));
     }
 
     private static SSLContext client(TestCertificate with) throws Exception {
@@ -92,12 +99,13 @@ class RevokedCertificatesTest {
         }
     }
 
-    @Test
-    void reloaded_crl_rejects_only_revoked_certificates_and_invalid_crls_are_ignored() throws Exception {
-        Path lists = Files.createDirectory(dir.resolve("lists"));
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reloaded_crl_rejects_only_revoked_certificates_and_invalid_crls_are_ignored(
+            boolean nativeTls, @TempDir Path lists) throws Exception {
         Path robotCrl = Files.write(lists.resolve("robot.crl"), TestRevocations.of(robot, TOMORROW));
         TestRevocations.write(lists.resolve("other.pem"), TestRevocations.of(other, TOMORROW, robot));
-        ServerTls tls = port(lists);
+        ServerTls tls = port(lists, nativeTls);
         int port = listen(tls);
         SSLContext known = client(robot);
         assertThat(namesSeenByServer(port, known))

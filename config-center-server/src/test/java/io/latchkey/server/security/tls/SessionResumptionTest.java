@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.pkitesting.CertificateBuilder.Algorithm;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -20,6 +21,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A resumed TLS session presents no certificate, so it must not survive the removal of the CA. */
 class SessionResumptionTest {
@@ -62,32 +67,80 @@ class SessionResumptionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"CLIENT, TLSv1.2", "CLIENT, TLSv1.3", "HTTP, TLSv1.2", "HTTP, TLSv1.3", "PEER, TLSv1.2", "PEER, TLSv1.3"
+    @CsvSource({
+        "CLIENT, TLSv1.2, true",
+        "CLIENT, TLSv1.3, true",
+        "HTTP, TLSv1.2, true",
+        "HTTP, TLSv1.3, true",
+        "PEER, TLSv1.2, true",
+        "PEER, TLSv1.3, true",
+        "CLIENT, TLSv1.3, false",
+        "HTTP, TLSv1.2, false"
     })
     @Tag("e2e")
-    void a_listener_rejects_a_session_whose_ca_was_removed(Port kind, String protocol, @TempDir Path own)
+    void a_listener_rejects_a_session_whose_ca_was_removed(
+            Port kind, String protocol, boolean nativeTls, @TempDir Path own) throws Exception {
+        expectRejectionAfterRemoval(kind, protocol, nativeTls, server, client, own);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"rsa2048", "ecp256", "ecp384", "ed25519"})
+    @Tag("long")
+    void every_key_type_works_with_every_port_protocol_and_engine(Algorithm key, @TempDir Path own) throws Exception {
+        TestCertificate listener = TestCertificate.create(own, "server", "ip:" + HOST, 90, key);
+        TestCertificate caller = TestCertificate.create(own, "client", "dns:client", 90, key);
+        for (Port kind : Port.values()) {
+            for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
+                expectRejectionAfterRemoval(kind, protocol, true, listener, caller, own);
+                expectRejectionAfterRemoval(kind, protocol, false, listener, caller, own);
+            }
+        }
+    }
+
+    private static void expectRejectionAfterRemoval(
+            Port kind, String protocol, boolean nativeTls, TestCertificate listener, TestCertificate caller, Path own)
             throws Exception {
-        Path authorities = Files.copy(client.certificate(), own.resolve("ca.crt"));
-        ServerTls tls = load(server, authorities);
+        Path authorities = Files.write(own.resolve("ca.crt"), Files.readAllBytes(caller.certificate()));
+        ServerTls tls = load(listener, authorities, nativeTls);
         int port = listen(kind, tls);
-        SSLContext context = SslContextFactory.trusting(server.certificate(), client.inPem());
+        SSLContext context = SslContextFactory.trusting(listener.certificate(), caller.inPem());
         long created = connect(context, port, protocol);
         tls.refresh();
         assertThat(connect(context, port, protocol))
                 .as("the session is resumed while the files are unchanged")
                 .isEqualTo(created);
 
-        Files.write(authorities, Files.readAllBytes(server.certificate()));
+        Files.write(authorities, Files.readAllBytes(listener.certificate()));
         tls.refresh();
         assertThatThrownBy(() -> connect(context, port, protocol)).isInstanceOf(IOException.class);
-        connect(SslContextFactory.trusting(server.certificate(), server.inPem()), port, protocol);
+        connect(SslContextFactory.trusting(listener.certificate(), listener.inPem()), port, protocol);
+    }
+
+    @Test
+    @Tag("e2e")
+    void a_resumed_session_keeps_its_certificate_and_is_discarded_after_a_day() throws Exception {
+        ServerTls tls = load(server, client.certificate(), true);
+        List<List<String>> names = new CopyOnWriteArrayList<>();
+        int port = join(vertx.createNetServer(tls.configureServer(new NetServerOptions()))
+                        .connectHandler(socket -> {
+                            names.add(tls.namesOf(socket.sslSession()));
+                            respond(socket);
+                        })
+                        .listen(0, HOST))
+                .actualPort();
+        SSLContext context = SslContextFactory.trusting(server.certificate(), client.inPem());
+        long created = connect(context, port, "TLSv1.3");
+        assertThat(connect(context, port, "TLSv1.3")).isEqualTo(created);
+        tls.refresh(System.nanoTime() + TimeUnit.DAYS.toNanos(1));
+        assertThat(connect(context, port, "TLSv1.3")).isNotEqualTo(created);
+        assertThat(names).hasSize(3).containsOnly(List.of("client"));
     }
 
     @Test
     void a_dialer_does_not_resume_a_session_whose_ca_was_removed(@TempDir Path own) throws Exception {
-        int port = listen(Port.PEER, load(server, client.certificate()));
+        int port = listen(Port.PEER, load(server, client.certificate(), true));
         Path authorities = Files.copy(server.certificate(), own.resolve("ca.crt"));
-        ServerTls tls = load(client, authorities);
+        ServerTls tls = load(client, authorities, true);
         NetClient dialer = vertx.createNetClient(tls.configureClient(new NetClientOptions()));
         join(dial(dialer, port));
 
@@ -96,9 +149,14 @@ class SessionResumptionTest {
         assertThatThrownBy(() -> join(dial(dialer, port))).hasCauseInstanceOf(SSLException.class);
     }
 
-    private static ServerTls load(TestCertificate own, Path authorities) throws IOException {
-        return ServerTls.load(
-                new ServerTls.Config(own.inPem(), new KeyStoreSource(authorities, null, null), ClientAuth.REQUIRED));
+    private static ServerTls load(TestCertificate own, Path authorities, boolean nativeTls) throws IOException {
+        return ServerTls.load(new ServerTls.Config(
+                own.inPem(),
+                new KeyStoreSource(authorities, null, null),
+                null,
+                ClientAuth.REQUIRED,
+                CertificateNameMapping.COMMON_NAME,
+                nativeTls));
     }
 
     private static int listen(Port kind, ServerTls tls) {

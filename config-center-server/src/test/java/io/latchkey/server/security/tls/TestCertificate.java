@@ -26,9 +26,16 @@ public record TestCertificate(X509Certificate x509, Path store, Path certificate
 
     /** Creates a certificate that expires after this many days. */
     public static TestCertificate create(Path dir, String name, String subjectAltNames, int days) throws Exception {
+        return create(dir, name, subjectAltNames, days, CertificateBuilder.Algorithm.ecp256);
+    }
+
+    /** Creates a certificate with this key type. */
+    public static TestCertificate create(
+            Path dir, String name, String subjectAltNames, int days, CertificateBuilder.Algorithm key)
+            throws Exception {
         Instant now = Instant.now();
         CertificateBuilder builder = new CertificateBuilder()
-                .ecp256()
+                .algorithm(key)
                 .setIsCertificateAuthority(true)
                 .subject("CN=" + name)
                 .notBefore(now)

@@ -30,6 +30,12 @@ class TlsErrorFormatterTest {
         assertThat(text(revoked)).isEqualTo("the certificate of CN=robot is revoked");
         assertThat(text(new SSLHandshakeException("Received fatal alert: certificate_unknown")))
                 .endsWith("(Received fatal alert: certificate_unknown); trust me");
+        assertThat(text(new SSLHandshakeException("(bad_certificate) Received fatal alert: bad_certificate")))
+                .as("the format of newer JDKs")
+                .startsWith("the peer does not trust");
+        assertThat(text(new SSLHandshakeException("error:10000071:SSL routines:OPENSSL_internal:BAD_PACKET_LENGTH")))
+                .as("BoringSSL's error when curl rejects the certificate")
+                .startsWith("the peer aborted the handshake");
         assertThat(text(new RuntimeException(new NotSslRecordException("not an SSL/TLS record: 474554"))))
                 .isEqualTo("the peer is not using TLS; speak TLS");
     }
