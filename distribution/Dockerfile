@@ -7,6 +7,7 @@ COPY licenses /opt/latchkey/licenses/
 COPY bin /opt/latchkey/bin/
 COPY conf /opt/latchkey/conf/
 COPY lib/latchkey.jar lib/latchkey.cdx.* /opt/latchkey/lib/
+COPY lib/native /opt/latchkey/lib/native/
 RUN ln -s /opt/latchkey/bin/latchkey /usr/local/bin/ && install -d -m 0777 /var/lib/latchkey
 # Create the class data sharing archives, which a container cannot write. The heap size is explicit, because an archive
 # from a build host with a very large default heap would not load in a small one.

@@ -23,6 +23,34 @@
       <artifactId>cli</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <!--
+      BoringSSL. It is declared here so that the libraries do not depend on it. Without the exclusions, each jar would
+      bring those of all other platforms.
+    -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -61,6 +89,23 @@
               </artifactItems>
               <includes>picocli/CommandLine.java,picocli/AutoComplete.java</includes>
               <outputDirectory>${project.build.directory}/picocli</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Netty would extract the jar's copy into the temporary directory, which may be mounted with noexec. -->
+            <id>native-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>netty-tcnative-boringssl-static</includeArtifactIds>
+              <includes>META-INF/native/*.so</includes>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+              </fileMappers>
+              <outputDirectory>${project.build.directory}/native</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
             </configuration>
           </execution>
         </executions>
@@ -126,8 +171,7 @@
               <artifactSet>
                 <excludes>
                   <exclude>info.picocli:picocli</exclude>
-                  <!-- Unused native TLS and QUIC code, a third of the jar's size. -->
-                  <exclude>io.netty:netty-tcnative-*</exclude>
+                  <!-- Unused native code. -->
                   <exclude>io.netty:netty-codec-native-quic</exclude>
                   <!-- The unused Protocol Buffers format, which is most of that library's size. -->
                   <exclude>io.prometheus:prometheus-metrics-exposition-formats</exclude>
@@ -141,10 +185,12 @@
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <!-- Replaced by the combined files in src/main/program. -->
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
+                    <exclude>META-INF/license/**</exclude>
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/services/io.vertx.core.spi.JsonFactory</exclude>
                   </excludes>

@@ -99,7 +99,7 @@
               <path>
                 <from>${project.basedir}/../target</from>
                 <into>/opt/latchkey/lib</into>
-                <includes>latchkey.jar,latchkey.cdx.json</includes>
+                <includes>latchkey.jar,latchkey.cdx.json,native/*.so</includes>
               </path>
             </paths>
             <permissions>

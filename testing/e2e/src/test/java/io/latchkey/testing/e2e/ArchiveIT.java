@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +121,26 @@ class ArchiveIT {
             assertThat(run("sh", "-c", readsNothing).strip()).isEqualTo("0");
             server.terminate();
             assertThat(server.awaitExit()).isIn(0, 143);
+        }
+    }
+
+    /** A directory that does not exist stands in for one that is mounted with noexec. */
+    @Test
+    void boringssl_loads_without_a_usable_temporary_directory() throws Exception {
+        String script = """
+                cd "$HOME"
+                '%s' req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout a.key -out a.crt
+                LATCHKEY_JAVA_OPTS=-Dio.netty.native.workdir=/proc/none exec '%s' server --data-dir secured \\
+                  --client-port 0 --http-port 0 --http-tls-certificate a.crt --http-tls-key a.key
+                """.formatted(Tools.require("openssl"), program());
+        List<String> command = new ArrayList<>(List.of("sh", "-ec", script));
+        if (isRoot()) {
+            command.addAll(0, List.of("setpriv", "--reuid", NOBODY, "--clear-groups"));
+        }
+        try (Program server = start(command)) {
+            server.awaitOutput("TLS on the HTTP port uses");
+            server.awaitOutput("is accepting clients");
+            assertThat(server.output()).contains("TLS on the HTTP port uses BoringSSL");
         }
     }
 
