@@ -126,7 +126,7 @@ public final class NodeVerticle extends VerticleBase {
     private final HttpUsage httpUsage = new HttpUsage();
     private @Nullable ZkServer clients;
     private @Nullable LockMonitor locks;
-    private @Nullable HttpApi http;
+    private volatile @Nullable HttpApi http;
     private WebhookNetwork webhooks = WebhookNetwork.DIRECT;
 
     /** @param onFatal called at most once, on an engine thread, when the node has permanently stopped serving */
@@ -448,11 +448,11 @@ public final class NodeVerticle extends VerticleBase {
                     }
                 })
                 .compose(settings -> HttpApi.start(vertx, settings, dependencies)
-                        .<Void>map(api -> {
-                            http = api;
-                            return null;
-                        })
-                        .recover(this::withoutHttp));
+                        .onSuccess(api -> http = api)
+                        .<Void>mapEmpty()
+                        .recover(this::withoutHttp))
+                .compose(ignored ->
+                        http == null ? Future.succeededFuture() : http.requireUser(context, engineFailure.future()));
     }
 
     /** Starts the background tasks, once clients are being served. */

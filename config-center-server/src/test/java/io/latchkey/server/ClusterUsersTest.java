@@ -61,12 +61,6 @@ class ClusterUsersTest {
                         "true"));
     }
 
-    /** Asserts that a stopped server fails to start at a non-loopback address that no host has. */
-    private void assertStartFails(EmbeddedNodes nodes, int id, String message) throws Exception {
-        assertThatThrownBy(() -> start(nodes, id, "192.0.2.1")).hasMessageContaining(message);
-        nodes.stop(id);
-    }
-
     private static int status(EmbeddedNodes nodes, int id, String authorization) {
         HttpRequest.Builder request = nodes.request(id, KEYS);
         return EmbeddedNodes.send(
@@ -156,7 +150,8 @@ class ClusterUsersTest {
             }
             start(nodes, others);
             expectUsers(nodes, others.get(0), token, revoked);
-            assertStartFails(nodes, leader, "the address does not belong to this host"); // passes the check for users
+            start(nodes, leader, "0.0.0.0");
+            expectUsers(nodes, leader, token, revoked);
         }
     }
 
@@ -170,7 +165,8 @@ class ClusterUsersTest {
             for (int id : List.of(1, 2, 3)) {
                 nodes.stop(id);
                 if (id == 3) {
-                    assertStartFails(nodes, id, "no user exists");
+                    assertThatThrownBy(() -> start(nodes, id, "0.0.0.0")).hasMessageContaining("no user exists");
+                    nodes.stop(id);
                 }
                 start(nodes, List.of(id));
                 EmbeddedNodes.until(

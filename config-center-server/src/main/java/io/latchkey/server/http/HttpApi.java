@@ -30,6 +30,7 @@ import io.netty.channel.Channel;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -126,6 +127,35 @@ public final class HttpApi {
         }
     }
 
+    /**
+     * Fails if other hosts can reach the port and the cluster has no users, in which case no client could use it. A
+     * server without users may have to wait for a leader to find out. Its port already serves diagnostics.
+     *
+     * @param context the calling event loop
+     * @param engineFailure ends the wait
+     */
+    public Future<Void> requireUser(Context context, Future<Throwable> engineFailure) {
+        String address = shared.config().address();
+        if (PeerAddress.isLoopback(address)) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> result = Promise.promise();
+        LocalTreeView view = LocalTreeView.attach(context, shared.dependencies().engine());
+        view.addListener(batch -> {
+            if (!AccessStore.read(view.tree()).isOpen()) {
+                result.tryComplete();
+            } else if (view.state().serving()) {
+                result.tryFail(
+                        new IOException(
+                                "http.address " + address
+                                        + " is reachable from other hosts, but no user exists. Set bootstrap.adminPasswordFile, or start with"
+                                        + " http.address: 127.0.0.1, create the first user (latchkey users add NAME --role admin), and restart"));
+            }
+        });
+        engineFailure.onSuccess(result::tryFail);
+        return view.onThisLoop(result.future()).onComplete(done -> view.detach());
+    }
+
     /** Returns the bound port. */
     public int port() {
         return shared.port().boundPort();
@@ -215,28 +245,8 @@ public final class HttpApi {
             LocalTreeView attached =
                     LocalTreeView.attach(context, shared.dependencies().engine());
             view = attached;
-            return attached.started().compose(ignored -> {
-                HttpReadTracker reads = new HttpReadTracker(attached, shared.exposedZxid());
-                return checkBindAllowed(attached, reads).compose(yes -> listen(attached, reads));
-            });
-        }
-
-        /**
-         * Without users, a server may serve only its own host. A newly joined server must first learn from its peers
-         * whether users exist.
-         */
-        private Future<Void> checkBindAllowed(LocalTreeView attached, HttpReadTracker reads) {
-            if (PeerAddress.isLoopback(shared.config().address())) {
-                return Future.succeededFuture();
-            }
-            return reads.until(() -> attached.state().serving())
-                    .compose(ignored -> new AccessStore().of(attached.tree()).isOpen()
-                            ? Future.failedFuture(
-                                    new IOException(
-                                            "http.address " + shared.config().address()
-                                                    + " is reachable from other hosts, but no user exists. Set bootstrap.adminPasswordFile, or start with"
-                                                    + " http.address: 127.0.0.1, create the first user (latchkey users add NAME --role admin), and restart"))
-                            : Future.succeededFuture());
+            return attached.started()
+                    .compose(ignored -> listen(attached, new HttpReadTracker(attached, shared.exposedZxid())));
         }
 
         private Future<?> listen(LocalTreeView attached, HttpReadTracker reads) {

@@ -303,6 +303,13 @@ public final class DataTree {
         return new Applied(next, result, edit.changes());
     }
 
+    /** Applies only some operations of a transaction. The result has no valid digest, so it is only for reading. */
+    public DataTree applyPartially(long zxid, long timeMs, List<Txn> operations) {
+        TreeEdit edit = TreeEdit.next(this, zxid, timeMs);
+        operations.forEach(edit::apply);
+        return edit.tree();
+    }
+
     /** The resulting tree and the effects of a transaction. */
     public record Applied(DataTree tree, Result result, List<Change> changes) {}
 }

@@ -3,6 +3,7 @@ package io.latchkey.server.http.support;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.security.account.CredentialBindings;
+import io.latchkey.server.security.account.JournaledAccess;
 import io.latchkey.server.security.authz.AccessDecision;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Action;
@@ -33,20 +34,22 @@ public final class AuthorizationHandler {
 
     private final HttpLoopContext loop;
     private final CompatAdapter adapter;
+    private final JournaledAccess journal;
     private final HttpAuthenticator credentials;
     private final CredentialBindings bindings;
 
     public AuthorizationHandler(Vertx vertx, HttpLoopContext loop, CompatAdapter adapter) {
         this.adapter = adapter;
         this.loop = loop;
-        this.credentials = new HttpAuthenticator(loop);
-        this.bindings =
-                CredentialBindings.attach(vertx, loop.view(), loop.passwords().tokens(), loop::wallClockMs);
+        this.journal = new JournaledAccess(loop.view(), loop.engine());
+        this.credentials = new HttpAuthenticator(loop, journal::newest);
+        this.bindings = CredentialBindings.attach(
+                vertx, loop.view(), journal::newest, loop.passwords().tokens(), loop::wallClockMs);
     }
 
-    /** Returns whether there are no users, in which case authentication is disabled. */
+    /** Returns whether authentication is disabled, because there are no users and the port is on loopback. */
     public boolean isOpen() {
-        return credentials.policy().isOpen();
+        return credentials.isOpen();
     }
 
     /** Returns the caller of the request. */
@@ -68,16 +71,36 @@ public final class AuthorizationHandler {
 
     /**
      * Passes the request on or rejects it, before its body is read. The decision reflects every access change that this
-     * server has acknowledged, on any event loop. A loop that lags and has no leader serves only diagnostics.
+     * server has acknowledged, on any event loop. A loop that has never served, or that lags and has no leader, serves
+     * only diagnostics.
      */
     public void check(RoutingContext context, Endpoint endpoint) {
         Future<?> caughtUp = loop.withTimeout(loop.reads().tree());
-        if (caughtUp.succeeded() || (caughtUp.failed() && isDiagnostic(context.request(), endpoint))) {
+        if (!loop.view().hasServed() && dependsOnPolicy(context.request(), endpoint)) {
+            authorizeAfter(loop.withTimeout(journal.load()), context, endpoint);
+        } else if (caughtUp.succeeded() || (caughtUp.failed() && isDiagnostic(context.request(), endpoint))) {
             authorize(context, endpoint);
-            return;
+        } else {
+            authorizeAfter(caughtUp, context, endpoint);
         }
+    }
+
+    /** Health probes and the admin key must work even if the journal is slow or unreadable. */
+    private boolean dependsOnPolicy(HttpServerRequest request, Endpoint endpoint) {
+        if (!isAdministrativeRead(endpoint) && !isDiagnostic(request, endpoint)) {
+            return false; // It is rejected anyway.
+        }
+        boolean probe = endpoint.essential() && endpoint.permission().kind() == RequiredPermission.Coverage.NOTHING;
+        return request.getHeader("Authorization") == null ? !probe : !hasAdminKey(request);
+    }
+
+    private static boolean isAdministrativeRead(Endpoint endpoint) {
+        return endpoint.administrative() && !endpoint.writes();
+    }
+
+    private void authorizeAfter(Future<?> ready, RoutingContext context, Endpoint endpoint) {
         context.request().pause();
-        caughtUp.andThen(done -> context.request().resume())
+        ready.andThen(done -> context.request().resume())
                 .map(tree -> {
                     authorize(context, endpoint);
                     return tree;
@@ -86,11 +109,13 @@ public final class AuthorizationHandler {
     }
 
     private void authorize(RoutingContext context, Endpoint endpoint) {
-        if (credentials.policy().isOpen()) {
-            if (!loop.view().hasServed() && !isDiagnostic(context.request(), endpoint)) {
-                Responses.fail(context, ProblemException.notServing()); // The cluster may have users.
-                return;
-            }
+        // The policy may be long outdated. If it has users, a backup request can learn that it needs the admin key.
+        if (!loop.view().hasServed()
+                && !isDiagnostic(context.request(), endpoint)
+                && (credentials.policy().isOpen() || !isAdministrativeRead(endpoint))) {
+            Responses.fail(context, ProblemException.notServing());
+            return;
+        } else if (credentials.isOpen()) {
             AdminKey key = endpoint.administrative() ? loop.config().adminKey() : null;
             ProblemException problem = key == null ? null : adminKeyProblem(key, context.request());
             if (problem == null) {
@@ -124,18 +149,22 @@ public final class AuthorizationHandler {
      * credentials is, because its rejection specifies the admin key file.
      */
     private boolean isDiagnostic(HttpServerRequest request, Endpoint endpoint) {
-        AdminKey key = loop.config().adminKey();
-        String sent = request.getHeader("Authorization");
-        if (key != null
-                && sent != null
-                && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
-                && key.matches(sent.substring(SCHEME.length()).strip())) {
+        if (hasAdminKey(request)) {
             return true;
-        } else if (key != null && endpoint.administrative()) {
-            return sent == null;
+        } else if (loop.config().adminKey() != null && endpoint.administrative()) {
+            return request.getHeader("Authorization") == null;
         }
         return endpoint.permission().kind() == RequiredPermission.Coverage.NOTHING
                 || (endpoint.permission().isOnCluster() && !endpoint.writes());
+    }
+
+    private boolean hasAdminKey(HttpServerRequest request) {
+        AdminKey key = loop.config().adminKey();
+        String sent = request.getHeader("Authorization");
+        return key != null
+                && sent != null
+                && sent.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
+                && key.matches(sent.substring(SCHEME.length()).strip());
     }
 
     private void decide(RoutingContext context, Endpoint endpoint, Future<Authentication> authentication) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.security.account.LoginActivityTracker;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessPolicy;
@@ -18,6 +19,7 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,23 +37,37 @@ public final class HttpAuthenticator {
     private static final String BASIC = "Basic ";
 
     private final HttpLoopContext loop;
+    private final UnaryOperator<DataTree> newest;
+    private final boolean loopback;
     private final LoginActivityTracker use;
 
     public HttpAuthenticator(HttpLoopContext loop) {
+        this(loop, UnaryOperator.identity());
+    }
+
+    /** @param newest see {@link io.latchkey.server.security.account.JournaledAccess#newest} */
+    HttpAuthenticator(HttpLoopContext loop, UnaryOperator<DataTree> newest) {
         this.loop = loop;
+        this.newest = newest;
+        this.loopback = PeerAddress.isLoopback(loop.config().address());
         this.use =
                 new LoginActivityTracker(loop.view(), loop.config().lifetimes().signInIdleMs());
     }
 
     /** Returns the policy in this event loop's current tree. */
     AccessPolicy policy() {
-        return loop.policy(loop.latest());
+        return loop.policy(newest.apply(loop.latest()));
+    }
+
+    /** Returns whether authentication is disabled, which it never is on an address that other hosts can reach. */
+    boolean isOpen() {
+        return loopback && policy().isOpen();
     }
 
     /** Authenticates a request. Fails with {@link ProblemException} if its credentials are invalid. */
     Future<Authentication> authenticate(HttpServerRequest request) {
         String sent = request.getHeader("Authorization");
-        if (policy().isOpen()) {
+        if (isOpen()) {
             return Future.succeededFuture(Authentication.of(Identity.ANYBODY));
         } else if (startsWith(sent, BEARER)) {
             return token(sent.substring(BEARER.length()).strip(), request);
@@ -155,7 +171,7 @@ public final class HttpAuthenticator {
     }
 
     private Future<@Nullable Authentication> session(String secret) {
-        DataTree tree = loop.latest();
+        DataTree tree = newest.apply(loop.latest());
         Authentication session = AccessStore.authenticateSession(tree, secret, loop.policy(tree));
         // The session may have just started or ended on another server.
         return session != null
@@ -167,10 +183,9 @@ public final class HttpAuthenticator {
      * Authenticates a connection by its client certificate, for protocols whose requests have no HTTP credentials.
      */
     public AuthenticatedCaller authenticate(HttpConnection connection, String channel) {
-        AccessPolicy policy = policy();
         return new AuthenticatedCaller(
-                policy.isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
-                policy,
+                isOpen() ? Authentication.of(Identity.ANYBODY) : certificate(connection),
+                policy(),
                 new RequestOrigin(String.valueOf(connection.remoteAddress().hostAddress()), channel, ""));
     }
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class CredentialBindings implements LoopObserver {
     private static final long CATCH_UP_MS = 500;
 
     private final LocalTreeView view;
+    private final UnaryOperator<DataTree> newest;
     private final AccessStore access = new AccessStore();
     private final Map<Authentication, Set<Binding>> bindings = new LinkedHashMap<>();
     private AccessPolicy checkedPolicy = AccessPolicy.OPEN;
@@ -44,8 +46,9 @@ public final class CredentialBindings implements LoopObserver {
         Authentication in(DataTree tree);
     }
 
-    private CredentialBindings(LocalTreeView view) {
+    private CredentialBindings(LocalTreeView view, UnaryOperator<DataTree> newest) {
         this.view = view;
+        this.newest = newest;
     }
 
     /**
@@ -55,7 +58,17 @@ public final class CredentialBindings implements LoopObserver {
      */
     public static CredentialBindings attach(
             Vertx vertx, LocalTreeView view, TokenUsageTracker usage, LongSupplier wallMs) {
-        CredentialBindings registry = new CredentialBindings(view);
+        return attach(vertx, view, UnaryOperator.identity(), usage, wallMs);
+    }
+
+    /** @param newest see {@link JournaledAccess#newest} */
+    public static CredentialBindings attach(
+            Vertx vertx,
+            LocalTreeView view,
+            UnaryOperator<DataTree> newest,
+            TokenUsageTracker usage,
+            LongSupplier wallMs) {
+        CredentialBindings registry = new CredentialBindings(view, newest);
         view.addObserver(registry);
         view.addListener(batch -> registry.afterBatch());
         vertx.setPeriodic(CATCH_UP_MS, timer -> {
@@ -82,7 +95,7 @@ public final class CredentialBindings implements LoopObserver {
 
     /** Binds an activity that continues with a newer secret of its token, once its client has presented one. */
     public Runnable bind(Authentication credential, Successor successor, Consumer<String> onRevoked) {
-        DataTree tree = applying == null ? view.tree() : applying;
+        DataTree tree = newest.apply(applying == null ? view.tree() : applying);
         check(tree);
         Binding binding = new Binding(credential, successor, onRevoked);
         String reason = credential.invalidReason(tree, access.of(tree));
@@ -98,7 +111,7 @@ public final class CredentialBindings implements LoopObserver {
     public void beforeReply(Committed committed) {
         applying = committed.tree();
         if (!bindings.isEmpty()) {
-            check(committed.tree());
+            check(newest.apply(committed.tree()));
         }
     }
 
@@ -106,7 +119,7 @@ public final class CredentialBindings implements LoopObserver {
     private void afterBatch() {
         applying = null;
         if (!bindings.isEmpty()) {
-            check(view.tree());
+            check(newest.apply(view.tree()));
         }
     }
 

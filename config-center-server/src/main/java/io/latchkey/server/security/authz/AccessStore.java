@@ -2,6 +2,7 @@ package io.latchkey.server.security.authz;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -37,6 +38,13 @@ public final class AccessStore {
     public static final String TOKENS = ROOT + "/tokens";
     /** The parent of all browser sessions. */
     public static final String SESSIONS = ROOT + "/sessions";
+
+    /** Returns whether authentication or authorization depends on the znode. */
+    public static boolean isPolicyPath(String path) {
+        return path.equals(ROOT)
+                || Stream.of(USERS, ROLES, TOKENS, SESSIONS, OidcAccounts.PATH)
+                        .anyMatch(parent -> ZPath.isAtOrBelow(path, parent));
+    }
 
     private static final String RULES = "rules";
     /**

@@ -141,8 +141,8 @@ public final class ApolloAdapter implements CompatAdapter {
     // Authentication.
 
     private ClientDescriptor identifyClient(ApiRequest request, DataTree tree, String application) {
-        AuthenticatedCaller caller = request.caller();
         AccessPolicy policy = access.of(tree);
+        AuthenticatedCaller caller = request.caller().with(policy); // The request may have waited for a leader.
         if (!policy.isOpen() && !caller.isAuthenticated()) {
             Consumer<Token> onExpired = token -> loop.passwords()
                     .tokenRejections()

@@ -63,7 +63,7 @@ final class NacosAuthenticator {
             AuthenticatedCaller caller, String token, @Nullable String name, @Nullable String password, DataTree tree) {
         AccessPolicy policy = access.of(tree);
         if (policy.isOpen() || caller.isAuthenticated()) {
-            return Future.succeededFuture(caller);
+            return Future.succeededFuture(caller.with(policy)); // The request may have waited for a leader.
         }
         Future<@Nullable Authentication> authentication;
         if (!token.isEmpty()) {
