@@ -1,6 +1,7 @@
 package io.latchkey.client;
 
 import java.io.Serial;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown when a configuration value cannot be converted to the requested type. */
 public class ConfigFormatException extends LatchkeyException {
@@ -10,5 +11,10 @@ public class ConfigFormatException extends LatchkeyException {
     /** Creates an exception with the given message. */
     public ConfigFormatException(String message) {
         super(message);
+    }
+
+    /** Creates an exception with the given message and the exception of the type's factory method, if any. */
+    public ConfigFormatException(String message, @Nullable Throwable cause) {
+        super(message, cause);
     }
 }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
@@ -203,6 +204,27 @@ class ConfigTest {
         get(client.publish("safe/max", "50"));
         assertThat(take(changes).after()).isEqualTo("50");
         assertThat(view.getInt("max", 20)).isEqualTo(50);
+    }
+
+    public record Region(String name) {
+        public static Region valueOf(String text) {
+            throw new IllegalArgumentException(text.toUpperCase(Locale.ROOT) + " must start with eu-");
+        }
+    }
+
+    record Placement(Region region) {}
+
+    @Test
+    void exception_of_a_factory_method_is_the_cause_and_is_reported_without_the_value() throws Exception {
+        get(client.publish("placed/app/region", "mars"));
+        ConfigView view = client.view("placed").ready(TIMEOUT);
+        String reason = "Region (valueOf threw IllegalArgumentException: … must start with eu-)";
+
+        assertThatThrownBy(() -> view.get("app/region", Region.class, null))
+                .isInstanceOf(ConfigFormatException.class)
+                .hasRootCauseMessage("MARS must start with eu-");
+        assertThat(view.refused()).containsEntry("app/region", "cannot be converted to " + reason);
+        assertThatThrownBy(() -> view.bind("app", Placement.class)).hasMessageEndingWith("is not a " + reason);
     }
 
     @Test

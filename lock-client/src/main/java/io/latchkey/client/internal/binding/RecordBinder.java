@@ -80,16 +80,22 @@ public final class RecordBinder {
             return tree == null && fallback != null ? fallback : record(known, tree, path, fallback);
         }
         String text = tree == null ? null : tree.text();
-        return text == null || tree == null ? fallback : scalar(known, text, tree.location());
+        return text == null || tree == null ? fallback : scalar(known, text, tree.location(), tree.isSecret());
     }
 
-    private static Object scalar(Class<?> type, String text, String place) throws ValueConversionException {
+    private static Object scalar(Class<?> type, String text, String place, boolean secret)
+            throws ValueConversionException {
         Class<?> boxed = ScalarConverter.boxed(type);
-        Object value = ScalarConverter.parse(text, boxed);
-        if (value == null) {
-            throw new ValueConversionException(place, "is not " + ScalarConverter.expectedFormat(boxed));
+        String reason = "";
+        try {
+            Object value = ScalarConverter.parse(text, boxed);
+            if (value != null) {
+                return value;
+            }
+        } catch (FactoryMethodException e) {
+            reason = e.reason(secret);
         }
-        return value;
+        throw new ValueConversionException(place, "is not " + ScalarConverter.expectedFormat(boxed) + reason);
     }
 
     private static @Nullable Object generic(
@@ -154,7 +160,7 @@ public final class RecordBinder {
         for (Map.Entry<String, PropertyTree> each : values.entrySet()) {
             PropertyTree value = each.getValue();
             map.put(
-                    scalar(keyType, each.getKey(), value.location()),
+                    scalar(keyType, each.getKey(), value.location(), false),
                     bind(types[1], value, path + "." + each.getKey()));
         }
         return Collections.unmodifiableMap(map);

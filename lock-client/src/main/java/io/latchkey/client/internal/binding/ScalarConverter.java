@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,6 +60,7 @@ public final class ScalarConverter {
      *
      * @param type a boxed type
      * @return null if the text is invalid for the type
+     * @throws FactoryMethodException if the type's own method rejects the text
      * @throws IllegalArgumentException if the type is not supported
      */
     public static @Nullable Object parse(String text, Class<?> type) {
@@ -80,7 +82,7 @@ public final class ScalarConverter {
         try {
             return factory.invoke(null, text.strip());
         } catch (InvocationTargetException e) {
-            return null;
+            throw new FactoryMethodException(factory, text.strip(), Objects.requireNonNullElse(e.getCause(), e));
         } catch (IllegalAccessException e) {
             throw new IllegalArgumentException("cannot convert to " + type.getName() + " because it is not public", e);
         }

@@ -381,7 +381,9 @@ public final class DefaultConfigView implements ConfigView {
         String text = value.entry(name).value();
         String shown = value.secret ? "the value" : "'" + shortened(text) + "'";
         return new ConfigFormatException(
-                "key " + name + ": " + shown + " is not " + ScalarConverter.expectedFormat(type));
+                "key " + name + ": " + shown + " is not " + ScalarConverter.expectedFormat(type)
+                        + value.factoryReason(type),
+                value.factoryException(type));
     }
 
     private static String shortened(String text) {
@@ -405,7 +407,7 @@ public final class DefaultConfigView implements ConfigView {
                     "key {} of {}: the value cannot be converted to {}; keeping the last valid value",
                     key,
                     this,
-                    ScalarConverter.nameOf(type));
+                    ScalarConverter.nameOf(type) + value.factoryReason(type));
         }
         Object before = keyTypes.lastGood(key, value, type);
         return before == null ? otherwise : (T) before;

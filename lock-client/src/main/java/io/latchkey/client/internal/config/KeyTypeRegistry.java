@@ -52,7 +52,9 @@ final class KeyTypeRegistry {
         register(key, type);
         if (converted == null) {
             String fault = value.fault;
-            String reason = fault != null ? fault : "cannot be converted to " + ScalarConverter.nameOf(type);
+            String reason = fault != null
+                    ? fault
+                    : "cannot be converted to " + ScalarConverter.nameOf(type) + value.factoryReason(type);
             rejections.reject(type, key, value, reason);
         }
         return converted;

@@ -2,6 +2,7 @@ package io.latchkey.client.internal.config;
 
 import io.latchkey.client.ConfigEntry;
 import io.latchkey.client.ConfigFormatException;
+import io.latchkey.client.internal.binding.FactoryMethodException;
 import io.latchkey.client.internal.binding.ScalarConverter;
 import io.latchkey.protocol.StrictText;
 import java.lang.reflect.Type;
@@ -41,8 +42,12 @@ final class StoredValue {
     private volatile boolean reported;
     private volatile @Nullable StoredValue lastGood;
 
-    /** @param value null if the text cannot be converted to the type */
-    private record Converted(Type type, @Nullable Object value) {}
+    /**
+     * @param value null if the text cannot be converted to the type
+     * @param failure set if the type's own method has rejected the text
+     */
+    private record Converted(
+            Type type, @Nullable Object value, @Nullable FactoryMethodException failure) {}
 
     /**
      * @param text null if the value is not text
@@ -84,15 +89,33 @@ final class StoredValue {
     /** Converts the value, or returns null if it is invalid. */
     @Nullable
     Object convertTo(Type type) {
-        if (type == String.class) {
-            return text;
-        }
+        return type == String.class ? text : conversion(type).value();
+    }
+
+    /** Returns a suffix for messages that explains why the type's own method rejects the value, or an empty string. */
+    String factoryReason(Type type) {
+        FactoryMethodException failure = conversion(type).failure();
+        return failure == null ? "" : failure.reason(secret);
+    }
+
+    /** Returns what the type's own method throws for the value, unless that could reveal a secret. */
+    @Nullable
+    Throwable factoryException(Type type) {
+        FactoryMethodException failure = conversion(type).failure();
+        return failure == null || secret ? null : failure.getCause();
+    }
+
+    private Converted conversion(Type type) {
         Converted known = last;
         if (known == null || !known.type().equals(type)) {
-            known = new Converted(type, text == null ? null : ScalarConverter.parse(text, type));
+            try {
+                known = new Converted(type, text == null ? null : ScalarConverter.parse(text, type), null);
+            } catch (FactoryMethodException e) {
+                known = new Converted(type, null, e);
+            }
             last = known;
         }
-        return known.value();
+        return known;
     }
 
     /** Returns whether this unusable value has not been reported yet. */
