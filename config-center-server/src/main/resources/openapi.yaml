@@ -5096,6 +5096,7 @@ components:
         ackedZxid: {type: [string, "null"], description: Everything up to this zxid is durable on that server}
         readOnly: {type: boolean, description: The server's disk is nearly full. Absent if not reported}
         diskHangs: {type: boolean, description: A journal write on the server has stalled. Absent if not reported}
+        signInRequired: {type: boolean, description: The server reports that it sets client.signInRequired}
         behindSeconds: {type: integer, description: Time by which the server lags behind the committed log. Absent if there is no leader}
         behindTransactions: {type: integer, format: int64, description: Committed transactions that are not yet on the server's disk}
     Members:

@@ -333,7 +333,9 @@ public final class NodeVerticle extends VerticleBase {
     }
 
     private ClusterStatus statuses(ZabServer engine) {
-        ClusterStatus created = statuses == null ? new ClusterStatus(engine::status, capacity, features) : statuses;
+        boolean signInRequired = config.settings().get(Settings.CLIENT_SIGN_IN_REQUIRED);
+        ClusterStatus created =
+                statuses == null ? new ClusterStatus(engine::status, capacity, features, signInRequired) : statuses;
         statuses = created;
         return created;
     }

@@ -110,17 +110,29 @@ public final class AccessCommand extends CommandGroup {
             AnonymousAccessPolicy port = port();
             AnonymousClients clients = clients();
             ObjectNode json = clients.addTo(port.json().put("users", users));
-            if (!users) {
+            List<String> lines = new ArrayList<>(clients.lines());
+            if (clients.areRejectedByAllServers()) {
+                lines.add(0, "the client port requires authentication, because all servers set client.signInRequired");
+                if (!users) {
+                    lines.add(1, "the HTTP API does not, because no users exist");
+                } else if (port.isOpen()) {
+                    lines.add(
+                            1,
+                            "through the role " + Role.ANONYMOUS + ", every authenticated client can "
+                                    + AnonymousAccessPolicy.describe(port.rules())
+                                    + "; to remove these permissions, run: latchkey access close --api " + node());
+                }
+                return withIncompleteNote(clients, new CommandResult(json.put("open", false), lines));
+            } else if (!users) {
                 return new CommandResult(json, NO_USERS).with(ExitCode.NOT_ALLOWED);
             }
-            List<String> lines = new ArrayList<>(clients.lines());
             if (!port.isOpen()) {
                 lines.add(0, "the client port requires authentication");
                 return withIncompleteNote(clients, new CommandResult(json, lines));
             }
             lines.add(
                     0,
-                    "the client port is open: unauthenticated clients can "
+                    "the client port is open" + clients.acceptingServers() + ": unauthenticated clients can "
                             + AnonymousAccessPolicy.describe(port.rules()));
             CommandResult open =
                     withIncompleteNote(clients, new CommandResult(json, lines)).with(ExitCode.NOT_ALLOWED);
@@ -332,6 +344,9 @@ public final class AccessCommand extends CommandGroup {
 
         private final SortedSet<Integer> members = new TreeSet<>();
         private final SortedSet<Integer> queried = new TreeSet<>();
+        /** The servers that are known to set {@code client.signInRequired}. */
+        private final Set<Integer> rejecting = new HashSet<>();
+
         private final Set<String> sessions = new HashSet<>();
         private final Set<String> connected = new HashSet<>();
         private long unreported;
@@ -341,6 +356,9 @@ public final class AccessCommand extends CommandGroup {
             for (JsonNode server : cluster.path("servers")) {
                 if (!server.path("kind").asText().equals("NONE")) {
                     members.add(server.path("serverId").asInt());
+                }
+                if (server.path("signInRequired").asBoolean()) {
+                    rejecting.add(server.path("serverId").asInt());
                 }
             }
             if (!queried.add(cluster.path("serverId").asInt())) {
@@ -370,6 +388,18 @@ public final class AccessCommand extends CommandGroup {
 
         int count() {
             return clients.size();
+        }
+
+        boolean areRejectedByAllServers() {
+            return !rejecting.isEmpty() && rejecting.containsAll(members);
+        }
+
+        /** Lists the servers that may accept unauthenticated clients, unless all do. */
+        String acceptingServers() {
+            SortedSet<Integer> others = new TreeSet<>(members);
+            return others.removeAll(rejecting)
+                    ? " on server " + Table.joined(ids(others)) + " (client.signInRequired is not set, or not reported)"
+                    : "";
         }
 
         private SortedSet<Integer> notQueried() {

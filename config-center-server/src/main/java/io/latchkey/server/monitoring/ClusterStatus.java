@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /** The latest status reported by each linked peer. Thread-safe. */
 public final class ClusterStatus implements PeerStatus {
     private final Supplier<EngineStatus> status;
-    private final LongSupplier wallMs;
-    private final ClockSkew clockSkew = new ClockSkew();
+    private final boolean signInRequired;
+    private final ClockSkew clockSkew = new ClockSkew(System::nanoTime);
     private final ClusterCapacity capacity;
     private final FeatureLevels features;
     private final Map<Integer, ServerStatus> received = new ConcurrentHashMap<>();
@@ -41,16 +42,16 @@ public final class ClusterStatus implements PeerStatus {
      * @param capacity receives the peers' data limits
      */
     public ClusterStatus(Supplier<EngineStatus> status, ClusterCapacity capacity, FeatureLevels features) {
-        this(status, capacity, features, WallClock::nowMs);
+        this(status, capacity, features, false);
     }
 
-    /** @param wallMs the wall clock, in epoch milliseconds */
-    ClusterStatus(
-            Supplier<EngineStatus> status, ClusterCapacity capacity, FeatureLevels features, LongSupplier wallMs) {
+    /** @param signInRequired this server's {@code client.signInRequired} */
+    public ClusterStatus(
+            Supplier<EngineStatus> status, ClusterCapacity capacity, FeatureLevels features, boolean signInRequired) {
         this.features = features;
         this.status = status;
         this.capacity = capacity;
-        this.wallMs = wallMs;
+        this.signInRequired = signInRequired;
     }
 
     @Override
@@ -72,9 +73,10 @@ public final class ClusterStatus implements PeerStatus {
     public byte[] localStatus() {
         return ServerStatus.of(
                         status.get(),
-                        wallMs.getAsLong(),
+                        WallClock.nowMs(),
                         capacity.budget().data(),
-                        capacity.reported().all())
+                        capacity.reported().all(),
+                        signInRequired)
                 .encode();
     }
 
@@ -91,7 +93,7 @@ public final class ClusterStatus implements PeerStatus {
                 capacity.recordFallbackLimits(reported);
             }
             if (decoded.clockMs() != 0) {
-                clockSkew.compare(peer, decoded.clockMs() - wallMs.getAsLong());
+                clockSkew.compare(peer, decoded.clockMs() - WallClock.nowMs());
             }
         }
     }
@@ -133,6 +135,12 @@ public final class ClusterStatus implements PeerStatus {
                         && !peer.getValue().readOnly());
     }
 
+    /** Returns whether a server, which may be this one, is known to set {@code client.signInRequired}. */
+    public boolean requiresSignIn(int server) {
+        ServerStatus peer = received.get(server);
+        return server == status.get().state().serverId() ? signInRequired : peer != null && peer.signInRequired();
+    }
+
     public FeatureLevels features() {
         return features;
     }
@@ -160,12 +168,30 @@ public final class ClusterStatus implements PeerStatus {
         /** Exceeds the combined delay of the network and a busy event loop. */
         static final long SKEW_MS_MAX = 10_000;
 
+        /** Exceeds the time that it takes to read the statuses that arrived during a pause. */
+        static final long CONFIRMATION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+        private final LongSupplier nanoClock;
         private final Map<Integer, Long> aheadMs = new ConcurrentSkipListMap<>();
+        private final Map<Integer, Long> behindSinceNanos = new ConcurrentHashMap<>();
+
+        ClockSkew(LongSupplier nanoClock) {
+            this.nanoClock = nanoClock;
+        }
 
         /** @param ms how far that server's clock is ahead of this one, negative if it is behind */
         void compare(int server, long ms) {
-            Long before = aheadMs.put(server, ms);
+            Long before = aheadMs.get(server);
             boolean differed = before != null && differs(before);
+            // A status that was delayed by a pause of either server also seems to come from a clock that is behind.
+            if (before != null && !differed && ms < -SKEW_MS_MAX) {
+                long nowNanos = nanoClock.getAsLong();
+                if (nowNanos - behindSinceNanos.computeIfAbsent(server, first -> nowNanos) < CONFIRMATION_NANOS) {
+                    return;
+                }
+            }
+            behindSinceNanos.remove(server);
+            aheadMs.put(server, ms);
             if (differs(ms) && !differed) {
                 log.warn("{}", text(server, ms));
             } else if (differed && !differs(ms)) {
@@ -175,6 +201,7 @@ public final class ClusterStatus implements PeerStatus {
 
         void forget(int server) {
             aheadMs.remove(server);
+            behindSinceNanos.remove(server);
         }
 
         private static boolean differs(long ms) {

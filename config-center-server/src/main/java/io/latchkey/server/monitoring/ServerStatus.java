@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param behind the lagging servers if it is the leader; null from followers and earlier releases
  * @param dataBytesMax the data limit of its heap, or 0 from earlier releases
  * @param memberLimits the {@code dataBytesMax} of other servers as last known to it; empty from earlier releases
+ * @param signInRequired whether its client port rejects unauthenticated clients; false from earlier releases
  */
 public record ServerStatus(
         Role role,
@@ -37,11 +38,17 @@ public record ServerStatus(
         boolean diskHangs,
         @Nullable Map<Integer, ReplicationLag> behind,
         long dataBytesMax,
-        Map<Integer, Long> memberLimits) {
+        Map<Integer, Long> memberLimits,
+        boolean signInRequired) {
     /** Keeps a status within the size of a peer message. */
     private static final int MEMBER_LIMITS_MAX = 20;
 
-    static ServerStatus of(EngineStatus status, long clockMs, long dataBytesMax, Map<Integer, Long> memberLimits) {
+    static ServerStatus of(
+            EngineStatus status,
+            long clockMs,
+            long dataBytesMax,
+            Map<Integer, Long> memberLimits,
+            boolean signInRequired) {
         return new ServerStatus(
                 status.state().role(),
                 status.state().serving(),
@@ -54,7 +61,8 @@ public record ServerStatus(
                 status.disk().hangs(),
                 status.state().leading() ? ReplicationLag.of(status) : null,
                 dataBytesMax,
-                memberLimits);
+                memberLimits,
+                signInRequired);
     }
 
     public byte[] encode() {
@@ -69,6 +77,7 @@ public record ServerStatus(
                 .put("readOnly", readOnly)
                 .put("clockMs", clockMs)
                 .put("diskHangs", diskHangs)
+                .put("signInRequired", signInRequired)
                 .put("dataBytesMax", dataBytesMax);
         JsonObject limits = new JsonObject();
         memberLimits.entrySet().stream()
@@ -141,7 +150,8 @@ public record ServerStatus(
                     json.getBoolean("diskHangs", false),
                     lags(json.getJsonObject("behind")),
                     json.getLong("dataBytesMax", 0L),
-                    memberLimits(json.getJsonObject("memberLimits", new JsonObject())));
+                    memberLimits(json.getJsonObject("memberLimits", new JsonObject())),
+                    json.getBoolean("signInRequired", false));
         } catch (DecodeException | ClassCastException | IllegalArgumentException e) {
             return null; // From another release, or corrupt. Nothing depends on it.
         }

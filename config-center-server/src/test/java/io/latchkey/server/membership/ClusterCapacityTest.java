@@ -77,7 +77,7 @@ class ClusterCapacityTest {
     }
 
     private static byte[] status(long dataBytesMax) {
-        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, 2, false, 0, false, null, dataBytesMax, Map.of())
+        return new ServerStatus(Role.FOLLOWING, true, 1, 1, 1, 2, false, 0, false, null, dataBytesMax, Map.of(), false)
                 .encode();
     }
 

@@ -32,7 +32,8 @@ class ServerStatusEncodingTest {
                 false,
                 null,
                 0,
-                Map.of());
+                Map.of(),
+                true);
         byte[] bytes = status.encode();
         assertThat(bytes).hasSizeLessThan(PeerStatus.BYTES_MAX);
         assertThat(ServerStatus.decode(bytes)).isEqualTo(status);
@@ -44,7 +45,8 @@ class ServerStatusEncodingTest {
         for (int id = 1; id <= 50; id++) {
             lags.put(id, new ReplicationLag(Long.MAX_VALUE, Long.MAX_VALUE));
         }
-        ServerStatus status = new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, lags, 0, Map.of());
+        ServerStatus status =
+                new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, lags, 0, Map.of(), false);
         byte[] bytes = status.encode();
         assertThat(bytes).hasSizeLessThan(PeerStatus.BYTES_MAX);
         assertThat(ServerStatus.decode(bytes)).isEqualTo(status);
@@ -59,7 +61,7 @@ class ServerStatusEncodingTest {
         assertThat(cluster.lag(own)).isEqualTo(ReplicationLag.NONE);
         ReplicationLag lag = new ReplicationLag(5_000, 12);
         ServerStatus leader =
-                new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 0, false, Map.of(1, lag), 0, Map.of());
+                new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 0, false, Map.of(1, lag), 0, Map.of(), false);
         cluster.onStatus(2, leader.encode());
         assertThat(cluster.lag(own)).isEqualTo(lag);
         cluster.onLinkDown(2);
@@ -70,7 +72,7 @@ class ServerStatusEncodingTest {
     void unknown_fields_from_a_newer_release_are_ignored() {
         String text = "{\"role\":\"LEADING\",\"serving\":true,\"epoch\":1,\"weather\":\"fine\"}";
         assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, 0, false, 0, false, null, 0, Map.of()));
+                .isEqualTo(new ServerStatus(Role.LEADING, true, 1, 0, 0, 0, false, 0, false, null, 0, Map.of(), false));
     }
 
     @ParameterizedTest

@@ -59,6 +59,7 @@ final class ServerList {
         statuses.forEach(
                 (id, serverStatus) -> list.addDiskStatus(id, serverStatus.readOnly(), serverStatus.diskHangs()));
         list.addDiskStatus(state.serverId(), status.disk().low(), status.disk().hangs());
+        list.servers.forEach((id, server) -> server.put("signInRequired", cluster.requiresSignIn(id)));
         Map<Integer, ReplicationLag> lags = cluster.lags(status);
         if (lags != null) {
             list.servers.forEach((id, server) -> addLag(server, lags.getOrDefault(id, ReplicationLag.NONE)));
