@@ -4011,6 +4011,10 @@ components:
           type: array
           items: {type: string}
           description: In the token list, for a login, the IDs of the valid application tokens that its user created during its lifetime, and of their descendants
+        rotatedTokens:
+          type: array
+          items: {type: string}
+          description: In the token list, for a login, the IDs of the valid tokens that its user rotated during its lifetime. The holder of the login may know their secrets
         endsWith: {type: [string, "null"], description: ID of the token that created this token and limits its lifetime}
         madeMs: {type: integer, format: int64}
         expiresMs: {type: [integer, "null"], format: int64, description: "Expiry time. For personal tokens of SSO users, each SSO sign-in extends it"}

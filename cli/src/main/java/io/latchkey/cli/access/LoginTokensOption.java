@@ -5,14 +5,16 @@ import io.latchkey.cli.support.AdminCommand;
 import io.latchkey.cli.support.KeyName;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** Lists or revokes the application tokens that would survive the revocation of a login. */
 final class LoginTokensOption {
     private static final String CREATED = "createdTokens";
+    private static final String ROTATED = "rotatedTokens";
 
     @Option(
             names = "--with-tokens",
@@ -30,32 +32,44 @@ final class LoginTokensOption {
     }
 
     /**
-     * Describes the application tokens of the revoked logins, if there are any.
+     * Describes the tokens that the revoked logins have created or rotated.
      *
      * @param listing the token list from before the revocation
      */
-    Optional<String> note(JsonNode listing, List<String> revoked) {
-        Set<String> created = new HashSet<>();
+    List<String> notes(JsonNode listing, List<String> revoked) {
+        Map<String, String> created = linked(listing, revoked, CREATED);
+        Map<String, String> rotated = linked(listing, revoked, ROTATED);
+        List<String> notes = new ArrayList<>();
+        if (withTokens && !created.isEmpty()) {
+            rotated.keySet().removeAll(created.keySet());
+            notes.add("also revoked the application tokens created since the login: "
+                    + String.join(", ", created.values()));
+        } else if (!created.isEmpty()) {
+            notes.add("application tokens created since the login stay valid: " + String.join(", ", created.values())
+                    + "; to revoke one, run 'latchkey tokens revoke ID'");
+        }
+        if (!rotated.isEmpty()) {
+            notes.add("tokens that the user rotated since the login stay valid: " + String.join(", ", rotated.values())
+                    + "; if the login was stolen, run 'latchkey tokens rotate ID --overlap 0s' for each");
+        }
+        return notes;
+    }
+
+    /** Returns, by ID, the display names of the other tokens that a field of the revoked tokens lists. */
+    private static Map<String, String> linked(JsonNode listing, List<String> revoked, String field) {
+        Set<String> ids = new HashSet<>();
         for (JsonNode token : listing.path("tokens")) {
             if (revoked.contains(token.path("id").asText())) {
-                token.path(CREATED).forEach(id -> created.add(id.asText()));
+                token.path(field).forEach(id -> ids.add(id.asText()));
             }
         }
-        List<String> names = new ArrayList<>();
+        Map<String, String> names = new LinkedHashMap<>();
         for (JsonNode token : listing.path("tokens")) {
             String id = token.path("id").asText();
-            if (created.contains(id) && !revoked.contains(id)) {
-                names.add(token.path("name").asText() + " (" + id + ")");
+            if (ids.contains(id) && !revoked.contains(id)) {
+                names.put(id, token.path("name").asText() + " (" + id + ")");
             }
         }
-        if (names.isEmpty()) {
-            return Optional.empty();
-        }
-        String list = String.join(", ", names);
-        return Optional.of(
-                withTokens
-                        ? "also revoked the application tokens created since the login: " + list
-                        : "application tokens created since the login stay valid: " + list
-                                + "; to revoke one, run 'latchkey tokens revoke ID'");
+        return names;
     }
 }

@@ -61,7 +61,7 @@ public final class LogoutCommand extends ClientCommand {
         } else {
             revoke(client, id);
         }
-        created.note(before, List.of(id)).ifPresent(this::printNote);
+        created.notes(before, List.of(id)).forEach(this::printNote);
     }
 
     /** Revokes a token. It is not an error if the token is already invalid. */

@@ -60,7 +60,7 @@ public final class TokensCommand extends CommandGroup {
                     out().println("revoked " + id);
                 }
             }
-            created.note(before, ids).ifPresent(this::printNote);
+            created.notes(before, ids).forEach(this::printNote);
             return CommandResult.NONE;
         }
     }

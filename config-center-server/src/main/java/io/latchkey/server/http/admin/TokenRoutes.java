@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Access token endpoints. Users create their own tokens; administrators list and revoke all tokens. */
@@ -89,10 +90,12 @@ public record TokenRoutes(HttpLoopContext loop) {
             Map<String, Long> sessions = SessionBinding.countOnPreviousSecrets(tree, policy);
             UnusedTokenFinder census = new UnusedTokenFinder(tree, policy, loop.wallClockMs());
             TokenLineage lineage = new TokenLineage(policy);
+            RotatedTokens rotated = new RotatedTokens(tree, policy, lineage);
+            Predicate<Token> visible = token -> isAdministrator(caller)
+                    || token.madeBy().equals(caller.identity().toString());
             JsonArray tokens = new JsonArray();
             policy.tokens().stream()
-                    .filter(token -> isAdministrator(caller)
-                            || token.madeBy().equals(caller.identity().toString()))
+                    .filter(visible)
                     .map(token -> new ListedToken(
                             token, loop.config().tokenLives().effectiveExpiryMs(token, policy), census.of(token)))
                     .filter(found -> all
@@ -107,6 +110,12 @@ public record TokenRoutes(HttpLoopContext loop) {
                             .put(
                                     "createdTokens",
                                     new JsonArray(lineage.createdDuring(found.token()).stream()
+                                            .map(Token::id)
+                                            .toList()))
+                            .put(
+                                    "rotatedTokens",
+                                    new JsonArray(rotated.during(found.token()).stream()
+                                            .filter(visible)
                                             .map(Token::id)
                                             .toList()))
                             .put(MAKER_GONE, found.state().makerGone())));
