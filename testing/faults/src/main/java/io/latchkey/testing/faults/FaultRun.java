@@ -2,10 +2,13 @@ package io.latchkey.testing.faults;
 
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.testing.faults.check.Analysis;
+import io.latchkey.testing.faults.check.LossCheck;
+import io.latchkey.testing.faults.check.Verdict;
 import io.latchkey.testing.faults.cluster.Distribution;
 import io.latchkey.testing.faults.cluster.ProcessCluster;
 import io.latchkey.testing.faults.history.Crash;
 import io.latchkey.testing.faults.history.History;
+import io.latchkey.testing.faults.history.LockHold;
 import io.latchkey.testing.faults.history.Replica;
 import io.latchkey.testing.faults.history.Write;
 import io.latchkey.testing.faults.injection.Episode;
@@ -110,6 +113,7 @@ final class FaultRun {
                 injector.run(episode);
                 awaitRecovery();
             }
+            awaitLostLeases();
         } catch (IOException | TimeoutException e) {
             problems.add(String.valueOf(e.getMessage()));
         }
@@ -137,6 +141,18 @@ final class FaultRun {
             if (history.now() - since > timeout.toNanos()) {
                 throw new TimeoutException("no progress within " + timeout.toSeconds() + " s without faults: "
                         + (stalled.isEmpty() ? "no leader" : String.join(", ", stalled)));
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        }
+    }
+
+    /** Extends a short run until the silent holders have lost enough leases for a verdict. */
+    private void awaitLostLeases() throws InterruptedException, TimeoutException {
+        long since = history.now();
+        while (!isAborted() && LossCheck.check(history.all(LockHold.class)).verdict() == Verdict.UNKNOWN) {
+            if (history.now() - since > timeout.toNanos()) {
+                throw new TimeoutException(
+                        "no progress within " + timeout.toSeconds() + " s without faults: silent lock holders");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }

@@ -36,8 +36,9 @@ import picocli.CommandLine.ParameterException;
 /** The command line of {@code bin/latchkey-faults}. */
 @Command(
         name = "bin/latchkey-faults",
-        description = "Start a cluster of server processes on this machine, inject faults while ZooKeeper and lock"
-                + " clients use it, and check what the clients observed.",
+        description =
+                "Start a cluster of server processes on this machine, inject faults while ZooKeeper, lock and HTTP"
+                        + " clients use it, and check what the clients observed.",
         sortOptions = false,
         abbreviateSynopsis = true,
         usageHelpWidth = 100,
@@ -46,7 +47,7 @@ import picocli.CommandLine.ParameterException;
             "Faults, by kind:",
             "  kill       kill-leader, kill-minority, kill-majority, kill-all",
             "  pause      pause-leader, pause-minority",
-            "  partition  isolate-leader, isolate-minority, bridge",
+            "  partition  isolate-leader, isolate-minority, bridge, flap-minority",
             "  power      power-leader, power-all; requires root, loop devices, mkfs.ext4 and python3",
             "",
             "Exit codes: 0 valid, 1 invalid (a guarantee was violated), 2 usage error,",

@@ -137,6 +137,14 @@ class FaultsIT {
     }
 
     @Test
+    @Tag("long")
+    void planted_early_expiry_gives_an_invalid_verdict() throws Exception {
+        assertThat(findPlantedBug(PlantedBug.EARLY_EXPIRY, Fault.FLAP_MINORITY))
+                .containsPattern("invalid +loss comes first")
+                .contains("before the deadline of the lease");
+    }
+
+    @Test
     void cluster_that_fails_to_start_gives_an_unknown_verdict() throws Exception {
         assertThat(run(FaultsCommand.UNKNOWN, "--jvm-options=-Xmx1k"))
                 .contains("the cluster did not start", "Verdict: unknown (seed " + SEED + ")");

@@ -41,12 +41,13 @@ public record Analysis(List<CheckResult> results, List<String> problems) {
             ReplicaCheck.equality(replicas, servers, order, history.now(), equality);
         }
         LockCheck.check(history.all(LockHold.class), exclusion, tokens);
+        CheckResult losses = LossCheck.check(history.all(LockHold.class));
         for (Crash crash : history.all(Crash.class)) {
             crashes.violation(crash.time(), crash.toString());
         }
         crashes.verified("faults", history.all(FaultSpan.class).size(), 1);
         return new Analysis(
-                List.of(linearizability, sessions, durability, exclusion, tokens, watches, equality, crashes),
+                List.of(linearizability, sessions, durability, exclusion, losses, tokens, watches, equality, crashes),
                 List.copyOf(problems));
     }
 

@@ -61,7 +61,8 @@ public final class Network implements AutoCloseable {
         });
     }
 
-    synchronized void heal() {
+    /** Ends all partitions. */
+    public synchronized void heal() {
         proxies.values().forEach(FaultProxy::heal);
     }
 

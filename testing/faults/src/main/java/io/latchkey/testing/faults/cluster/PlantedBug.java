@@ -23,7 +23,13 @@ public enum PlantedBug {
     STALE_SYNC(
             "config-center-server/src/main/java/io/latchkey/server/zk/RequestSequencer.java",
             "stats.queued(++waiting);",
-            "if (request instanceof ClientRequest.Sync) { waiting++; writeBarriers++; one.onSynced(); return; }");
+            "if (request instanceof ClientRequest.Sync) { waiting++; writeBarriers++; one.onSynced(); return; }"),
+
+    /** The leader expires a session after half of its timeout. */
+    EARLY_EXPIRY(
+            "zab-engine/src/main/java/io/latchkey/zab/runtime/leader/SessionDeadlines.java",
+            "return ((nowTicks + timeoutTicks",
+            "timeoutTicks /= 2;");
 
     private final String file;
     private final String anchor;

@@ -65,6 +65,11 @@ public final class ProcessCluster implements AutoCloseable {
         return network.address(id, id, server(id).clientPort);
     }
 
+    /** Returns the HTTP address of one server, which partitions do not affect. */
+    public String httpAddress(int id) {
+        return network.address(id, id, server(id).httpPort);
+    }
+
     /** Returns a connect string with all servers, for a client on the given host. */
     public String connectStringFrom(int host) {
         return servers.stream()

@@ -17,6 +17,7 @@ final class Server {
     final int id;
     final int clientPort = Ports.free();
     final int peerPort = Ports.free();
+    final int httpPort = Ports.free();
 
     private final Path config;
     private final Path log;
@@ -50,7 +51,7 @@ final class Server {
                         "id: " + id,
                         "data: {dir: '" + data + "'}",
                         "client: {port: " + clientPort + ", tickTimeMs: 500, maxPerAddress: 0}",
-                        "http: {enabled: false}",
+                        "http: {port: " + httpPort + "}",
                         "peers: {address: 127.0.0.1, cluster: faults, secret: '" + secret + "', servers: '" + peers
                                 + "'}",
                         "engine: {snapshotTxns: 200, eventLoops: " + (1 + id % 2) + "}",

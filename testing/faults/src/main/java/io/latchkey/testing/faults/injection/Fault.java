@@ -16,6 +16,8 @@ public enum Fault {
     ISOLATE_MINORITY(FaultKind.PARTITION),
     /** Splits the cluster into two halves that can both reach one remaining server. */
     BRIDGE(FaultKind.PARTITION),
+    /** Repeatedly stalls and resets a minority's connections, too briefly for an election or a session expiry. */
+    FLAP_MINORITY(FaultKind.PARTITION),
     POWER_LEADER(FaultKind.POWER),
     POWER_ALL(FaultKind.POWER);
 

@@ -15,6 +15,11 @@ import java.util.stream.Collectors;
 
 /** Applies episodes to a cluster, and records them in the history. */
 public final class FaultInjector {
+    /** Shorter than the peer heartbeat timeout and than any lease. */
+    private static final int FLAP_STALL_MS = 400;
+
+    private static final int FLAP_PAUSE_MS = 600;
+
     private record Injected(Fault fault, List<Integer> servers, String detail, long time) {}
 
     private final ProcessCluster cluster;
@@ -34,7 +39,7 @@ public final class FaultInjector {
             Injected one = inject(step.fault(), new Random(step.seed()));
             injected.add(one);
             out.printf("  %9s  %s: %s%n", History.format(one.time), one.fault, one.detail);
-            TimeUnit.NANOSECONDS.sleep(step.duration().toNanos());
+            waitUntil(history.now() + step.duration().toNanos(), injected);
         }
         long end = history.now();
         for (Injected one : injected) {
@@ -42,6 +47,28 @@ public final class FaultInjector {
                     one.fault.toString(), one.fault.kind().toString(), one.servers, one.detail, one.time, end));
         }
         cluster.repair();
+    }
+
+    /** Keeps a flapping fault in effect while it waits. The other faults need no further action. */
+    private void waitUntil(long end, List<Injected> injected) throws InterruptedException {
+        List<Integer> flapping = injected.stream()
+                .filter(one -> one.fault == Fault.FLAP_MINORITY)
+                .flatMap(one -> one.servers.stream())
+                .toList();
+        List<Integer> others =
+                cluster.ids().stream().filter(id -> !flapping.contains(id)).toList();
+        while (!flapping.isEmpty() && history.now() < end) {
+            cluster.network().partition(flapping, others, Network.Mode.BLACK_HOLE);
+            sleep(FLAP_STALL_MS, end);
+            cluster.network().partition(flapping, others, Network.Mode.RESET);
+            cluster.network().heal();
+            sleep(FLAP_PAUSE_MS, end);
+        }
+        TimeUnit.NANOSECONDS.sleep(end - history.now());
+    }
+
+    private void sleep(int millis, long latestEnd) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(Math.min(TimeUnit.MILLISECONDS.toNanos(millis), latestEnd - history.now()));
     }
 
     private Injected inject(Fault fault, Random random) throws IOException, InterruptedException {
@@ -53,7 +80,8 @@ public final class FaultInjector {
                     // An earlier fault of the episode may have left the cluster without a leader.
                     case KILL_LEADER, PAUSE_LEADER, ISOLATE_LEADER, POWER_LEADER ->
                         List.of(cluster.leader().orElse(shuffled.get(0)));
-                    case KILL_MINORITY, PAUSE_MINORITY, ISOLATE_MINORITY, BRIDGE -> shuffled.subList(0, minority);
+                    case KILL_MINORITY, PAUSE_MINORITY, ISOLATE_MINORITY, BRIDGE, FLAP_MINORITY ->
+                        shuffled.subList(0, minority);
                     case KILL_MAJORITY -> shuffled.subList(0, minority + 1);
                     case KILL_ALL, POWER_ALL -> shuffled;
                 });
@@ -64,17 +92,24 @@ public final class FaultInjector {
             case PAUSE -> cluster.pause(targets);
             case POWER -> cluster.losePower(targets);
             case PARTITION -> {
-                List<Integer> others = new ArrayList<>(shuffled);
-                others.removeAll(targets);
-                if (fault == Fault.BRIDGE) {
-                    others.remove(0);
+                if (fault != Fault.FLAP_MINORITY) {
+                    detail += partition(fault, targets, shuffled, random);
                 }
-                boolean reset = random.nextInt(3) == 0;
-                cluster.network().partition(targets, others, reset ? Network.Mode.RESET : Network.Mode.BLACK_HOLE);
-                detail += " from " + names(sorted(others)) + (reset ? " (connections reset)" : " (black hole)");
             }
         }
         return new Injected(fault, targets, detail, time);
+    }
+
+    /** Returns a description of the other side and of the mode. */
+    private String partition(Fault fault, List<Integer> targets, List<Integer> shuffled, Random random) {
+        List<Integer> others = new ArrayList<>(shuffled);
+        others.removeAll(targets);
+        if (fault == Fault.BRIDGE) {
+            others.remove(0);
+        }
+        boolean reset = random.nextInt(3) == 0;
+        cluster.network().partition(targets, others, reset ? Network.Mode.RESET : Network.Mode.BLACK_HOLE);
+        return " from " + names(sorted(others)) + (reset ? " (connections reset)" : " (black hole)");
     }
 
     private static List<Integer> sorted(List<Integer> servers) {

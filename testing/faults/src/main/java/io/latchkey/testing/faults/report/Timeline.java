@@ -5,6 +5,7 @@ import io.latchkey.testing.faults.check.CheckResult;
 import io.latchkey.testing.faults.check.Violation;
 import io.latchkey.testing.faults.history.FaultSpan;
 import io.latchkey.testing.faults.history.History;
+import io.latchkey.testing.faults.history.HolderKind;
 import io.latchkey.testing.faults.history.LockHold;
 import io.latchkey.testing.faults.history.Operation;
 import io.latchkey.testing.faults.history.Outcome;
@@ -12,6 +13,7 @@ import io.latchkey.testing.faults.history.Read;
 import io.latchkey.testing.faults.history.RoleChange;
 import io.latchkey.testing.faults.history.RoleChange.Role;
 import io.latchkey.testing.faults.history.WatchStep;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,7 @@ public final class Timeline {
         drawFaults();
         drawRoles();
         drawLocks();
+        drawLostLeases();
         drawWatchEvents();
         drawViolations(analysis);
         drawLatencies();
@@ -142,7 +145,9 @@ public final class Timeline {
     }
 
     private void drawLocks() {
-        List<LockHold> all = history.all(LockHold.class);
+        List<LockHold> all = history.all(LockHold.class).stream()
+                .filter(hold -> HolderKind.of(hold.lock()) == HolderKind.BUSY)
+                .toList();
         List<String> clients =
                 all.stream().map(LockHold::client).distinct().sorted().toList();
         Map<String, List<LockHold>> locks =
@@ -158,6 +163,19 @@ public final class Timeline {
             }
             y += LANE;
         });
+    }
+
+    /** Uses one lane per kind of holder, because the other locks are too many for a lane each. */
+    private void drawLostLeases() {
+        for (HolderKind kind : EnumSet.complementOf(EnumSet.of(HolderKind.BUSY))) {
+            label("lost: " + kind);
+            for (LockHold hold : history.all(LockHold.class)) {
+                if (hold.lost() && hold.end() <= end && HolderKind.of(hold.lock()) == kind) {
+                    svg.rect(x(hold.end()), y, 1, BAR, BLACK, 1, hold.client() + " lost its lease");
+                }
+            }
+            y += LANE;
+        }
     }
 
     private void drawWatchEvents() {

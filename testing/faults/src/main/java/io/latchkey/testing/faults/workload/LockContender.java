@@ -4,7 +4,6 @@ import io.latchkey.client.DLock;
 import io.latchkey.client.LatchkeyException;
 import io.latchkey.client.LockLease;
 import io.latchkey.testing.faults.history.History;
-import io.latchkey.testing.faults.history.LockHold;
 import java.time.Duration;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Acquires an exclusive lock with {@code lock-client}, and holds it for a random time or until the lease is lost. */
 final class LockContender implements Worker {
     private static final Logger log = LoggerFactory.getLogger(LockContender.class);
-    private static final int POLL_MS = 20;
+    private static final int PAUSE_MS = 20;
 
     private final String client;
     private final DLock lock;
@@ -32,7 +31,7 @@ final class LockContender implements Worker {
 
     @Override
     public boolean step() throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         try (LockLease lease = lock.acquire()) {
             return hold(lease, random.nextLong(holdMax.toNanos()));
         } catch (LatchkeyException e) {
@@ -41,23 +40,19 @@ final class LockContender implements Worker {
         }
     }
 
-    /** Reads the clock before each validity check, so that a pause of this thread cannot lengthen the interval. */
     private boolean hold(LockLease lease, long nanos) throws InterruptedException {
-        long start = history.now();
-        if (!lease.isValid()) {
+        ObservedHold hold =
+                new ObservedHold(history, client, lock.name(), lease.token().zxid());
+        if (!hold.update(lease)) {
             return false;
         }
-        long validAt = start;
-        boolean lost = false;
+        boolean valid = true;
         try {
-            while (!lost && validAt - start < nanos) {
-                TimeUnit.MILLISECONDS.sleep(POLL_MS);
-                long now = history.now();
-                lost = !lease.isValid();
-                validAt = lost ? validAt : now;
+            while (valid && hold.age() < nanos) {
+                valid = hold.poll(lease);
             }
         } finally {
-            history.add(new LockHold(client, lock.name(), lease.token().zxid(), start, validAt, lost));
+            hold.finish(!valid);
         }
         return true;
     }

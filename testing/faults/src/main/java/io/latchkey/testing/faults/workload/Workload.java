@@ -1,7 +1,5 @@
 package io.latchkey.testing.faults.workload;
 
-import io.latchkey.client.ClientOptions;
-import io.latchkey.client.LockClient;
 import io.latchkey.testing.faults.cluster.ProcessCluster;
 import io.latchkey.testing.faults.history.History;
 import java.io.IOException;
@@ -22,19 +20,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * All clients of a run. Each server has a writer and a reader that use only that server, so that a partitioned server
- * is still tested. The other clients run on one server's host, fail over, and are subject to its partitions.
+ * is still tested. The other ZooKeeper clients run on one server's host, fail over, and are subject to its partitions.
  */
 public final class Workload implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Workload.class);
 
     private static final int WATCHERS = 2;
-    private static final int LOCK_CLIENTS = 3;
-    private static final Duration LOCK_SESSION_TIMEOUT = Duration.ofSeconds(3);
-    private static final Duration SHORT_HOLD = Duration.ofMillis(150);
-
-    /** Longer than the session timeout, so that a partitioned holder loses its lease while another client waits. */
-    private static final Duration LONG_HOLD = Duration.ofSeconds(12);
-
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(1);
 
     /** The successful operations that each client must complete before the cluster counts as recovered. */
@@ -43,7 +34,7 @@ public final class Workload implements AutoCloseable {
     private final History history;
     private final Random seeds;
     private final List<Thread> threads = new ArrayList<>();
-    private final List<LockClient> lockClients = new ArrayList<>();
+    private final LockWorkload locks;
     private final Map<String, AtomicInteger> successes = new TreeMap<>();
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private volatile boolean stopped;
@@ -51,10 +42,13 @@ public final class Workload implements AutoCloseable {
     public Workload(History history, long seed) {
         this.history = history;
         seeds = new Random(seed);
+        locks = new LockWorkload(history, seeds);
     }
 
     /** Starts the clients. The registers must exist. */
     public void start(ProcessCluster cluster, Duration connectTimeout) {
+        // Connecting is much faster while the servers are idle.
+        List<LockWorkload.Contender> contenders = locks.connect(cluster, connectTimeout);
         AtomicLong values = new AtomicLong();
         for (int server : cluster.ids()) {
             startRegisterClient("writer-" + server, cluster.localAddress(server), true, values);
@@ -66,17 +60,7 @@ public final class Workload implements AutoCloseable {
             String name = "watcher-" + host;
             startWorker(name, new WatchClient(name, cluster.connectStringFrom(host), history), true);
         }
-        for (int host = 1; host <= LOCK_CLIENTS; host++) {
-            String name = "locker-" + host;
-            LockClient client = LockClient.connect(ClientOptions.builder(cluster.connectStringFrom(host))
-                    .sessionTimeout(LOCK_SESSION_TIMEOUT)
-                    .connectTimeout(connectTimeout)
-                    .build());
-            lockClients.add(client);
-            startWorker(name, new LockContender(name, client.lock("short"), SHORT_HOLD, history, random()), true);
-            startWorker(
-                    name + "-long", new LockContender(name, client.lock("long"), LONG_HOLD, history, random()), false);
-        }
+        contenders.forEach(one -> startWorker(one.name(), one.worker(), one.awaited()));
     }
 
     private Random random() {
@@ -151,6 +135,6 @@ public final class Workload implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        lockClients.forEach(LockClient::close);
+        locks.close();
     }
 }

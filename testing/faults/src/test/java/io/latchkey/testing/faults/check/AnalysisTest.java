@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.testing.faults.history.Crash;
 import io.latchkey.testing.faults.history.FaultSpan;
 import io.latchkey.testing.faults.history.History;
+import io.latchkey.testing.faults.history.HolderKind;
 import io.latchkey.testing.faults.history.Layout;
 import io.latchkey.testing.faults.history.LockHold;
 import io.latchkey.testing.faults.history.Outcome;
@@ -45,6 +46,8 @@ class AnalysisTest {
             watchStep(Kind.EVENT, 0);
             read("reader", 0, true, current(0));
             history.add(new LockHold("locker", "lock", zxid, ++time, ++time, false));
+            history.add(new LockHold("silent", HolderKind.SILENT.lock(0), zxid, ++time, ++time, true));
+            history.add(new LockHold("silent", HolderKind.SILENT_HTTP.lock(0), zxid, ++time, ++time, true));
         }
     }
 
@@ -251,11 +254,19 @@ class AnalysisTest {
     @Test
     void leases_on_one_lock_must_not_overlap() {
         addCorrectOperations();
-        history.add(new LockHold("a", "lock", zxid + 1, time + 1, time + 10, true));
+        history.add(new LockHold("a", "lock", zxid + 1, time + 1, time + 10, false));
         history.add(new LockHold("b", "other", zxid + 2, time + 5, time + 5, false));
         assertValid();
         history.add(new LockHold("b", "lock", zxid + 3, time + 5, time + 5, false));
         assertViolates("mutual exclusion");
+    }
+
+    @Test
+    void grant_before_the_deadline_of_a_lost_lease_is_a_violation() {
+        addCorrectOperations();
+        history.add(new LockHold("a", "lock", zxid + 1, time + 1, time + 10, true));
+        history.add(new LockHold("b", "lock", zxid + 2, time + 5, time + 6, false));
+        assertViolates("mutual exclusion", "loss comes first");
     }
 
     @Test
