@@ -85,8 +85,9 @@ class ServerStatusEncodingTest {
     void null_fields_count_as_absent() {
         String text = """
                 {"role": "LEADING", "serving": null, "behind": {"1": {"ms": null}}, "memberLimits": {"2": null}}""";
-        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new ServerStatus(
-                        Role.LEADING, false, 0, 0, 0, 0, false, 0, false, Map.of(1, ReplicationLag.NONE), 0, Map.of()));
+        Map<Integer, ReplicationLag> lags = Map.of(1, ReplicationLag.NONE);
+        ServerStatus expected =
+                new ServerStatus(Role.LEADING, false, 0, 0, 0, 0, false, 0, false, lags, 0, Map.of(), false);
+        assertThat(ServerStatus.decode(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(expected);
     }
 }

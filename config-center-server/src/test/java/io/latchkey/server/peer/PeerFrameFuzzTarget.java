@@ -75,8 +75,9 @@ public final class PeerFrameFuzzTarget {
     }
 
     private static FuzzTarget status() {
-        ServerStatus seed = new ServerStatus(
-                Role.LEADING, true, 7, 1, 1, 2, false, 1, true, Map.of(1, new ReplicationLag(2, 3)), 4, Map.of(1, 5L));
+        Map<Integer, ReplicationLag> lags = Map.of(1, new ReplicationLag(2, 3));
+        ServerStatus seed =
+                new ServerStatus(Role.LEADING, true, 7, 1, 1, 2, false, 1, true, lags, 4, Map.of(1, 5L), true);
         return new FuzzTarget(
                 List.of(seed.encode()),
                 input -> input.length <= PeerStatus.BYTES_MAX && ServerStatus.decode(input) != null);
