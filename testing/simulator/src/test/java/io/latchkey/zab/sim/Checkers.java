@@ -45,23 +45,27 @@ import java.util.stream.Stream;
  *   <li>TreesEqual: digests are equal at equal zxids, however the tree was built; the final tree equals the model's
  *   <li>Linearizability: each response matches the reference model at its position in the order, and takes effect
  *       between request and response; a read after a sync sees all previously completed writes
+ *   <li>SyncIsCurrent: a sync includes what any server had applied, and completes in the latest established epoch
+ *   <li>StaleReadBound: a partitioned server stops serving after the peer timeout and the election grace period
  *   <li>SessionOrder: a session's requests take effect and are answered in order; it never sees an older state; close
  *       deletes its ephemerals
  *   <li>Watches: a client receives every watched change once, in order, and before any data that reflects it; after a
  *       reconnect the next server reports missed changes, except for recursive watches, which restart from that point
  *   <li>SessionExpiry: no session expires before its timeout
+ *   <li>LeaseDeadline: no client's deadline is later than the earliest time at which any leader may expire its session
  *   <li>SessionsEnd: a leader that can propose expires an idle session soon after its timeout
  *   <li>DataLimit: data is rejected only at the limit and never exceeds it; sessions and locks may use the reserve
  *   <li>Releases: a subscriber sees only whole, committed releases, in order, and finally the last one
  *   <li>Deadlocks: the servers end every deadlock with a victim, and fail only waits that allow it and were in a cycle
  *   <li>InboxCapacity: an idle server has released the inbox capacity of all submissions and syncs
  *   <li>MutualExclusion: when a lock is granted, no conflicting lease is valid by its owner's clock, unless its entry
- *       was force-released and the notification is in flight; no lease is valid when its session ends
+ *       was force-released and the notification is in flight; no lease is valid when its session ends or its owner
+ *       deletes its entry
  *   <li>LockOrder: a lock is never granted while a conflicting entry precedes the waiter
- *   <li>LockTokens: of two conflicting holds, the later has the greater fencing token, even if the queue was deleted in
- *       between
+ *   <li>LockTokens: a fencing token is the zxid that created its entry; of two conflicting holds, the later has the
+ *       greater token, even if the queue was deleted in between
  *   <li>LockEntries: an attempt has at most one entry
- *   <li>LockDelay: an expired holder's position is kept for the whole delay, during which the lock is not granted
+ *   <li>LockDelay: an expiry retains the holder's position for the whole delay, during which the lock is not granted
  *   <li>MinHold: unless it is force-released, a lock stays blocked for its minimum hold, less any forward step of the
  *       leaders' clock
  *   <li>LockLoss: a holder is notified of a forced release before it can observe it
@@ -272,6 +276,7 @@ final class Checkers {
         int position = deliveries.position(node.index());
         if (role == Role.LEADING) {
             sim.stats().epochs++;
+            sim.leases().onEstablished(node, epoch);
             epochHistory.onEstablished(node.id(), epoch, position);
         } else {
             epochHistory.onFollows(node.id(), epoch, position);

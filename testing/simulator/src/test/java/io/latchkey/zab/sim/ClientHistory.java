@@ -5,6 +5,7 @@ import io.latchkey.protocol.OpCode;
 import io.latchkey.zab.codec.TxnFormat;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
@@ -75,7 +76,9 @@ final class ClientHistory {
                     "Integrity",
                     () -> "request " + txn.originNumber() + " was committed twice or never requested");
             submission = request.submission();
-            if (submission.sessionId() != 0 && !isOutOfSession(txn.txn())) {
+            // A server submits for an HTTP lease, whose concurrent requests have no order.
+            boolean ordered = !submission.caller().equals(Caller.SERVER);
+            if (submission.sessionId() != 0 && ordered && !isOutOfSession(txn.txn())) {
                 Long last = lastSeq.put(submission.sessionId(), request.seq());
                 verdict.that(
                         last == null || last < request.seq(),

@@ -4,6 +4,7 @@ import io.latchkey.client.ClientOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.internal.net.Network;
 import io.latchkey.client.internal.net.Network.Connection;
+import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.session.NetworkLoop;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +40,7 @@ final class ClientProcess implements Network {
     private final boolean reachesLeader;
     private List<SimNode> servers;
     private List<SimNode> cutFrom = List.of();
+    private @Nullable LockClient client; // the one that was opened last
     private @Nullable ClientSocket socket;
     private @Nullable Throwable failure;
     private boolean running;
@@ -124,6 +126,7 @@ final class ClientProcess implements Network {
             if (opened == null) {
                 throw new SimFailure("Liveness", "no session within an hour: " + error);
             }
+            client = opened;
             then.accept(opened);
         }));
     }
@@ -157,6 +160,15 @@ final class ClientProcess implements Network {
             throw e;
         } else if (failure instanceof Error e) {
             throw e;
+        }
+        reportDeadline();
+    }
+
+    private void reportDeadline() {
+        ServerSession open = client == null ? null : Deadlines.sessionOf(client);
+        long remainingMs = open == null ? 0 : open.remainingNanos() / 1_000_000;
+        if (open != null && remainingMs > 0) {
+            sim.leases().onDeadline(open.id(), sim.clock().nowMs() + remainingMs);
         }
     }
 

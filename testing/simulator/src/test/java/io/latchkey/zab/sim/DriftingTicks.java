@@ -14,6 +14,17 @@ final class DriftingTicks {
         tickUs = SimNode.TICK_MS * 1_000L + random.between(-DRIFT_MAX_US, DRIFT_MAX_US);
     }
 
+    /** Returns the shortest time in which any server can count this many milliseconds in ticks. */
+    static int shortestMs(int nominalMs) {
+        int tickUs = SimNode.TICK_MS * 1_000;
+        return (int) ((long) nominalMs * (tickUs - DRIFT_MAX_US) / tickUs);
+    }
+
+    /** Returns the earliest time of a future tick, where 1 is the one that is scheduled. */
+    long earliestMs(long tick) {
+        return (dueUs + (tick - 1) * tickUs) / 1_000 - JITTER_MAX_MS;
+    }
+
     void start(long nowMs) {
         dueUs = nowMs * 1_000;
     }

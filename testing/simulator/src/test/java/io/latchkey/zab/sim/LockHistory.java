@@ -113,6 +113,8 @@ final class LockHistory {
                 if (txn.sessionId() != entry.session() && !entry.isTombstone()) {
                     sim.rareStates().saw(RareState.PLACE_TAKEN_AWAY);
                     forceReleased.add(entry.path());
+                } else {
+                    checkNotHeld(entry);
                 }
             }
         } else if (op instanceof Txn.SetData write && GuardedWrite.isValue(write.path())) {
@@ -121,6 +123,9 @@ final class LockHistory {
             checkNotHeld(close.id());
             List<String> retained =
                     close.delayed().stream().map(close.ephemerals()::get).toList();
+            if (byLeader) {
+                checkRetained(close.id(), retained);
+            }
             int tombstones = queues.close(
                     close.id(),
                     path -> minHolds.hasStarted(path)
@@ -148,6 +153,27 @@ final class LockHistory {
                     hold.session() != session || !hold.isValid(),
                     MUTUAL_EXCLUSION,
                     () -> hold + " is valid for its owner, but its session has ended");
+        }
+    }
+
+    /** The owner must invalidate its lease before it deletes the entry, whether or not another client waits. */
+    private void checkNotHeld(Entry entry) {
+        for (SimHold hold : holds) {
+            verdict.that(
+                    !hold.entries().contains(entry.path()) || !hold.isValid(),
+                    MUTUAL_EXCLUSION,
+                    () -> hold + " is valid for its owner, who has deleted its entry");
+        }
+    }
+
+    /** An expiry must retain each held entry with a lock-delay, whether or not another client waits. */
+    private void checkRetained(long session, List<String> retained) {
+        for (Entry entry : queues.of(session)) {
+            boolean delayed = LockDelay.ms(entry.path()) > 0 && !minHolds.hasStarted(entry.path());
+            verdict.that(
+                    !delayed || !queues.isFirst(entry) || retained.contains(entry.path()),
+                    "LockDelay",
+                    () -> entry.path() + " expired without its lock-delay");
         }
     }
 
@@ -226,6 +252,11 @@ final class LockHistory {
         boolean shared = LockQueues.isShared(path);
         long below = shared ? last.exclusive : Math.max(last.exclusive, last.shared);
         long token = hold.token();
+        Entry entry = queues.get(path);
+        verdict.that(
+                entry == null || hold.isDowngraded() || hold.entries().size() > 1 || token == entry.czxid(),
+                "LockTokens",
+                () -> entry + " has the fencing token " + Zxid.toString(token) + " instead of its zxid");
         verdict.that(
                 token > below || (hold.isDowngraded() && token == below),
                 "LockTokens",

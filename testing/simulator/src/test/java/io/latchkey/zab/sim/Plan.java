@@ -76,6 +76,14 @@ record Plan(
         return withFaults(others).locked(random, SimLocker.BUSY, random.between(2, 8));
     }
 
+    /** Returns this plan with lock clients and little other traffic, so that most sessions depend on their renewals. */
+    Plan withHolders() {
+        SimRandom random = SimRandom.of(setup.seed(), SimRandom.Of.LOCKS, SimLocker.SHARED_STREAM);
+        return (lockers.isEmpty() ? locked(random, 0, 1) : this)
+                .withLockers(lockers(0, 2))
+                .withClients(clients.subList(0, 1));
+    }
+
     /** Selects about half of the faults, and at least one. Omitting some lets the others happen more often. */
     private static List<Fault> someOf(List<Fault> all, SimRandom random) {
         List<Fault> some = new ArrayList<>();

@@ -158,6 +158,29 @@ enum ServerMutations implements SourceMutation {
                     "zk/RequestSequencer",
                     "boolean taken = loop.view().renew(processor.sessionId(), one);",
                     "boolean taken = true; loop.view().runLater(() -> { one.onRenewal(true); connection.endTurn(); });")),
+    RENEWAL_LOST_ON_REJOIN(
+            Runs.HOLDERS,
+            "a follower that rejoins its leader repeats the sync of a renewal, but not its heartbeat",
+            runtime(
+                    "engine/SyncRequests",
+                    "again.addAll(group.members);",
+                    "group.members.forEach(sync -> again.add(new QueuedSync(0, sync.replyTo())));")),
+    RENEWAL_OVERTAKES_EXPIRY(
+            Runs.HOLDERS,
+            "a renewal succeeds while the leader is committing the session's expiry",
+            runtime("leader/Primary", "expiries.onHeartbeat(id);", "")),
+    EXPIRED_SESSION_RENEWED(
+            Runs.HOLDERS,
+            "a renewal does not check that its session still exists",
+            server("replica/LocalTreeView", "tree.session(sessionId) != null", "true")),
+    RESUME_RENEWED_AT_COMMIT(
+            Runs.HOLDERS,
+            "a follower confirms a resumed session before the leader has renewed it",
+            runtime("leader/Primary", "sessions.touch(resumed.session().id(), ticks);", "")),
+    GRACE_NEVER_ENDS(
+            Runs.WITHOUT_LOCKS,
+            "a partitioned server serves reads indefinitely",
+            runtime("engine/ElectionGrace", "ticksLeft > 0 && --ticksLeft == 0", "false")),
     ANSWERS_HELD_BACK(
             Runs.WITHOUT_LOCKS,
             "reads are evaluated only when a slow client can receive the response",

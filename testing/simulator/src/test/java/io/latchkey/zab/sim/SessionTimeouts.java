@@ -99,6 +99,7 @@ final class SessionTimeouts implements ZabServer.Subscriber {
     private void checkNotEarly(Proposal proposal) {
         TxnRecord txn = TxnFormat.decode(proposal.txn());
         if (txn.originNumber() == 0 && txn.txn() instanceof Txn.CloseSession close) {
+            sim.leases().onExpiryProposed(close.id(), proposal.zxid());
             Session session = tree.session(close.id());
             Long lastMs = heartbeatMs.get(close.id());
             if (session != null && lastMs != null) {

@@ -17,6 +17,7 @@ record SimArguments(
         @Nullable FaultProfile profile,
         int jobs,
         boolean locks,
+        boolean holders,
         boolean coverage,
         boolean mistakes,
         boolean shrink,
@@ -33,6 +34,7 @@ record SimArguments(
               --profile P      faults of one kind: %s, instead of what each seed says
               --jobs J         run J seeds at a time (1)
               --locks          clients take locks in every seed, as often as they can
+              --holders        every seed has a few lock clients, most of which only renew their leases
               --shrink         make what fails smaller, and print it as a test
               --mistakes       plant each known mistake, and tell after how many seeds (N at most) it is found
               --coverage       also print how often each rare state and each cell of the matrix was seen
@@ -53,7 +55,18 @@ record SimArguments(
     /** Returns the plan for a setup. */
     Plan plan(Setup setup) {
         Plan plan = Plan.of(setup);
-        return locks ? plan.locked() : plan;
+        if (locks) {
+            return plan.locked();
+        }
+        return holders ? plan.withHolders() : plan;
+    }
+
+    /** Returns the option that selects the same clients, with a leading space, or an empty string. */
+    String clientsOption() {
+        if (locks) {
+            return " --locks";
+        }
+        return holders ? " --holders" : "";
     }
 
     private static final class Parser {
@@ -65,6 +78,7 @@ record SimArguments(
         private @Nullable FaultProfile profile;
         private int jobs = 1;
         private boolean locks;
+        private boolean holders;
         private boolean coverage;
         private boolean mistakes;
         private boolean shrink;
@@ -88,6 +102,7 @@ record SimArguments(
                     case "--profile", "--weather" -> profile = profile(option);
                     case "--jobs" -> jobs = (int) number(option, 1, 256);
                     case "--locks" -> locks = true;
+                    case "--holders" -> holders = true;
                     case "--coverage" -> coverage = true;
                     case "--mistakes", "--faults" -> mistakes = true;
                     case "--shrink" -> shrink = true;
@@ -95,7 +110,8 @@ record SimArguments(
                     default -> throw new IllegalArgumentException("unknown option " + option);
                 }
             }
-            return new SimArguments(seeds, first, nodes, profile, jobs, locks, coverage, mistakes, shrink, help);
+            return new SimArguments(
+                    seeds, first, nodes, profile, jobs, locks, holders, coverage, mistakes, shrink, help);
         }
 
         private String value(String option) {

@@ -44,7 +44,9 @@ final class SimClient implements SimConnection.Client {
     private final int everyMs;
     private final int timeoutMs;
     private final ArrayDeque<Op> outstanding = new ArrayDeque<>();
+    private final ArrayDeque<Long> pingsSentMs = new ArrayDeque<>(); // Of the unanswered pings.
     private @Nullable SimConnection connection;
+    private long connectSentMs;
     private boolean connected;
     private long session;
     private byte[] password = new byte[16];
@@ -134,6 +136,7 @@ final class SimClient implements SimConnection.Client {
             if (c != null && clock.nowMs() - lastReceivedMs > timeoutMs) {
                 drop(c); // the server is unresponsive
             } else if (c != null && connected && clock.nowMs() >= silentUntilMs && !random.oneIn(20)) {
+                pingsSentMs.add(clock.nowMs());
                 c.sendToServer(RequestFrames.frame(Xid.PING, OpCode.PING, out -> {}));
             }
             pingLater();
@@ -175,6 +178,7 @@ final class SimClient implements SimConnection.Client {
         connection = c;
         connected = false;
         lastReceivedMs = clock.nowMs();
+        connectSentMs = clock.nowMs();
         if (session != 0) {
             boolean leaderless = sim.nodes().stream().noneMatch(SimNode::isLeading);
             sim.rareStates().sawIf(leaderless, RareState.SESSION_KNOCKS_IN_ELECTION);
@@ -215,6 +219,8 @@ final class SimClient implements SimConnection.Client {
         } else {
             if (xid == Xid.SET_WATCHES) {
                 watches.onSet(zxid);
+            } else if (xid == Xid.PING) {
+                sim.leases().onAcknowledged(session, pingsSentMs.remove(), timeoutMs);
             }
             onShown(zxid);
         }
@@ -233,6 +239,7 @@ final class SimClient implements SimConnection.Client {
         sim.rareStates().sawIf(id == session && lastServer != c.server(), RareState.SESSION_MOVED);
         lastServer = c.server();
         session = id;
+        sim.leases().onAcknowledged(session, connectSentMs, timeoutMs);
         List<ClientWatches.Watch> all = watches.all();
         if (all.isEmpty() && watches.recursive().isEmpty()) {
             watches.onSet(seenZxid);
@@ -280,6 +287,7 @@ final class SimClient implements SimConnection.Client {
             connection = null;
             connected = false;
             watches.onConnectionLost();
+            pingsSentMs.clear();
             outstanding.clear(); // their outcome is unknown
         }
     }

@@ -5,18 +5,23 @@ import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.membership.ClusterMembers;
+import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.SessionIds;
 import io.latchkey.server.zk.ClientAuthPolicy;
 import io.latchkey.server.zk.ZkConfig;
 import io.latchkey.server.zk.ZkFeatureFlags;
 import io.latchkey.server.zk.ZkLimits;
 import io.latchkey.server.zk.ZkServer;
+import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +40,7 @@ final class SimClientPort {
 
     private final SimVertx vertx;
     private final Set<SimConnection> connections = new LinkedHashSet<>();
+    private @Nullable LocalTreeView httpView;
 
     SimClientPort(Simulation sim, SimNode node, SimRandom random) {
         vertx = new SimVertx(sim, node, random);
@@ -84,7 +90,23 @@ final class SimClientPort {
         if (!sim.lockers().isEmpty()) {
             failOnError(LockMonitor.start(
                     vertx.vertx(), node.engine(), () -> sim.clock().nowMs() * 1_000_000));
+            Deployable httpLoop = context -> {
+                LocalTreeView view = LocalTreeView.attach(context, node.engine());
+                view.setEager(false);
+                httpView = view;
+                return Future.succeededFuture();
+            };
+            failOnError(vertx.vertx().deployVerticle(httpLoop, new DeploymentOptions()));
         }
+    }
+
+    /** Handles a request on an event loop that stands in for those of the HTTP port. Requires a run with locks. */
+    void onHttpLoop(Consumer<LocalTreeView> request) {
+        LocalTreeView view = Objects.requireNonNull(httpView, "this run has no lock clients");
+        view.runLater(() -> {
+            view.catchUp();
+            request.accept(view);
+        });
     }
 
     private static void failOnError(Future<?> started) {

@@ -33,6 +33,7 @@ import io.latchkey.zab.tree.Preparer;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a server's engine: the production {@link Inbox}, {@link Replica} and {@link Primary}, with turns on the
@@ -58,6 +59,8 @@ final class SimEngine implements ZabServer {
     private final Primary primary;
     private final Replica replica;
     private final SessionTimeouts timeouts;
+    private final SyncChecks syncChecks;
+    private final StaleReadBound staleReads;
     private final TurnInput input = new TurnInput();
     private final TurnBudget budget = new TurnBudget();
     private long lastNumber;
@@ -96,6 +99,9 @@ final class SimEngine implements ZabServer {
         replica = new Replica(config, zab, tree, primary, inbox, links.peerLinks(), lastNumber, (was, now) -> {});
         timeouts = new SessionTimeouts(sim, zab);
         subscribe(timeouts);
+        syncChecks = new SyncChecks(sim);
+        subscribe(syncChecks);
+        staleReads = new StaleReadBound(sim, zab, node.config(), ELECTION_GRACE_TICKS);
     }
 
     Replica replica() {
@@ -109,6 +115,12 @@ final class SimEngine implements ZabServer {
     /** Returns the number of submissions and syncs that count against the inbox's limit. */
     int pending() {
         return inbox.pending();
+    }
+
+    /** See {@link Deadlines#ticksUntilExpiry}. */
+    @Nullable
+    Long ticksUntilExpiry(long session) {
+        return Deadlines.ticksUntilExpiry(primary, session);
     }
 
     // Turns.
@@ -148,6 +160,11 @@ final class SimEngine implements ZabServer {
         zab.onTick();
         zab.limitHistory(node.config().diffBytesMax());
         timeouts.check(replica::onTick);
+        staleReads.afterTick(replica.state().serving());
+    }
+
+    void onPeerFrame() {
+        staleReads.onPeerFrame();
     }
 
     void onTouched(long[] sessionIds) {
@@ -209,6 +226,7 @@ final class SimEngine implements ZabServer {
 
     @Override
     public boolean sync(ReplyTo replyTo) {
+        syncChecks.onRequested(replyTo);
         return scheduleTurn(inbox.offerSync(replyTo));
     }
 

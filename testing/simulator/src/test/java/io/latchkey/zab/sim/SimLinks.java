@@ -81,6 +81,7 @@ final class SimLinks implements PeerTransport, LinkReader.Handler {
                         link,
                         () -> peer.step(() -> {
                             SimLinks receiver = peer.engine().links();
+                            peer.engine().onPeerFrame();
                             receiver.sender = self;
                             arrival.accept(receiver);
                         }));

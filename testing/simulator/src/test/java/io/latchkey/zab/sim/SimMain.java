@@ -117,7 +117,7 @@ public final class SimMain {
     private synchronized void onViolation(Setup setup, Throwable e) {
         violations++;
         out.println(setup + ": " + e);
-        out.println("replay: " + setup.replay() + (arguments.locks() ? " --locks" : ""));
+        out.println("replay: " + setup.replay() + arguments.clientsOption());
         if (arguments.shrink()) {
             shrink(setup);
         } else if (arguments.seeds() == 1) {

@@ -261,7 +261,13 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
                 });
             }
             scheduleTick(startedIn);
+            sim.leases().afterTick(this);
         });
+    }
+
+    /** Returns the earliest time of a future tick, where 1 is the next. */
+    long earliestTickMs(long tick) {
+        return ticks.earliestMs(tick);
     }
 
     /** Runs an input now, or when the process resumes. */

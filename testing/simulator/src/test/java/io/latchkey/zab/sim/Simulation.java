@@ -17,6 +17,7 @@ final class Simulation {
     private final Versions versions;
     private final FaultAtlas atlas = new FaultAtlas(this);
     private final SimClock clock = new SimClock();
+    private final LeaseDeadlines leases = new LeaseDeadlines(clock);
     private final Mutation mutation;
     private final List<SimNode> nodes = new ArrayList<>();
     private final @Nullable SimNode[] nodesById = new SimNode[Member.ID_MAX + 1];
@@ -150,6 +151,10 @@ final class Simulation {
 
     LockHistory locks() {
         return lockHistory;
+    }
+
+    LeaseDeadlines leases() {
+        return leases;
     }
 
     KeyVersions keyVersions() {

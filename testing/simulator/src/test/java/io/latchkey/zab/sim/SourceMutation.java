@@ -17,6 +17,8 @@ interface SourceMutation {
     enum Runs {
         WITHOUT_LOCKS,
         WITH_LOCKS,
+        /** Lock clients that mostly just renew their leases. */
+        HOLDERS,
         /** Three servers whose only faults are leadership transfers. */
         TRANSFERS,
         /** Three servers whose only faults are pauses of the leader. */
@@ -34,6 +36,7 @@ interface SourceMutation {
             return switch (this) {
                 case WITHOUT_LOCKS -> Plan.of(Setup.of(seed)).withLockers(List.of());
                 case WITH_LOCKS -> Plan.of(Setup.of(seed)).locked();
+                case HOLDERS -> Plan.of(Setup.of(seed)).withHolders();
                 case TRANSFERS -> only(seed, 6, Fault.TRANSFER);
                 case PAUSES -> only(seed, 4, Fault.PAUSE_LEADER);
                 case FLAPPING ->

@@ -3,7 +3,7 @@ package io.latchkey.zab.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A group of applications with one purpose, which use the production Java client in some of the runs with locks. */
+/** A group of applications with one purpose, in runs with locks. */
 interface Workload {
     /** Returns the workloads of a run with locks. */
     static List<Workload> of(Simulation sim) {
@@ -15,6 +15,8 @@ interface Workload {
         if (random.oneIn(4)) {
             workloads.add(new DeadlockWorkload(sim));
         }
+        workloads.add(new IdleHolders(sim));
+        workloads.add(new HttpLeaseHolders(sim));
         return workloads;
     }
 

@@ -93,13 +93,13 @@ class ZooKeeperSessionBugsTest {
     @Test
     @Tag("e2e") // compiles the planted bug
     void w33_new_leader_gives_every_session_a_full_timeout() {
-        holds(NewLeaders.class, ServerMutations.OLD_SESSION_DEADLINES, "SessionExpiry");
+        holds(NewLeaders.class, ServerMutations.OLD_SESSION_DEADLINES, "SessionExpiry", LeaseDeadlines.CHECKER);
     }
 
     @Test
     @Tag("e2e") // compiles the planted bug
     void w33_wall_clock_jumps_do_not_expire_sessions() {
-        holds(ClockJumps.class, ServerMutations.EXPIRY_BY_WALL_CLOCK, "SessionExpiry");
+        holds(ClockJumps.class, ServerMutations.EXPIRY_BY_WALL_CLOCK, "SessionExpiry", LeaseDeadlines.CHECKER);
     }
 
     @Test

@@ -1,0 +1,53 @@
+package io.latchkey.zab.sim;
+
+import io.latchkey.client.LockClient;
+import io.latchkey.client.internal.session.ServerSession;
+import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.zab.runtime.leader.Primary;
+import io.latchkey.zab.runtime.leader.SessionDeadlines;
+import java.lang.reflect.Field;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the actual session deadlines of the leader and the Java client by reflection, so that they need no test hooks. */
+final class Deadlines {
+    private static final Field TICKS = field(Primary.class.getName(), "ticks");
+    private static final Field SESSIONS = field(Primary.class.getName(), "sessions");
+    private static final Field ENTRIES = field(SessionDeadlines.class.getName(), "entries");
+    private static final Field DEADLINE = field(SessionDeadlines.class.getName() + "$Entry", "deadline");
+    private static final Field CORE = field(LockClient.class.getName(), "core");
+
+    private Deadlines() {}
+
+    /** Returns the number of ticks after which the leader expires the session, or null if it has no deadline for it. */
+    static @Nullable Long ticksUntilExpiry(Primary leader, long session) {
+        Object entry = ((Map<?, ?>) read(ENTRIES, read(SESSIONS, leader))).get(session);
+        if (entry == null) {
+            return null;
+        }
+        return (Long) read(DEADLINE, entry) - (Long) read(TICKS, leader);
+    }
+
+    /** Returns the client's open session, or null. */
+    static @Nullable ServerSession sessionOf(LockClient client) {
+        return ((SharedClientState) read(CORE, client)).session().serverSession();
+    }
+
+    private static Field field(String className, String name) {
+        try {
+            Field field = Class.forName(className).getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the simulator requires the field " + className + "." + name, e);
+        }
+    }
+
+    private static Object read(Field field, Object owner) {
+        try {
+            return field.get(owner);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot read " + field, e);
+        }
+    }
+}
