@@ -124,13 +124,13 @@ class ArchiveIT {
         }
     }
 
-    /** A directory that does not exist stands in for one that is mounted with noexec. */
+    /** A directory that accepts no files stands in for one that is mounted with noexec. */
     @Test
     void boringssl_loads_without_a_usable_temporary_directory() throws Exception {
         String script = """
                 cd "$HOME"
                 '%s' req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a -keyout a.key -out a.crt
-                LATCHKEY_JAVA_OPTS=-Dio.netty.native.workdir=/proc/none exec '%s' server --data-dir secured \\
+                LATCHKEY_JAVA_OPTS=-Dio.netty.native.workdir=/proc exec '%s' server --data-dir secured \\
                   --client-port 0 --http-port 0 --http-tls-certificate a.crt --http-tls-key a.key
                 """.formatted(Tools.require("openssl"), program());
         List<String> command = new ArrayList<>(List.of("sh", "-ec", script));
