@@ -4612,6 +4612,7 @@ components:
           type: array
           description: "Requested keys that nothing in the application has read; a warning that does not affect the state"
           items: {$ref: "#/components/schemas/NotInUse"}
+        staleReason: {type: string, description: "Present if the instance receives no changes because the cluster has lost keys that it holds. Lists the first keys and the fix"}
         gray:
           type: array
           description: The gray releases that match this instance

@@ -7,10 +7,12 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.backup.BackupRestore;
+import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +39,8 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
         start("empty", port);
 
         awaitStale(view, DATA_LOST);
+        awaitMessage(view, "keys 'shop/db/url', 'shop/limit' are missing");
+        assertThat(admin.get(SHOP + "/delivery").getInteger("pending")).isEqualTo(1);
         assertThat(poll(cursor.replaceFirst("~[^.]*", "")).body()).contains("data-lost");
         assertThat(admin.send("GET", SHOP + "/changes?after=" + zxid, "").body())
                 .contains("data-lost");
@@ -50,7 +54,15 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
             publish("limit", "1");
             assertThat(frames.next()).isEqualTo("event: resync");
         }
-        assertThat(poll(cursor).statusCode()).isEqualTo(503);
+        String forgotten = "key 'shop/db/url' is missing";
+        assertThat(poll(cursor).body()).contains("data-lost", forgotten);
+        awaitMessage(view, forgotten);
+        for (String report : List.of("/delivery", "/clients")) {
+            assertThat(admin.get(SHOP + report).getJsonArray("clients"))
+                    .hasSize(2)
+                    .allSatisfy(client -> assertThat(((JsonObject) client).getString("staleReason"))
+                            .contains(forgotten, "publish it again"));
+        }
 
         publish("db/url", "2");
         awaitLive(view, Map.of("limit", "1", "db/url", "2"));
@@ -58,6 +70,15 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
         EmbeddedNodes.until(
                 "the view has acknowledged the values",
                 () -> admin.get(SHOP + "/clients").encode().contains("\"state\":\"applied\""));
+        assertThat(admin.get(SHOP + "/clients").encode()).doesNotContain("staleReason");
+    }
+
+    private static void awaitMessage(ConfigView view, String text) throws Exception {
+        EmbeddedNodes.until(
+                "the cause contains: " + text,
+                () -> view.staleCause()
+                        .filter(cause -> cause.message().contains(text))
+                        .isPresent());
     }
 
     @Test
@@ -98,6 +119,7 @@ class EmptyClusterSubscriberTest extends HeldValuesTestBase {
             whileDisconnected("empty", () -> {});
             awaitStale(view, DATA_LOST);
             Waiting.get(client.publish("shop/limit", "1"));
+            awaitMessage(view, "key 'shop/db/url' is missing");
             Waiting.get(client.publish("shop/db/url", "2"));
             awaitLive(view, Map.of("limit", "1", "db/url", "2"));
         }

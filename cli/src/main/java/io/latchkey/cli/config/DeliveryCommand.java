@@ -3,7 +3,9 @@ package io.latchkey.cli.config;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
+import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.CommandResult;
+import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.Table;
 import java.util.ArrayList;
@@ -111,12 +113,24 @@ public final class DeliveryCommand extends ApiCommand {
             return new CommandResult(report, List.of());
         }
         List<String> lines = lines(report);
-        JsonNode gray = client().get(path + "/gray");
+        JsonNode gray = grayReleases(path);
         if (!gray.path("gray").isEmpty()) {
             lines.add("gray releases:");
             lines.addAll(ListGrayCommand.lines(gray));
         }
         return new CommandResult(null, lines);
+    }
+
+    /** After a loss of data, instances can be subscribed to a namespace that does not exist. */
+    private JsonNode grayReleases(String path) throws InterruptedException {
+        try {
+            return client().get(path + "/gray");
+        } catch (CliException e) {
+            if (e.exitCode() != ExitCode.NOT_FOUND) {
+                throw e;
+            }
+            return ApiClient.object();
+        }
     }
 
     private static List<String> lines(JsonNode report) {
@@ -212,6 +226,9 @@ public final class DeliveryCommand extends ApiCommand {
     /** Returns a client's state, with the reason if the change is not applied. */
     static String stateWithReason(JsonNode client) {
         List<String> reasons = new ArrayList<>();
+        if (client.has("staleReason")) {
+            reasons.add(client.path("staleReason").asText());
+        }
         client.path("refused")
                 .forEach(each -> reasons.add(
                         each.path("key").asText() + " " + each.path("reason").asText()));

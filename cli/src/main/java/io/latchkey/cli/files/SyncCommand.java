@@ -277,7 +277,7 @@ public final class SyncCommand extends ClientCommand {
                 // Without files to preserve, a denial at startup is most likely a mistake in the command.
                 boolean denied = e instanceof AccessDeniedException && (waitReported || hasFiles());
                 boolean responded = e instanceof AccessDeniedException || e instanceof ProblemResponseException;
-                String reason = e.getMessage() + (responded ? advice(subscription.omittedKeys()) : "");
+                String reason = e.getMessage() + (responded ? advice(subscription.omittedKeys(), e) : "");
                 if (once || !(denied || e.isTemporary())) {
                     throw new CliException(e.exitCode(), reason);
                 } else if (denied) {
@@ -369,11 +369,13 @@ public final class SyncCommand extends ClientCommand {
                 : dir.toAbsolutePath().resolve(ChangeHook.DUE);
     }
 
-    private static String advice(List<String> omitted) {
-        return omitted.isEmpty()
-                ? ""
-                : " (to continue without the missing keys, such as '" + omitted.get(0)
-                        + "', delete their files and restart this command)";
+    /** After a loss of data, the server lists the keys, because some of the omitted ones may be back. */
+    private static String advice(List<String> omitted, CliException response) {
+        if (omitted.isEmpty()) {
+            return "";
+        }
+        String example = response instanceof AccessDeniedException ? ", such as '" + omitted.get(0) + "'" : "";
+        return " (to continue without the missing keys" + example + ", delete their files and restart this command)";
     }
 
     /** Prints a reason unless it repeats the previous one. */

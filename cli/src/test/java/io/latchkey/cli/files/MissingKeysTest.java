@@ -193,6 +193,22 @@ class MissingKeysTest {
     }
 
     @Test
+    void sync_and_delivery_name_the_key_that_was_not_published_again() throws Exception {
+        BackgroundCommand sync = launch("is in sync", "sync", "web", path("conf"));
+        restartWith("empty", URI.create(server.api()).getPort());
+        sync.awaitOutput("keys 'web/db/url', 'web/ui/color' are missing");
+        assertThat(server.runOk("delivery", "web")).contains("1 pending", "'web/ui/color'");
+
+        server.runOk("put", "web/db/url", "production");
+        sync.awaitOutput("key 'web/ui/color' is missing");
+        assertThat(server.runOk("delivery", "web"))
+                .contains("pending: the cluster has lost data: key 'web/ui/color' is missing", "publish it again");
+
+        server.runOk("put", "web/ui/color", "blue", "--wait", "60s");
+        assertThat(conf.resolve("ui/color")).hasContent("blue");
+    }
+
+    @Test
     void watch_continues_when_its_server_starts_to_require_authentication() throws Exception {
         restartWith("empty", 0);
         BackgroundCommand watch = launch("watching", "watch", "web");

@@ -15,7 +15,9 @@ public enum DeliveryRemark {
     /** Nothing in the application has read the value. */
     UNREAD("unread: "),
     /** The process is about to exit because its pool replaces it on schedule. The key and version are arbitrary. */
-    RECYCLED("recycled: ");
+    RECYCLED("recycled: "),
+    /** Added by the server: the cluster has lost the key, so the client receives no values. The version is 0. */
+    LOST("lost: ");
 
     private static final int MASK = 1 << 30;
 

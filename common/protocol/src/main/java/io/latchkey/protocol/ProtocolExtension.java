@@ -52,7 +52,7 @@ public final class ProtocolExtension {
     /** Push flag: nothing follows until the client may read its path and the keys that it holds. */
     public static final int DENIED = 16;
 
-    /** Push flag: nothing follows until the cluster has the keys that the client holds. */
+    /** Push flag: nothing follows until the cluster has the keys that the client holds. The frame may name some. */
     public static final int DATA_LOST = 32;
 
     /** The maximum number of held keys that a subscription names. */

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
 import java.util.List;
 
 /**
@@ -17,6 +18,15 @@ public record DeliveryAck(
 
     public DeliveryAck {
         refused = List.copyOf(refused);
+    }
+
+    /** Returns the first of the keys whose loss keeps a connected client from receiving values. */
+    public List<String> lostKeys() {
+        return refused.stream()
+                .filter(each -> presence == SubscriberPresence.CONNECTED
+                        && DeliveryRemark.of(each.version(), each.reason()) == DeliveryRemark.LOST)
+                .map(RejectedValue::key)
+                .toList();
     }
 
     DeliveryAck withPresence(SubscriberPresence next, long nowMs) {

@@ -43,6 +43,11 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
 
     /** Builds a report sorted by application and instance. */
     public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted) {
+        return of(all, wanted, false);
+    }
+
+    /** @param withStale whether to include clients with lost keys even if they subscribe to none of the wanted keys */
+    public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted, boolean withStale) {
         List<ClientStatus> clients = new ArrayList<>();
         List<Long> latencies = new ArrayList<>();
         Map<List<Object>, @Nullable LastChange> byKeys = new HashMap<>(); // Most clients subscribe to the same keys.
@@ -53,6 +58,9 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
                 byKeys.put(keys, wanted.lastFor(subscriber));
             }
             LastChange last = byKeys.get(keys);
+            if (last == null && withStale && !known.receipt().lostKeys().isEmpty()) {
+                last = LastChange.UNKNOWN;
+            }
             if (last != null) {
                 clients.add(client(known, last, wanted));
                 DeliveryAck receipt = known.receipt();
@@ -79,7 +87,9 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
             if (kind != null) {
                 RejectedValue note =
                         new RejectedValue(each.key(), DeliveryRemark.mask(each.version()), kind.decode(each.reason()));
-                if (version != null && (note.refersTo(version) || isOfGray(note, gray))) {
+                if (kind != DeliveryRemark.LOST
+                        && version != null
+                        && (note.refersTo(version) || isOfGray(note, gray))) {
                     (kind == DeliveryRemark.UNREAD ? unread : unconfirmed)
                             .add(new RejectedValue(note.key(), version, note.reason()));
                 }

@@ -1,5 +1,6 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -47,17 +48,26 @@ public record HeldKeys(List<String> names) {
         if (!names.stream().allMatch(mayRead)) {
             return Withheld.DENIED;
         }
+        List<String> lost = lost(tree, namespace);
+        return lost.isEmpty() ? null : Withheld.lost(lost);
+    }
+
+    private List<String> lost(DataTree tree, String namespace) {
         ConfigTree config = new ConfigTree(tree);
-        Set<String> unknown = new HashSet<>();
+        List<String> unknown = new ArrayList<>();
         for (String name : names) {
             ConfigKey key = new ConfigKey(namespace, name);
             if (!config.has(key) && config.version(key) == 0) {
                 unknown.add(name);
             }
         }
-        boolean lost =
-                !unknown.isEmpty() && remembersAllKeys(tree, namespace) && !mayHaveBeenGray(tree, namespace, unknown);
-        return lost ? Withheld.DATA_LOST : null;
+        if (unknown.isEmpty() || !remembersAllKeys(tree, namespace)) {
+            return List.of();
+        }
+        return unknown.stream()
+                .filter(mayHaveBeenGray(tree, namespace).negate())
+                .limit(LostKeys.REPORTED_MAX)
+                .toList();
     }
 
     /** Returns whether the namespace has never had a key in this cluster, so that any held key would be lost. */
@@ -78,21 +88,22 @@ public record HeldKeys(List<String> names) {
     }
 
     /** A gray release can deliver keys that are never published. */
-    private static boolean mayHaveBeenGray(DataTree tree, String namespace, Set<String> keys) {
+    private static Predicate<String> mayHaveBeenGray(DataTree tree, String namespace) {
         GrayHistory history = new GrayHistory(tree, namespace);
         if (history.newest() == 0) {
-            return GrayReleaseStore.changedAt(tree, namespace) > 0; // Lower feature levels record no events.
+            boolean unrecorded = GrayReleaseStore.changedAt(tree, namespace) > 0; // As at lower feature levels.
+            return key -> unrecorded;
         } else if (history.oldest() > 1 || history.newest() > GRAY_EVENTS_MAX) {
-            return true;
+            return key -> true;
         }
         Set<String> recorded = new HashSet<>();
         for (GrayEvent event : history.events().toList()) {
             if (event.gray().keys().size() < event.gray().keyCount()) {
-                return true;
+                return key -> true;
             }
             recorded.addAll(event.gray().keys());
         }
-        return recorded.containsAll(keys);
+        return recorded::contains;
     }
 
     public HeldKeys and(HeldKeys others) {

@@ -44,6 +44,7 @@ public final class HttpSubscribers {
         private long expiryNanos;
         private long zxid;
         private List<RejectedValue> refused = List.of();
+        private List<String> lostKeys = List.of();
 
         /** When the oldest unacknowledged change was sent, if {@link #unacknowledged}. */
         private long sentNanos;
@@ -54,6 +55,11 @@ public final class HttpSubscribers {
         Instance(ConfigSubscriber subscriber, SubscriptionCharge charge) {
             this.subscriber = subscriber;
             this.charge = charge;
+        }
+
+        /** Returns the entries for the delivery status. */
+        List<RejectedValue> reported() {
+            return RejectedValue.withLost(lostKeys, refused);
         }
     }
 
@@ -89,7 +95,7 @@ public final class HttpSubscribers {
             Instance instance = known != null && known.subscriber.equals(subscriber)
                     ? known
                     : new Instance(subscriber, new SubscriptionCharge(account, subscriber));
-            if (!instance.charge.tryCharge(refused)) {
+            if (!instance.charge.tryCharge(RejectedValue.withLost(instance.lostKeys, refused))) {
                 return known;
             }
             if (known != null && !known.subscriber.equals(subscriber)) { // for example, its address has changed
@@ -112,7 +118,7 @@ public final class HttpSubscribers {
         }
         if (joins || !refused.equals(instance.refused)) {
             instance.refused = List.copyOf(refused);
-            table.acknowledge(instance.subscriber, instance.zxid, instance.tookMicros, refused);
+            table.acknowledge(instance.subscriber, instance.zxid, instance.tookMicros, instance.reported());
         }
         instance.sequence = sequence;
         instance.polling = true;
@@ -170,6 +176,7 @@ public final class HttpSubscribers {
                 instance.tookMicros = TimeUnit.NANOSECONDS.toMicros(tookNanos);
                 instance.unacknowledged = false;
                 instance.zxid = zxid;
+                instance.lostKeys = List.of();
                 table.acknowledge(
                         instance.subscriber,
                         zxid,
@@ -194,6 +201,17 @@ public final class HttpSubscribers {
             ifCurrent(() -> {
                 instance.zxid = 0;
                 table.markPending(instance.subscriber);
+            });
+        }
+
+        /** Records the lost keys because of which the instance cannot reload its values, or none if it can. */
+        public void lostKeys(List<String> keys) {
+            ifCurrent(() -> {
+                if (!keys.equals(instance.lostKeys)
+                        && instance.charge.tryCharge(RejectedValue.withLost(keys, instance.refused))) {
+                    instance.lostKeys = keys;
+                    table.acknowledge(instance.subscriber, 0, 0, instance.reported());
+                }
             });
         }
 

@@ -1,7 +1,11 @@
 package io.latchkey.server.delivery;
 
+import io.latchkey.protocol.DeliveryRemark;
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
- * A value that the application does not use as published, or a {@link io.latchkey.protocol.DeliveryRemark}.
+ * A value that the application does not use as published, or a {@link DeliveryRemark}.
  *
  * @param key the key, relative to its namespace
  * @param version the value's version, or {@link #GONE} if a required key was deleted
@@ -12,6 +16,17 @@ public record RejectedValue(String key, int version, String reason) {
 
     private static final String OVERRIDDEN = "overridden by ";
     private static final String RESTART = "needs a restart";
+    private static final String LOST = DeliveryRemark.LOST.encode("missing but not deleted");
+
+    /** Returns a subscriber's own entries, preceded by a {@link DeliveryRemark#LOST} for each of the keys. */
+    public static List<RejectedValue> withLost(List<String> keys, List<RejectedValue> own) {
+        return keys.isEmpty()
+                ? own
+                : Stream.concat(
+                                keys.stream().map(key -> new RejectedValue(key, DeliveryRemark.mask(0), LOST)),
+                                own.stream())
+                        .toList();
+    }
 
     /** Returns whether this refers to the change that set or deleted the key at that version. */
     boolean refersTo(int changed) {

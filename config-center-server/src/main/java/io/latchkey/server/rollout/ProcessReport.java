@@ -218,7 +218,7 @@ public record ProcessReport(
     private static Status statusOf(RejectedValue entry, @Nullable DeliveryRemark remark) {
         if (remark != null) {
             return switch (remark) {
-                case UNREAD, RECYCLED -> Status.APPLIED;
+                case UNREAD, RECYCLED, LOST -> Status.APPLIED;
                 case UNCONFIRMED ->
                     remark.decode(entry.reason()).startsWith(HealthReport.NOT_READY) ? Status.UNREADY : Status.RESTART;
             };

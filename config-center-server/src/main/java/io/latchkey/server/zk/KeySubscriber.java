@@ -11,6 +11,7 @@ import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.security.authz.AccessPolicy;
@@ -113,7 +114,13 @@ final class KeySubscriber implements ChangeSubscriber {
         long zxid = all ? Math.max(r.zxid(), skippedZxid) : resyncing ? 0 : r.zxid();
         // After a loss of data, a client can report a zxid that the cluster has yet to reach.
         long known = Math.max(pushedZxid, connection.loop.view().tree().zxid());
-        connection.acknowledge(subscriber, Math.min(zxid, known), tookMicros, r.refused(), late);
+        connection.acknowledge(subscriber, Math.min(zxid, known), tookMicros, reported(), late);
+    }
+
+    /** Returns the entries for the delivery status. */
+    private List<RejectedValue> reported() {
+        return RejectedValue.withLost(
+                withheld == null ? List.of() : withheld.lostKeys(), taken == null ? List.of() : taken.refused());
     }
 
     private void beginResync() {
@@ -307,7 +314,10 @@ final class KeySubscriber implements ChangeSubscriber {
             withhold(reason, tree);
             return;
         }
-        setWithheld(null);
+        if (withheld != null) {
+            setWithheld(null);
+            connection.acknowledge(subscriber, 0, 0, reported(), false);
+        }
         reload = false;
         audit(tree);
         SnapshotTransfer begun = new SnapshotTransfer(tree);
@@ -325,10 +335,15 @@ final class KeySubscriber implements ChangeSubscriber {
     private void withhold(Withheld reason, DataTree tree) {
         restart = null;
         feed.withhold();
-        if (reason != withheld) {
+        if (!reason.equals(withheld)) {
             setWithheld(reason);
-            int flag = reason == Withheld.DENIED ? ProtocolExtension.DENIED : ProtocolExtension.DATA_LOST;
-            connection.push(subscriber.feed(), flag, tree.zxid(), new EncodedKeys().encoded());
+            connection.acknowledge(subscriber, 0, 0, reported(), false);
+            EncodedKeys lost = new EncodedKeys();
+            if (confirmsDeletions) { // Other clients would take the names for deletions.
+                reason.lostKeys().forEach(key -> lost.add(key, 0, 0, null));
+            }
+            int flag = reason.isDataLost() ? ProtocolExtension.DATA_LOST : ProtocolExtension.DENIED;
+            connection.push(subscriber.feed(), flag, tree.zxid(), lost.encoded());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.config;
 
+import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -118,7 +119,7 @@ public final class DeliveryRoutes {
                     .filter(change ->
                             request.caller().canReadKey(namespace, change.key().key()))
                     .toList();
-            JsonObject report = report(request.caller(), config, namespace, readable);
+            JsonObject report = report(request.caller(), config, namespace, readable, wanted == 0);
             if (olderCli) {
                 String applied = name(DeliveryState.APPLIED);
                 report.put(applied, report.getInteger(applied) + report.getInteger(name(DeliveryState.UNCONFIRMED)));
@@ -166,12 +167,16 @@ public final class DeliveryRoutes {
                 release -> release.items().stream().anyMatch(item -> subscriber.subscribesTo(item.key())));
         // Even without a release, an instance whose values are withheld must not count as current.
         return last.isEmpty()
-                ? new LastChange(1, 0)
+                ? LastChange.UNKNOWN
                 : new LastChange(last.get(0).zxid(), last.get(0).timeMs());
     }
 
     private JsonObject report(
-            AuthenticatedCaller caller, ConfigTree config, String namespace, List<KeyChange> changed) {
+            AuthenticatedCaller caller,
+            ConfigTree config,
+            String namespace,
+            List<KeyChange> changed,
+            boolean withStale) {
         String known = revision(); // Read the revision before the table, so that no update is missed.
         Map<String, KeyChange> byKey = new HashMap<>();
         changed.forEach(change -> byKey.put(change.key().key(), change));
@@ -187,7 +192,7 @@ public final class DeliveryRoutes {
                 namespace,
                 subscriber -> byKey.keySet().stream().anyMatch(subscriber::subscribesTo) ? last : null,
                 byKey::get);
-        DeliveryReport report = DeliveryReport.of(deliveries.of(config.tree(), namespace), requested);
+        DeliveryReport report = DeliveryReport.of(deliveries.of(config.tree(), namespace), requested, withStale);
         JsonArray keys = ApiJson.array(
                 changed,
                 change -> new JsonObject()
@@ -285,7 +290,7 @@ public final class DeliveryRoutes {
         JsonObject labels = new JsonObject();
         subscriber.labels().forEach(labels::put);
         int server = client.known().server();
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("application", subscriber.application())
                 .put("instance", subscriber.instance())
                 .put("identity", subscriber.identity().name())
@@ -301,5 +306,15 @@ public final class DeliveryRoutes {
                 .put("unconfirmed", refused(reader, caller, namespace, client.unconfirmed()))
                 .put("unread", refused(reader, caller, namespace, client.unread()))
                 .put("grayValues", grayValues);
+        List<String> lost = receipt.lostKeys();
+        if (!lost.isEmpty()) {
+            List<String> readable = lost.stream()
+                    .filter(key -> caller.canReadKey(namespace, key))
+                    .toList();
+            json.put(
+                    "staleReason",
+                    LostKeys.describe(namespace, readable) + ", or restart the instance without its local snapshot");
+        }
+        return json;
     }
 }

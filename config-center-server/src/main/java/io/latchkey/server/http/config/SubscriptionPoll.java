@@ -160,6 +160,11 @@ final class SubscriptionPoll implements ChangeSubscriber {
             return;
         }
         respondInBackground(tree -> {
+            Withheld reason = view.withheld(tree);
+            status.lostKeys(reason == null ? List.of() : reason.lostKeys());
+            if (reason != null) {
+                throw ProblemException.withheld(reason, request.namespace());
+            }
             JsonObject page = view.snapshot(loop.reader(tree, request.caller()), tree, loop.keys(), from);
             return ApiResponse.ok(replaced ? page.put("replaced", true) : page);
         });

@@ -8,6 +8,7 @@ import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberIdentity;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
+import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
@@ -98,7 +99,10 @@ public final class SubscriptionRoutes {
                 request.respond(ApiResponse.noContent());
             } else {
                 request.respond(loop.withTimeout(loop.view().sync()).map(tree -> {
-                    view.checkHeldKeys(tree);
+                    Withheld reason = view.withheld(tree);
+                    if (reason != null) {
+                        throw ProblemException.withheld(reason, subscriber.namespace());
+                    }
                     return ApiResponse.noContent();
                 }));
             }

@@ -13,7 +13,6 @@ import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.ConfigReader;
-import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Permission;
 import io.latchkey.server.security.authz.Resource;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the values that one HTTP subscriber receives: readable keys under its prefix, with its gray values. */
 final class SubscriptionView {
@@ -94,13 +94,11 @@ final class SubscriptionView {
                 HeldKeys.of(keys.stream().filter(this::includes).toList()).sample());
     }
 
-    /** @throws ProblemException if the subscriber holds keys that it may not read, or that the cluster has lost */
-    void checkHeldKeys(DataTree tree) {
+    /** Returns why the subscriber must not reload its values from this tree, or null. */
+    @Nullable
+    Withheld withheld(DataTree tree) {
         String namespace = subscriber.namespace();
-        Withheld reason = held.check(tree, namespace, key -> caller.canReadKey(namespace, key));
-        if (reason != null) {
-            throw ProblemException.withheld(reason, namespace);
-        }
+        return held.check(tree, namespace, key -> caller.canReadKey(namespace, key));
     }
 
     private boolean includes(String key) {
@@ -141,10 +139,10 @@ final class SubscriptionView {
      * Returns a page of all values. Later pages come from later trees, so the client then catches up from the zxid of
      * the first page. Gray deletions are included, so that the client can reject them. Must not run on an event loop.
      *
+     * @param tree must not be {@link #withheld}
      * @param from the cursor of the previous page, or {@link SubscriptionCursor#NONE}
      */
     JsonObject snapshot(ConfigReader reader, DataTree tree, KeyIndex index, SubscriptionCursor from) {
-        checkHeldKeys(tree);
         long scope = scope(tree);
         boolean first = from.afterKey().isEmpty() || from.scope() != scope || from.zxid() > tree.zxid();
         String after = first ? "" : from.afterKey();

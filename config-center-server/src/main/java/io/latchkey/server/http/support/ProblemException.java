@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.protocol.LostKeys;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.delivery.Withheld;
@@ -276,16 +277,16 @@ public final class ProblemException extends RuntimeException {
 
     /** A subscriber holds keys that it may no longer read, or that the cluster has lost. */
     public static ProblemException withheld(Withheld reason, String namespace) {
-        return reason == Withheld.DENIED
-                ? notAllowed("permission denied: the client may no longer read keys of '" + namespace
-                        + "' that it has received; grant 'read config:" + namespace
-                        + "' or the previous rule, or restart the client without those keys")
-                : of(
+        return reason.isDataLost()
+                ? of(
                         503,
                         "data-lost",
                         "Data lost",
-                        "the cluster has lost data: keys of '" + namespace + "' are missing but were not deleted;"
-                                + " restore a backup, publish them again, or restart the client without those keys");
+                        LostKeys.describe(namespace, reason.lostKeys())
+                                + ", or restart the client without the missing keys")
+                : notAllowed("permission denied: the client may no longer read keys of '" + namespace
+                        + "' that it has received; grant 'read config:" + namespace
+                        + "' or the previous rule, or restart the client without those keys");
     }
 
     public static ProblemException overloaded(String detail) {

@@ -164,8 +164,9 @@ record GrpcRequestHandler(
     private Future<JsonObject> read(GrpcCall call, RequestContext context) {
         ListenedKey held = call.client().listened(NacosKey.of(call.body()));
         // The read itself rejects and audits a denial.
-        if (held != null && NacosConfigService.withheld(context.tree(), context.client(), held) == Withheld.DATA_LOST) {
-            throw ProblemException.withheld(Withheld.DATA_LOST, held.key().namespace());
+        Withheld reason = held == null ? null : NacosConfigService.withheld(context.tree(), context.client(), held);
+        if (held != null && reason != null && reason.isDataLost()) {
+            throw ProblemException.withheld(reason, held.key().namespace());
         }
         NacosConfigService.NacosValue found = configs.read(
                 context.tree(), context.client(), NacosKey.of(call.body()).toConfigKey());

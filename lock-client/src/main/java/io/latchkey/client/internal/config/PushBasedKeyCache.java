@@ -248,7 +248,8 @@ final class PushBasedKeyCache {
             staleness.denied();
         } else if (pushed.has(ProtocolExtension.DATA_LOST)) {
             discard();
-            staleness.dataLost();
+            staleness.dataLost(
+                    pushed.keys().stream().map(key -> name(key.name())).toList());
         } else if (heldZxid >= 0 || restarting || pushed.has(ProtocolExtension.FIRST)) {
             receive(current, pushed);
         }
@@ -351,7 +352,7 @@ final class PushBasedKeyCache {
                 confirmed.addAll(omitted.keySet());
                 request(current, List.of());
             } else {
-                staleness.probed(result);
+                staleness.probed(result, omitted.keySet());
                 retryLater(current);
             }
         });

@@ -5,6 +5,8 @@ import io.latchkey.client.ConnectionState;
 import io.latchkey.client.StaleCause;
 import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
+import io.latchkey.protocol.LostKeys;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -74,18 +76,16 @@ final class Staleness {
         firstDenial.complete(null);
     }
 
-    void dataLost() {
-        withhold(new StaleCause(
-                StaleCause.Kind.DATA_LOST,
-                "the cluster has lost data: keys of '" + prefix.key()
-                        + "' are missing but were not deleted; restore a backup or publish them again" + startOver));
+    /** @param keys relative to the view, or empty if the server does not name them */
+    void dataLost(Collection<String> keys) {
+        withhold(new StaleCause(StaleCause.Kind.DATA_LOST, LostKeys.describe(prefix.key(), keys) + startOver));
     }
 
     /** Handles keys that are missing without having been deleted. */
-    void probed(DeletionProbe.Result result) {
+    void probed(DeletionProbe.Result result, Collection<String> missing) {
         switch (result) {
             case DENIED -> denied();
-            case DATA_LOST -> dataLost();
+            case DATA_LOST -> dataLost(missing);
             default -> store.markStale();
         }
     }

@@ -186,7 +186,7 @@ final class WatchBasedKeyCache {
             staleness.end();
         } else {
             schedule(DeletionProbe.RETRY_MILLIS, this::load);
-            staleness.probed(missingKeys);
+            staleness.probed(missingKeys, store.heldExcept(mine.seenKeys).keySet());
         }
     }
 
