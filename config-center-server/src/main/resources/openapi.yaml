@@ -16,6 +16,10 @@ info:
     that, every request must authenticate with an access token (`Authorization: Bearer`), a user name and password
     (`Basic`), or the sign-in cookie. 401 means that authentication failed, and 403 that permission was denied.
 
+    A request body must not exceed 1,000,000 bytes, or 4,000,000 if it has the values of several keys. JSON must not
+    exceed 1,000 levels, 1,400,000 characters per string, or 1,024 values per MiB of the server's heap. A request that
+    expands to more memory than the server can provide fails with an error that names the limit.
+
     Each operation's `x-permission` is the rule that the caller must have, or `none`, `authenticated` or the role `admin`.
   license:
     name: Apache-2.0
@@ -4197,6 +4201,7 @@ components:
           additionalProperties: {type: string}
         addresses:
           type: array
+          maxItems: 1000
           description: IP addresses or CIDR blocks of the instances
           items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
         instances:
@@ -4216,6 +4221,7 @@ components:
           additionalProperties: {type: string}
         addresses:
           type: array
+          maxItems: 1000
           items: {type: string, description: "An IP address, or a CIDR block such as 10.1.0.0/16"}
         instances:
           type: array

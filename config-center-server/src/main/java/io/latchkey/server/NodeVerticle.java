@@ -481,7 +481,7 @@ public final class NodeVerticle extends VerticleBase {
         RolloutDriver.start(
                 vertx,
                 machine.clock(),
-                new ConfigWriter(lazyView, components.pending, machine.clock()::wallMs),
+                new ConfigWriter(lazyView, components.pending, ledger().expansions, machine.clock()::wallMs),
                 clusterView(engine),
                 deliveries,
                 attention,

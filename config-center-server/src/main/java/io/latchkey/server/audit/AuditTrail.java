@@ -1,5 +1,6 @@
 package io.latchkey.server.audit;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
@@ -22,6 +23,9 @@ public final class AuditTrail {
     static final String BELOW = PATH + "/";
     /** Holds one queue per class, listing its retained older records, oldest first. */
     static final String OLDER = AccessStore.ROOT + "/audit-older";
+
+    /** The size of a typical record on the heap. */
+    private static final int PARSED_BYTES = 2_000;
 
     private AuditTrail() {}
 
@@ -58,6 +62,7 @@ public final class AuditTrail {
     private static void add(List<AuditRecord> found, ZNode trail, long number, Predicate<AuditRecord> wanted) {
         AuditRecord record = record(trail, number);
         if (record != null && wanted.test(record)) {
+            ExpansionBudget.chargeCopy(PARSED_BYTES);
             found.add(record);
         }
     }

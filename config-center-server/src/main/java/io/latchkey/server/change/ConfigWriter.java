@@ -1,6 +1,7 @@
 package io.latchkey.server.change;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.ExpansionQueue;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * all stages run again on the tree in which it failed. Because this server may lag, it catches up with everything
  * committed before the request arrived before it rejects a change. Confined to one event loop.
  */
-public record ConfigWriter(LocalTreeView view, PendingStores stores, LongSupplier wallClockMs) {
+public record ConfigWriter(
+        LocalTreeView view, PendingStores stores, ExpansionQueue expansions, LongSupplier wallClockMs) {
     /** The maximum number of planning attempts. A change is planned again after a concurrent update of the same key. */
     private static final int ATTEMPTS_MAX = 50;
 
@@ -55,7 +57,7 @@ public record ConfigWriter(LocalTreeView view, PendingStores stores, LongSupplie
     public Future<AppliedChange> perform(ConfigChange change) {
         view.catchUp();
         Promise<AppliedChange> result = Promise.promise();
-        repeat(change, new ValueValidator(), new ConfigTree(view.tree()), 1, result);
+        repeat(change, new ValueValidator(expansions), new ConfigTree(view.tree()), 1, result);
         return result.future();
     }
 
@@ -66,7 +68,7 @@ public record ConfigWriter(LocalTreeView view, PendingStores stores, LongSupplie
             if (plan.hasSource(PendingChange.Kind.DRAFT)) {
                 requirePolicies(plan);
             }
-            return validate(plan, new ValueValidator())
+            return validate(plan, new ValueValidator(expansions))
                     .map(warnings ->
                             new Preview(plan.missingApproval() != null, plan.missingRollout() != null, warnings));
         });
@@ -133,7 +135,11 @@ public record ConfigWriter(LocalTreeView view, PendingStores stores, LongSupplie
 
     private Future<CheckedPlan> plan(ConfigChange change, ConfigTree before) {
         return change.write().isExpensive()
-                ? vertx().executeBlocking(() -> CheckedPlan.of(change, before, stores, wallClockMs.getAsLong()), false)
+                ? expansions.run(
+                        vertx(),
+                        new ExpansionQueue.Job(
+                                change.write().namespace(), before.tree().memoryBytes()),
+                        () -> CheckedPlan.of(change, before, stores, wallClockMs.getAsLong()))
                 : Future.succeededFuture(before)
                         .map(tree -> CheckedPlan.of(change, tree, stores, wallClockMs.getAsLong()));
     }

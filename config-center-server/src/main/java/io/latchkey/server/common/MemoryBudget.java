@@ -82,6 +82,20 @@ public record MemoryBudget(long heapBytes) {
         return heapBytes / 16;
     }
 
+    /** The JSON values in one request body. Each takes about 100 bytes when parsed, however short its text is. */
+    public long jsonValues() {
+        return heapBytes / 1_024;
+    }
+
+    /**
+     * What one request may expand to. Such a request runs alone and briefly, so it borrows from the accounts of the
+     * connections, which are rarely all full, and from the unused data limit. A quarter of that covers the
+     * error of the estimates.
+     */
+    public long expansion(long dataBytes) {
+        return heapBytes / 8 + Math.max(0, data() - dataBytes) / 4 * 3;
+    }
+
     /** Requests on the client port that are being received or wait for their response. */
     public long requests() {
         return heapBytes / 16;

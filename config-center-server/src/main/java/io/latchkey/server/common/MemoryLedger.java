@@ -30,6 +30,9 @@ public final class MemoryLedger {
     public final MemoryAccount responses;
     public final MemoryAccount sendBuffers;
 
+    /** Runs the tasks that are charged to {@link #rendering}. */
+    public final ExpansionQueue expansions;
+
     public MemoryLedger(MemoryBudget budget) {
         connectionState = new MemoryAccount(
                 "connectionState", "connections and watches together", budget.connectionState(), null);
@@ -50,12 +53,13 @@ public final class MemoryLedger {
         httpBodies = new MemoryAccount("http", "HTTP and gRPC request bodies", budget.http(), buffers);
         rendering = new MemoryAccount(
                 "rendering",
-                "responses for Spring, Apollo and Nacos clients that are being built",
+                "large documents that are being parsed and responses that are being built",
                 budget.responses(),
                 buffers);
         responses = new MemoryAccount(
                 "responses", "responses and events that wait to be sent", budget.responses(), buffers);
         sendBuffers = new MemoryAccount("sendBuffers", "socket output, off the heap", budget.sendBuffers(), null);
+        expansions = new ExpansionQueue(budget, rendering);
     }
 
     /** Returns the bytes in use on the heap. */

@@ -27,8 +27,6 @@ public enum WorkerPool {
 
     /** Waiting for garbage collections that shrink the heap. */
     HEAP("latchkey-heap", 1),
-    /** Comparing, splitting and joining properties. One thread bounds the memory for their expansion. */
-    PREVIEWS("latchkey-previews", 1),
     /** Computing the TLS handshakes of clients. */
     TLS("latchkey-tls", Math.min(8, Runtime.getRuntime().availableProcessors())),
     /** Validating values against user-supplied schemas. */

@@ -72,11 +72,13 @@ public record ConfigTree(DataTree tree) {
 
     /** Returns the key's readers according to the ACL of its znode, or of the nearest existing ancestor. */
     public List<Acl> readers(ConfigKey key) {
-        String path = key.path();
-        ZNode node = tree.node(path);
-        while (node == null) {
-            path = path.substring(0, path.lastIndexOf('/'));
-            node = tree.node(path);
+        ZNode node = Objects.requireNonNull(tree.node("/"));
+        for (String name : key.path().substring(1).split("/", -1)) {
+            ZNode child = node.child(name);
+            if (child == null) {
+                break;
+            }
+            node = child;
         }
         return readers(node.acl());
     }

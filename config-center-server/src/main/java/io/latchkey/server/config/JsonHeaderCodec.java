@@ -1,5 +1,6 @@
 package io.latchkey.server.config;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -36,6 +37,7 @@ public final class JsonHeaderCodec {
     /** Returns the value, or null if there is none. */
     public static byte @Nullable [] value(byte[] data) {
         int end = lineEnd(data);
+        ExpansionBudget.chargeCopy(data.length - end);
         return end == data.length ? null : Arrays.copyOfRange(data, end + 1, data.length);
     }
 

@@ -36,6 +36,9 @@ public sealed interface GrayWrite extends ConfigWrite {
     int KEYS_MAX = 1_000;
     int BYTES_MAX = 1_500_000;
 
+    /** No release could publish keys whose names are longer in total. */
+    int NAME_CHARACTERS_MAX = 520_000;
+
     /** Planning and deriving the effects copy every value of the release. */
     @Override
     default boolean isExpensive() {
@@ -64,8 +67,12 @@ public sealed interface GrayWrite extends ConfigWrite {
                     ConfigFailureReason.TOO_LARGE,
                     "a gray release or rollout must not exceed " + KEYS_MAX + " keys or " + BYTES_MAX
                             + " bytes of values, but has "
-                            + items.size() + " keys and " + bytes
-                            + " bytes");
+                            + items.size() + " keys and " + bytes + " bytes");
+        } else if (items.stream().mapToLong(item -> item.key().key().length()).sum() > NAME_CHARACTERS_MAX) {
+            throw new ConfigWriteException(
+                    ConfigFailureReason.TOO_LARGE,
+                    "the names of the keys in a gray release or rollout must not exceed " + NAME_CHARACTERS_MAX
+                            + " characters in total; use several");
         }
     }
 

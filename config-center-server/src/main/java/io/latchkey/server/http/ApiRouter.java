@@ -3,6 +3,7 @@ package io.latchkey.server.http;
 import static io.vertx.core.http.HttpMethod.GET;
 import static io.vertx.core.http.HttpMethod.HEAD;
 
+import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.http.admin.AccessRoutes;
@@ -56,6 +57,7 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpConfig;
 import io.latchkey.server.http.support.HttpLimits;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonBody;
 import io.latchkey.server.http.support.PendingOutput;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
@@ -126,6 +128,7 @@ final class ApiRouter {
     static List<Endpoint> endpoints(
             HttpLoopContext loop, EventRoutes streams, HttpSubscribers subscribers, Buffer openApi) {
         RolloutIndex rollouts = new RolloutIndex();
+        WorkerThrottle previews = new WorkerThrottle(loop.view().vertx());
         List<Endpoint> endpoints = new ArrayList<>();
         endpoints.addAll(new HealthRoutes(loop).endpoints());
         endpoints.addAll(new MetricsRoutes(loop, rollouts::writeMetrics).endpoints());
@@ -151,8 +154,8 @@ final class ApiRouter {
         endpoints.addAll(new InstanceRoutes(loop).endpoints());
         endpoints.addAll(new ReleaseRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new PreflightRoutes(loop).endpoints());
-        endpoints.addAll(new PropertyChangeRoutes(loop).endpoints());
-        endpoints.addAll(new SplitRoutes(loop).endpoints());
+        endpoints.addAll(new PropertyChangeRoutes(loop, previews).endpoints());
+        endpoints.addAll(new SplitRoutes(loop, previews).endpoints());
         endpoints.addAll(new PointInTimeRoutes(loop).endpoints());
         endpoints.addAll(new DraftRoutes(loop, new RolloutDrafts(loop)).endpoints());
         endpoints.addAll(new SettingsRoutes(loop, new RolloutDrafts(loop)).endpoints());
@@ -230,6 +233,10 @@ final class ApiRouter {
         RequestLimiter.bodyRead(context);
         RequestTrace.of(context).runWith(() -> {
             try {
+                Buffer body = context.body().buffer();
+                if (body != null && endpoint.content().isJson()) {
+                    RequestLimiter.retain(context, JsonBody.parsedBytes(body));
+                }
                 RequestCredential.of(context).startOperation();
                 endpoint.action().perform(new ApiRequest(context, endpoint));
             } catch (RuntimeException e) {

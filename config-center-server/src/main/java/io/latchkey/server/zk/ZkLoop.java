@@ -224,7 +224,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     /** See {@link ClientWriteValidator#validate}. */
     Future<@Nullable String> validate(DataTree tree, Request request) {
-        return ClientWriteValidator.validate(vertx, tree, request);
+        return ClientWriteValidator.validate(vertx, server.memory.expansions, tree, request);
     }
 
     void resetClients() {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.server.change.ConfigChange;
 import io.latchkey.server.change.ConfigWriter;
+import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.draft.DraftRecords;
@@ -64,7 +66,11 @@ class ConfigWriterRetryTest {
     @Test
     void pending_retry_does_not_retain_the_plan_of_the_failed_attempt() {
         LocalTreeView view = onLoop(() -> LocalTreeView.attach(loop, engine));
-        ConfigWriter writer = new ConfigWriter(view, new PendingStores(new DraftRecords()), () -> 0);
+        ConfigWriter writer = new ConfigWriter(
+                view,
+                new PendingStores(new DraftRecords()),
+                new MemoryLedger(MemoryBudget.ofProcess()).expansions,
+                () -> 0);
         TrackedWrite write = new TrackedWrite("orders", new ArrayList<>());
 
         Future<ConfigWriter.AppliedChange> result = onLoop(() -> {

@@ -48,6 +48,9 @@ public record DraftSave(
     public WritePlan plan(ConfigTree config, Provenance by) {
         DraftStore store = new DraftStore(config.tree(), namespace);
         List<Draft> proposed = items.stream().map(Item::draft).toList();
+        if (proposed.size() > DRAFTS_MAX) {
+            requireCapacity(store, proposed, 0); // Fails before the work for each draft.
+        }
         Draft first = proposed.get(0);
         List<ReviewRequest> changed = changedRequests(store);
         List<ReviewRequest> joined = joinedRequests(store, changed, first);
@@ -79,8 +82,9 @@ public record DraftSave(
         transaction.createFolder(store);
         changed.forEach(transaction::clearReviews);
         long bytes = 0;
-        for (Draft draft : written) {
-            bytes += transaction.put(draft);
+        // Each draft repeats the comment and the audience, so they can be far larger than the request.
+        for (int i = 0; i < written.size() && bytes <= ReleaseWrite.BYTES_MAX; i++) {
+            bytes += transaction.put(written.get(i));
         }
         requireCapacity(store, written, bytes);
         if (store.requiresReview()) {
@@ -154,8 +158,8 @@ public record DraftSave(
         } else if (bytes > ReleaseWrite.BYTES_MAX) {
             throw new ConfigWriteException(
                     ConfigFailureReason.TOO_LARGE,
-                    "these drafts require " + bytes + " bytes, which exceeds the limit of " + ReleaseWrite.BYTES_MAX
-                            + " bytes for one request; save fewer at a time");
+                    "these drafts require at least " + bytes + " bytes, which exceeds the limit of "
+                            + ReleaseWrite.BYTES_MAX + " bytes for one request; save fewer at a time");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.latchkey.server.config.draft;
 
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.JsonHeaderCodec;
@@ -149,9 +150,11 @@ public record DraftStore(DataTree tree, String namespace) {
         if (head.getInteger("v", 0) != FORMAT) {
             return null;
         }
+        byte[] value = JsonHeaderCodec.value(data);
+        ExpansionBudget.chargeCopy(data.length - (value == null ? 0 : value.length));
         return new Draft(
                 new ConfigKey(namespace, head.getString("key", "")),
-                JsonHeaderCodec.value(data),
+                value,
                 head.getInteger("base", 0),
                 Identity.canonicalId(head.getString("author", "")),
                 Identity.canonicalId(head.getString("person", "")),

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.draft;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
@@ -77,6 +78,7 @@ final class DraftTransaction {
     /** Stores a draft and returns its size in bytes. */
     int put(Draft draft) {
         byte[] data = DraftStore.encode(draft);
+        ExpansionBudget.chargeCopy(data.length);
         write(DraftStore.path(draft.key()), draft.key(), data);
         return data.length;
     }

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Shape;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -26,8 +27,10 @@ public final class BareScalarCheck {
         try {
             return format == ValueFormat.YAML
                     ? hasOnlyScalars(text)
-                    : PropertyParser.parse(format, value).stream()
+                    : ExpansionBudget.temporary(() -> PropertyParser.parse(format, value)).stream()
                             .allMatch(document -> document.shape() == Shape.SCALAR);
+        } catch (ExpansionBudget.ExceededException e) {
+            return false;
         } catch (MalformedValueException | YamlEngineException e) {
             return false; // The syntax check reports this.
         }
@@ -63,11 +66,13 @@ public final class BareScalarCheck {
             return true;
         }
         try {
-            return PropertyParser.parse(format, live).stream()
+            return ExpansionBudget.temporary(() -> PropertyParser.parse(format, live)).stream()
                     .anyMatch(document -> document.shape() != Shape.SCALAR
                             && !document.properties().isEmpty());
         } catch (MalformedValueException e) {
             return SyntaxValidator.fault(format, live) == null; // Well-formed, but too large to list.
+        } catch (ExpansionBudget.ExceededException e) {
+            return true;
         }
     }
 }

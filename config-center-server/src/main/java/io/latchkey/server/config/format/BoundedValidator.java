@@ -1,5 +1,7 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.Draft;
@@ -52,6 +54,11 @@ final class BoundedValidator {
                     + "(?:\\.(?:[a-z\\u00a1-\\uffff0-9]+-?)*[a-z\\u00a1-\\uffff0-9]+)*(?:\\.(?:[a-z\\u00a1-\\uffff]{2,})))"
                     + "(?::\\d{2,5})?(?:/[^\\s]*)?$";
 
+    /** A subschema exists in several copies, and in the index of the library. */
+    private static final int SUBSCHEMA_BYTES = 600;
+
+    private static final int ERROR_BYTES = 400;
+
     private final CpuBudget budget;
     private final JsonObject schema;
 
@@ -61,6 +68,10 @@ final class BoundedValidator {
     private final List<BoundedPattern> namePatterns = new ArrayList<>();
     private final Validator deciding;
     private long evaluationsLeft;
+    private long literalLengthMax;
+
+    /** What an evaluation can retain while errors are explained: an error has a location, and may quote a literal. */
+    private long evaluationBytes;
 
     /** @throws PatternSyntaxException if the schema has a malformed pattern */
     BoundedValidator(JsonObject source, CpuBudget budget) {
@@ -88,16 +99,32 @@ final class BoundedValidator {
             rehearseNamePatterns(document);
         }
         evaluationsLeft = Long.MAX_VALUE;
+        evaluationBytes = 0;
         if (Boolean.TRUE.equals(deciding.validate(document).getValid())) {
             return null;
         }
         evaluationsLeft = EXPLAINED_EVALUATIONS_MAX;
+        evaluationBytes = ERROR_BYTES + pathLengthMax(document) + literalLengthMax;
         try {
-            return Objects.requireNonNullElse(
-                    validator(OutputFormat.Basic).validate(document).getErrors(), List.of());
-        } catch (CpuBudget.ExceededException e) {
+            return ExpansionBudget.document(() -> Objects.requireNonNullElse(
+                    validator(OutputFormat.Basic).validate(document).getErrors(), List.<OutputUnit>of()));
+        } catch (CpuBudget.ExceededException | ExpansionBudget.ExceededException e) {
             return List.of();
         }
+    }
+
+    private static long pathLengthMax(@Nullable Object value) {
+        long length = 0;
+        if (value instanceof JsonArray array) {
+            for (Object element : array) {
+                length = Math.max(length, 1 + pathLengthMax(element));
+            }
+        } else if (value instanceof JsonObject object) {
+            for (Map.Entry<String, Object> member : object) {
+                length = Math.max(length, member.getKey().length() + pathLengthMax(member.getValue()));
+            }
+        }
+        return length;
     }
 
     /**
@@ -120,6 +147,7 @@ final class BoundedValidator {
 
     private @Nullable String onEvaluated(String type, @Nullable String format, @Nullable Object instance) {
         budget.check();
+        ExpansionBudget.charge(evaluationBytes);
         if (--evaluationsLeft < 0) {
             throw new CpuBudget.ExceededException("too many errors");
         }
@@ -138,6 +166,7 @@ final class BoundedValidator {
 
     private JsonObject rewriteSchema(JsonObject source) {
         budget.check();
+        ExpansionBudget.chargeCopy(SUBSCHEMA_BYTES);
         JsonObject result = new JsonObject();
         for (Map.Entry<String, Object> member : source) {
             String keyword = member.getKey();
@@ -145,8 +174,12 @@ final class BoundedValidator {
                 JsonObject rewritten = new JsonObject();
                 named.forEach(each -> rewritten.put(each.getKey(), rewrite(each.getValue())));
                 result.put(keyword, rewritten);
+            } else if (LITERALS.contains(keyword)) {
+                literalLengthMax = Math.max(
+                        literalLengthMax, Json.encode(member.getValue()).length());
+                result.put(keyword, member.getValue());
             } else {
-                result.put(keyword, LITERALS.contains(keyword) ? member.getValue() : rewrite(member.getValue()));
+                result.put(keyword, rewrite(member.getValue()));
             }
         }
         if (source.getValue("patternProperties") instanceof JsonObject named) {

@@ -3,6 +3,7 @@ package io.latchkey.server.config.format;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Document;
 import io.latchkey.server.config.format.PropertyParser.Shape;
 import java.io.IOException;
@@ -14,7 +15,6 @@ import java.util.List;
 final class JsonFlattener {
     private static final JsonFactory JSON = new JsonFactory();
 
-    private final ExpansionBudget budget = new ExpansionBudget();
     private final List<Property> properties = new ArrayList<>();
     private final JsonParser json;
 
@@ -22,7 +22,7 @@ final class JsonFlattener {
         this.json = json;
     }
 
-    static Document parse(String text) throws MalformedValueException {
+    static Document parse(String text) {
         try (JsonParser json = JSON.createParser(text)) {
             JsonToken first = json.nextToken();
             Shape shape = first.isScalarValue()
@@ -36,8 +36,8 @@ final class JsonFlattener {
         }
     }
 
-    private void add(String path, int line) throws IOException, MalformedValueException {
-        budget.charge(path.length(), line);
+    private void add(String path, int line) throws IOException {
+        ExpansionBudget.chargeEntry(path, json.currentToken().isScalarValue() ? json.getText() : "");
         if (json.hasToken(JsonToken.START_OBJECT)) {
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String name = PropertyParser.childName(path, json.currentName());

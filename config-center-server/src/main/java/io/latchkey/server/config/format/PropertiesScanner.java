@@ -1,8 +1,10 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Document;
 import io.latchkey.server.config.format.PropertyParser.Shape;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -15,16 +17,15 @@ final class PropertiesScanner {
     private static final String BLANKS = " \t\f";
     private static final String SEPARATORS = "=:";
 
-    private final ExpansionBudget budget = new ExpansionBudget();
     private final List<Document> documents = new ArrayList<>();
     private final List<Property> properties = new ArrayList<>();
     private boolean lastHadSeparator;
 
     private PropertiesScanner() {}
 
-    static List<Document> parse(String text) throws MalformedValueException {
+    static List<Document> parse(String text) {
         PropertiesScanner scanner = new PropertiesScanner();
-        scanner.scan(text.lines().toList());
+        scanner.scan(text.lines().iterator());
         return scanner.documents;
     }
 
@@ -32,24 +33,25 @@ final class PropertiesScanner {
      * As in Spring Boot, {@code #---} is an ordinary comment if it directly follows a comment with the same prefix, or
      * if another comment follows it before any property.
      */
-    private void scan(List<String> lines) throws MalformedValueException {
+    private void scan(Iterator<String> lines) {
         StringBuilder entry = new StringBuilder();
         int entryLine = 0;
         boolean divided = false;
         char commentPrefix = 0;
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).substring(skipBlanks(lines.get(i), 0));
+        for (int number = 1; lines.hasNext(); number++) {
+            String indented = lines.next();
+            String line = indented.substring(skipBlanks(indented, 0));
             if (entry.isEmpty() && (line.startsWith("#") || line.startsWith("!"))) {
                 divided = line.charAt(0) != commentPrefix
-                        && DIVIDER.matcher(lines.get(i)).matches();
+                        && DIVIDER.matcher(indented).matches();
                 commentPrefix = divided ? commentPrefix : line.charAt(0);
                 continue;
             }
             commentPrefix = 0;
-            entryLine = entry.isEmpty() ? i + 1 : entryLine;
+            entryLine = entry.isEmpty() ? number : entryLine;
             boolean continued = isContinued(line);
             entry.append(line, 0, line.length() - (continued ? 1 : 0));
-            if (!entry.isEmpty() && (!continued || i == lines.size() - 1)) {
+            if (!entry.isEmpty() && (!continued || !lines.hasNext())) {
                 if (divided) {
                     endDocument();
                     divided = false;
@@ -67,7 +69,7 @@ final class PropertiesScanner {
         properties.clear();
     }
 
-    private void addEntry(String entry, int line) throws MalformedValueException {
+    private void addEntry(String entry, int line) {
         int end = 0;
         while (end < entry.length() && (BLANKS + SEPARATORS).indexOf(entry.charAt(end)) < 0) {
             end += entry.charAt(end) == '\\' ? 2 : 1;
@@ -81,14 +83,16 @@ final class PropertiesScanner {
             return;
         }
         // Spring Boot expands hosts[]=a, b to hosts[0] and hosts[1].
+        ExpansionBudget.chargeBriefly(ExpansionBudget.ENTRY_BYTES
+                * value.chars().filter(c -> c == ',').count());
         String[] elements = value.split(",", -1);
         for (int i = 0; i < elements.length; i++) {
             add(name.substring(0, name.length() - 1) + i + "]", elements[i].stripLeading(), line);
         }
     }
 
-    private void add(String name, String value, int line) throws MalformedValueException {
-        budget.charge(name.length(), line);
+    private void add(String name, String value, int line) {
+        ExpansionBudget.chargeEntry(name, value);
         properties.add(new Property(name, value, value, line));
     }
 

@@ -1,7 +1,7 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Document;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +30,10 @@ public record PropertyDiff(
     static final int LISTED_MAX = 100;
     private static final int TEXT_MAX = 200;
     private static final int CONTEXT = 40;
+
+    /** How much of a text after the first difference is masked. Masking can shorten it to what is shown. */
+    private static final int MASKED_MAX = 2_000;
+
     private static final Pattern ACTIVATION = Pattern.compile(
             "(?i)spring\\.(?:config\\.activate\\.(on[-_]?(?:profile|cloud[-_]?platform))|profiles)(?:\\[\\d+])?");
 
@@ -74,12 +78,26 @@ public record PropertyDiff(
         } else if (PropertyParser.isEncrypted(before) || PropertyParser.isEncrypted(after)) {
             return unknown("the value is encrypted");
         }
-        SecretMask mask = new SecretMask(key);
+        CpuBudget cpu = new CpuBudget(CpuBudget.PER_REQUEST);
+        cpu.start();
+        try {
+            return ExpansionBudget.temporary(() -> compare(format, before, after, new SecretMask(key), cpu));
+        } catch (ExpansionBudget.ExceededException e) {
+            return unknown(String.valueOf(e.getMessage()));
+        } catch (CpuBudget.ExceededException e) {
+            return unknown(
+                    "the comparison exceeded the limit of " + CpuBudget.PER_REQUEST.toMillis() + " ms of CPU time");
+        }
+    }
+
+    private static PropertyDiff compare(
+            ValueFormat format, byte @Nullable [] before, byte @Nullable [] after, SecretMask mask, CpuBudget cpu) {
         String side = "new";
         try {
-            Map<Slot, String> next = effective(format, after, mask);
+            Map<Slot, String> next = ExpansionBudget.temporary(() -> effective(format, after, mask, cpu));
+            next.forEach((slot, value) -> ExpansionBudget.chargeEntry(slot.name(), value));
             side = "old";
-            return compare(effective(format, before, mask), next, mask);
+            return compare(effective(format, before, mask, cpu), next, mask, cpu);
         } catch (MalformedValueException e) {
             // The parser's message may quote a secret.
             return unknown("the " + side + " value is malformed or too large at line "
@@ -92,13 +110,16 @@ public record PropertyDiff(
     }
 
     /** Omits a property that a later document overrides whenever its own document applies. */
-    private static Map<Slot, String> effective(ValueFormat format, byte @Nullable [] value, SecretMask mask)
+    private static Map<Slot, String> effective(
+            ValueFormat format, byte @Nullable [] value, SecretMask mask, CpuBudget cpu)
             throws MalformedValueException {
         List<Document> documents = value == null ? List.of() : PropertyParser.parse(format, value);
         Map<Slot, String> effective = new TreeMap<>();
         for (int i = documents.size() - 1; i >= 0; i--) {
+            ExpansionBudget.charge((long) ExpansionBudget.ENTRY_BYTES
+                    * documents.get(i).properties().size());
             Map<String, String> values = documents.get(i).values();
-            mask.scan(values);
+            mask.scan(values, cpu);
             String condition = condition(values);
             values.forEach((name, text) -> {
                 if (!ACTIVATION.matcher(name).matches() && !effective.containsKey(new Slot("", name))) {
@@ -122,7 +143,8 @@ public record PropertyDiff(
         return all.length() <= TEXT_MAX ? all : excerpt(all, 0) + Integer.toHexString(all.hashCode());
     }
 
-    private static PropertyDiff compare(Map<Slot, String> before, Map<Slot, String> after, SecretMask mask) {
+    private static PropertyDiff compare(
+            Map<Slot, String> before, Map<Slot, String> after, SecretMask mask, CpuBudget cpu) {
         List<Slot> removed = before.keySet().stream()
                 .filter(slot -> !after.containsKey(slot))
                 .toList();
@@ -134,21 +156,32 @@ public record PropertyDiff(
                 .toList();
         List<Change> listed = Stream.of(removed, changed, added)
                 .flatMap(slots -> slots.stream().limit(LISTED_MAX))
-                .map(slot -> change(slot, before.get(slot), after.get(slot), mask))
+                .map(slot -> change(slot, before.get(slot), after.get(slot), mask, cpu))
                 .toList();
         return new PropertyDiff(removed.size(), changed.size(), added.size(), listed, null);
     }
 
-    private static Change change(Slot slot, @Nullable String before, @Nullable String after, SecretMask mask) {
-        String old = before == null ? "" : mask.apply(slot.name(), before);
-        String next = after == null ? "" : mask.apply(slot.name(), after);
-        int difference = Arrays.mismatch(old.toCharArray(), next.toCharArray());
+    private static Change change(
+            Slot slot, @Nullable String before, @Nullable String after, SecretMask mask, CpuBudget cpu) {
+        cpu.check();
+        int length = MASKED_MAX + (before == null || after == null ? 0 : mismatch(before, after));
+        String old = before == null ? "" : mask.apply(slot.name(), before, length);
+        String next = after == null ? "" : mask.apply(slot.name(), after, length);
+        int difference = old.equals(next) ? 0 : mismatch(old, next);
         int from = difference > TEXT_MAX - CONTEXT ? difference - CONTEXT : 0;
         return new Change(
-                excerpt(SecretMask.applyInside(slot.name()), 0),
+                excerpt(SecretMask.applyInside(slot.name(), MASKED_MAX), 0),
                 slot.condition(),
                 before == null ? null : excerpt(old, from),
                 after == null ? null : excerpt(next, from));
+    }
+
+    private static int mismatch(String one, String other) {
+        int index = 0;
+        while (index < one.length() && index < other.length() && one.charAt(index) == other.charAt(index)) {
+            index++;
+        }
+        return index;
     }
 
     private static String excerpt(String text, int from) {

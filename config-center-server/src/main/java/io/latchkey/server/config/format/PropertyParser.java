@@ -1,5 +1,6 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,10 +49,22 @@ public final class PropertyParser {
      * @throws MalformedValueException if the value is not well-formed UTF-8 text, or expands beyond the limits
      */
     public static List<Document> parse(ValueFormat format, byte[] value) throws MalformedValueException {
-        SyntaxFault fault = SyntaxValidator.fault(format, value);
+        try {
+            return ExpansionBudget.document(() -> flatten(format, value));
+        } catch (ExpansionBudget.ExceededException e) {
+            if (!e.isPermanent()) {
+                throw e; // Another server, or this one later, can parse the value.
+            }
+            throw new MalformedValueException(1, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static List<Document> flatten(ValueFormat format, byte[] value) throws MalformedValueException {
+        SyntaxFault fault = SyntaxValidator.faultWithinBudget(format, value);
         if (fault != null) {
             throw new MalformedValueException(fault);
         }
+        ExpansionBudget.charge(value.length);
         String text = Objects.requireNonNull(SyntaxValidator.text(value));
         return switch (format) {
             case YAML -> YamlFlattener.parse(text);

@@ -1,6 +1,7 @@
 package io.latchkey.server.config.format;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.latchkey.server.common.ExpansionBudget;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.json.schema.OutputUnit;
@@ -8,11 +9,13 @@ import io.vertx.json.schema.SchemaException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,7 +23,6 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
@@ -29,8 +31,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * run on an event loop. One thread at a time.
  */
 public final class SchemaValidator {
-    /** The maximum number of values in a document, counting every use, because a YAML alias can expand to many. */
-    private static final int VALUES_MAX = 200_000;
+    private static final int VALUE_BYTES = 64;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -45,7 +46,6 @@ public final class SchemaValidator {
 
     private final CpuBudget budget;
     private final IdentityHashMap<JsonObject, BoundedValidator> validators = new IdentityHashMap<>();
-    private int values;
 
     public SchemaValidator() {
         this(CpuBudget.PER_REQUEST);
@@ -65,17 +65,11 @@ public final class SchemaValidator {
         if (text == null || format == ValueFormat.XML || format == ValueFormat.TEXT || format == ValueFormat.ANY) {
             return null;
         }
-        values = 0;
         budget.start();
         try {
             budget.check();
-            for (Object document : documents(format, text)) {
-                SyntaxFault fault = fault(schema, json(document));
-                if (fault != null) {
-                    return fault;
-                }
-            }
-            return null;
+            return ExpansionBudget.temporary(() -> ExpansionBudget.document(() -> firstFault(schema, format, text)))
+                    .orElse(null);
         } catch (MarkedYamlEngineException e) {
             return whole(UNREADABLE
                     + e.getProblemMark()
@@ -86,9 +80,7 @@ public final class SchemaValidator {
             return whole(UNREADABLE + ParserMessages.reason(e.getMessage()));
         } catch (SchemaException | PatternSyntaxException e) {
             return whole("invalid schema: " + e.getMessage());
-        } catch (TooManyValuesException e) {
-            return whole("the document must not contain more than " + VALUES_MAX + " values after alias expansion");
-        } catch (CpuBudget.ExceededException e) {
+        } catch (CpuBudget.ExceededException | ExpansionBudget.ExceededException e) {
             return whole(String.valueOf(e.getMessage()));
         } catch (StackOverflowError e) {
             return whole("validation recursed too deeply; check the schema for a circular $ref, or for a pattern that"
@@ -96,6 +88,22 @@ public final class SchemaValidator {
         } finally {
             budget.stop();
         }
+    }
+
+    private Optional<SyntaxFault> firstFault(JsonObject schema, ValueFormat format, String text) throws IOException {
+        budget.stop(); // The estimate takes linear time, and must not reduce the time that the schema may use.
+        try {
+            DocumentTrees.charge(format, text);
+        } finally {
+            budget.start();
+        }
+        for (Object document : documents(format, text)) {
+            SyntaxFault fault = fault(schema, json(document));
+            if (fault != null) {
+                return Optional.of(fault);
+            }
+        }
+        return Optional.empty();
     }
 
     private static SyntaxFault whole(String reason) {
@@ -155,8 +163,7 @@ public final class SchemaValidator {
     private static Iterable<?> documents(ValueFormat format, String text) throws IOException {
         return switch (format) {
             case YAML ->
-                new Load(LoadSettings.builder()
-                                .setCodePointLimit(Integer.MAX_VALUE)
+                new Load(YamlFlattener.settings(text)
                                 .setSchema(new Yaml11Schema())
                                 .build())
                         .loadAllFromString(text);
@@ -172,26 +179,36 @@ public final class SchemaValidator {
 
     /** Converts a parsed document to Vert.x JSON types. */
     private @Nullable Object json(@Nullable Object value) {
-        if (++values > VALUES_MAX) {
-            throw new TooManyValuesException();
-        } else if (value instanceof Map<?, ?> map) {
+        ExpansionBudget.charge(VALUE_BYTES);
+        if (value instanceof Map<?, ?> map) {
             Map<String, @Nullable Object> members = new TreeMap<>();
             map.forEach((name, member) -> members.put(String.valueOf(name), json(member)));
             return new JsonObject(members);
         } else if (value instanceof Iterable<?> list) {
             List<@Nullable Object> elements = new ArrayList<>();
             list.forEach(element -> elements.add(json(element)));
-            return new JsonArray(elements);
+            return new JsonArray(new MeteredList(elements));
         }
         return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
     }
 
-    /** Aborts the traversal of a document. */
-    private static final class TooManyValuesException extends RuntimeException {
-        private static final long serialVersionUID = 1;
+    /** The library compares all pairs of elements for {@code uniqueItems}, without calling back. */
+    private final class MeteredList extends AbstractList<@Nullable Object> {
+        private final List<@Nullable Object> elements;
 
-        TooManyValuesException() {
-            super(null, null, false, false);
+        MeteredList(List<@Nullable Object> elements) {
+            this.elements = elements;
+        }
+
+        @Override
+        public @Nullable Object get(int index) {
+            budget.check();
+            return elements.get(index);
+        }
+
+        @Override
+        public int size() {
+            return elements.size();
         }
     }
 }

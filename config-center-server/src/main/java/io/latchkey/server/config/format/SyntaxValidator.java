@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.latchkey.protocol.StrictText;
+import io.latchkey.server.common.ExpansionBudget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -31,8 +32,6 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
@@ -56,10 +55,32 @@ import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 public final class SyntaxValidator {
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+    /** The text, and the buffers of its decoder and parser. */
+    private static final int TEXT_COPIES = 4;
+
+    /** A name that is retained to detect duplicates, or in the symbol table of the XML parser. */
+    private static final int NAME_BYTES = 96;
+
     private SyntaxValidator() {}
 
-    /** Returns null if the value is well-formed. */
+    /** Returns null if the value is well-formed. A value that exceeds the {@link ExpansionBudget} has a fault. */
     public static @Nullable SyntaxFault fault(ValueFormat format, byte[] value) {
+        try {
+            return faultWithinBudget(format, value);
+        } catch (ExpansionBudget.ExceededException e) {
+            return SyntaxFault.at(1, 1, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** @throws ExpansionBudget.ExceededException if the check needs too much memory */
+    static @Nullable SyntaxFault faultWithinBudget(ValueFormat format, byte[] value) {
+        return ExpansionBudget.<Optional<SyntaxFault>, RuntimeException>temporary(
+                        () -> ExpansionBudget.document(() -> Optional.ofNullable(check(format, value))))
+                .orElse(null);
+    }
+
+    private static @Nullable SyntaxFault check(ValueFormat format, byte[] value) {
+        ExpansionBudget.charge((long) TEXT_COPIES * value.length);
         if (format == ValueFormat.ANY) {
             return null;
         } else if (format == ValueFormat.XML) {
@@ -111,6 +132,8 @@ public final class SyntaxValidator {
 
         static @Nullable SyntaxFault fault(String text) {
             try {
+                // Java retains every property, and a line can be as short as its name.
+                DocumentTrees.charge(ValueFormat.PROPERTIES, text);
                 new Properties().load(new StringReader(text));
                 return null;
             } catch (IllegalArgumentException e) {
@@ -158,6 +181,9 @@ public final class SyntaxValidator {
                 int depth = 0;
                 while (xml.hasNext()) {
                     int event = xml.next();
+                    if (event == XMLStreamReader.START_ELEMENT) {
+                        ExpansionBudget.charge(NAME_BYTES * (1L + xml.getAttributeCount() + xml.getNamespaceCount()));
+                    }
                     depth += event == XMLStreamReader.START_ELEMENT ? 1 : event == XMLStreamReader.END_ELEMENT ? -1 : 0;
                     if (depth > DEPTH_MAX) {
                         return SyntaxFault.at(
@@ -200,11 +226,9 @@ public final class SyntaxValidator {
         private YamlSyntax() {}
 
         static @Nullable SyntaxFault fault(String text) {
-            LoadSettings settings =
-                    LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
             YamlSyntax syntax = new YamlSyntax();
             try {
-                for (Event event : new Parse(settings).parseString(text)) {
+                for (Event event : YamlFlattener.events(text)) {
                     String problem = syntax.problem(event);
                     if (problem != null) {
                         return at(event.getStartMark(), problem);
@@ -230,14 +254,15 @@ public final class SyntaxValidator {
             if (event instanceof DocumentStartEvent) {
                 anchors.clear();
             } else if (event instanceof CollectionEndEvent) {
-                levels.pop();
+                ExpansionBudget.release((long) NAME_BYTES * levels.pop().names.size());
             } else if (event instanceof NodeEvent node) {
+                ExpansionBudget.charge(YamlFlattener.tagLength(node));
                 if (node instanceof AliasEvent alias && !anchors.contains(alias.getAlias())) {
                     return "undefined alias; define its anchor first, or quote a value that starts with *";
                 }
                 String twice = onNodeStart(node);
                 if (!(node instanceof AliasEvent)) {
-                    node.getAnchor().ifPresent(anchors::add);
+                    node.getAnchor().filter(anchors::add).ifPresent(added -> ExpansionBudget.charge(NAME_BYTES));
                 }
                 if (node instanceof CollectionStartEvent) {
                     levels.push(new Level(node instanceof MappingStartEvent));
@@ -258,6 +283,7 @@ public final class SyntaxValidator {
             boolean name = level.nameIsNext;
             level.nameIsNext = !name;
             if (name && node instanceof ScalarEvent scalar && !scalar.getValue().equals(MERGE)) {
+                ExpansionBudget.charge(NAME_BYTES);
                 // 1 and "1" are different keys, but pool and "pool" are the same.
                 boolean text = !scalar.isPlain()
                         || SCALARS.resolve(scalar.getValue(), true).equals(Tag.STR);
@@ -276,6 +302,7 @@ public final class SyntaxValidator {
         private TomlSyntax() {}
 
         static @Nullable SyntaxFault fault(String text) {
+            DocumentTrees.charge(ValueFormat.TOML, text);
             try {
                 TOML.readTree(text);
                 return null;
@@ -309,6 +336,7 @@ public final class SyntaxValidator {
                     if (ended) {
                         return at(json.currentTokenLocation(), "unexpected content after the end of the document");
                     }
+                    ExpansionBudget.charge(token == JsonToken.FIELD_NAME ? NAME_BYTES : 0);
                     depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
                     ended = depth == 0;
                 }

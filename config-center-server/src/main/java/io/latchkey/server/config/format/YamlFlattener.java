@@ -1,5 +1,6 @@
 package io.latchkey.server.config.format;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.PropertyParser.Document;
 import io.latchkey.server.config.format.PropertyParser.Shape;
 import java.util.ArrayDeque;
@@ -11,8 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.events.AliasEvent;
@@ -26,45 +29,80 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Flattens well-formed YAML. Works on parser events, so that every alias and merge is charged to the budget. */
 final class YamlFlattener {
-    /** The maximum size of a document after alias expansion. */
+    /** The maximum size of a document after alias expansion. Beyond it, a document is malformed on every heap. */
     private static final int NODES_MAX = 100_000;
 
     private static final int DEPTH_MAX = 250;
 
-    private final ExpansionBudget budget;
+    /** The parser copies a long scalar each time that it refills its buffer. */
+    private static final int BUFFER_CHARACTERS_MAX = 64 << 10;
+
+    private static final int NODE_BYTES = 80;
+
+    /** What a collection or a key needs while it is flattened. */
+    private static final int VISIT_BYTES = 40;
+
     private final List<Property> properties = new ArrayList<>();
     private int nodeCount;
 
-    /** @param children the items of a sequence, or the alternating keys and values of a mapping; may form a cycle */
-    private record Node(Event start, List<Node> children, int line) {
-        Node at(int other) {
-            return new Node(start, children, other);
+    /**
+     * Holds no event, which would retain its positions and the parser's buffer.
+     *
+     * @param literal the text of a scalar
+     * @param children the items of a sequence, or the alternating keys and values of a mapping; may form a cycle
+     */
+    private record Node(Shape shape, Tag tag, String literal, List<Node> children, int line) {
+        static Node of(NodeEvent start, int line) {
+            if (start instanceof ScalarEvent scalar) {
+                return new Node(Shape.SCALAR, tagOf(scalar), scalar.getValue(), List.of(), line);
+            }
+            return start instanceof MappingStartEvent
+                    ? new Node(Shape.MAPPING, Tag.MAP, "", new ArrayList<>(), line)
+                    : new Node(Shape.SEQUENCE, Tag.SEQ, "", new ArrayList<>(), line);
         }
 
-        Shape shape() {
-            return start instanceof ScalarEvent
-                    ? Shape.SCALAR
-                    : start instanceof MappingStartEvent ? Shape.MAPPING : Shape.SEQUENCE;
+        Node at(int other) {
+            return new Node(shape, tag, literal, children, other);
+        }
+
+        String text() {
+            return Objects.toString(Yaml11Schema.value(tag, literal), "");
         }
     }
 
-    private YamlFlattener(ExpansionBudget budget) {
-        this.budget = budget;
+    private YamlFlattener() {}
+
+    static LoadSettingsBuilder settings(String text) {
+        return LoadSettings.builder()
+                .setCodePointLimit(Integer.MAX_VALUE)
+                .setBufferSize(Math.min(text.length() + 2, BUFFER_CHARACTERS_MAX));
     }
 
     static Iterable<Event> events(String text) {
-        return new Parse(LoadSettings.builder()
-                        .setCodePointLimit(Integer.MAX_VALUE)
-                        .build())
-                .parseString(text);
+        return new Parse(settings(text).build()).parseString(text);
+    }
+
+    /** A {@code %TAG} directive adds its prefix to each tag that uses it. */
+    static long tagLength(NodeEvent node) {
+        Optional<String> tag = node instanceof ScalarEvent scalar
+                ? scalar.getTag()
+                : node instanceof CollectionStartEvent start ? start.getTag() : Optional.empty();
+        return tag.orElse("").length();
     }
 
     static List<Document> parse(String text) throws MalformedValueException {
-        ExpansionBudget budget = new ExpansionBudget();
+        List<Document> documents = ExpansionBudget.temporary(() -> flatten(text));
+        for (Document document : documents) {
+            document.properties().forEach(each -> ExpansionBudget.chargeEntry(each.name(), each.literal()));
+        }
+        return documents;
+    }
+
+    private static List<Document> flatten(String text) throws MalformedValueException {
         List<Document> documents = new ArrayList<>();
-        for (Node root : roots(text, budget)) {
-            if (!(root.start() instanceof ScalarEvent scalar && tag(scalar).equals(Tag.NULL))) {
-                YamlFlattener document = new YamlFlattener(budget);
+        for (Node root : roots(text)) {
+            if (!root.tag().equals(Tag.NULL)) {
+                YamlFlattener document = new YamlFlattener();
                 document.add(root.shape() == Shape.MAPPING ? "" : PropertyParser.ROOT, root, 0);
                 documents.add(new Document(root.shape(), document.properties));
             }
@@ -72,7 +110,7 @@ final class YamlFlattener {
         return documents;
     }
 
-    private static List<Node> roots(String text, ExpansionBudget budget) throws MalformedValueException {
+    private static List<Node> roots(String text) {
         Deque<List<Node>> open = new ArrayDeque<>();
         open.push(new ArrayList<>());
         Map<Anchor, Node> anchors = new HashMap<>();
@@ -81,12 +119,13 @@ final class YamlFlattener {
             if (event instanceof CollectionEndEvent) {
                 open.pop();
             } else if (event instanceof AliasEvent alias) {
+                ExpansionBudget.charge(NODE_BYTES);
                 open.element()
                         .add(Objects.requireNonNull(anchors.get(alias.getAlias()))
                                 .at(line));
             } else if (event instanceof NodeEvent start) {
-                budget.charge(0, line);
-                Node node = new Node(start, new ArrayList<>(), line);
+                ExpansionBudget.charge(NODE_BYTES + tagLength(start));
+                Node node = Node.of(start, line);
                 start.getAnchor().ifPresent(anchor -> anchors.put(anchor, node));
                 open.element().add(node);
                 if (start instanceof CollectionStartEvent) {
@@ -97,24 +136,25 @@ final class YamlFlattener {
         return open.element();
     }
 
-    private void visit(Node node, int characters, int depth) throws MalformedValueException {
+    private void visit(Node node, String path, int depth) throws MalformedValueException {
         if (++nodeCount > NODES_MAX || depth > DEPTH_MAX) {
             throw new MalformedValueException(
                     node.line(),
                     "the document must not expand to more than " + NODES_MAX
                             + " values through aliases, or be nested more than " + DEPTH_MAX + " levels deep");
         }
-        budget.charge(characters, node.line());
+        if (node.children().isEmpty()) {
+            ExpansionBudget.chargeEntry(path, node.literal());
+        } else {
+            ExpansionBudget.charge(VISIT_BYTES + ExpansionBudget.bytes(path));
+        }
     }
 
     private void add(String path, Node node, int depth) throws MalformedValueException {
-        if (node.start() instanceof ScalarEvent scalar) {
-            visit(node, path.length() + scalar.getValue().length(), depth);
-            properties.add(new Property(path, text(scalar), scalar.getValue(), node.line()));
-            return;
-        }
-        visit(node, path.length(), depth);
-        if (node.shape() == Shape.MAPPING) {
+        visit(node, path, depth);
+        if (node.shape() == Shape.SCALAR) {
+            properties.add(new Property(path, node.text(), node.literal(), node.line()));
+        } else if (node.shape() == Shape.MAPPING) {
             Map<String, Node> entries = new LinkedHashMap<>();
             collect(node, entries, depth);
             for (Map.Entry<String, Node> each : entries.entrySet()) {
@@ -134,15 +174,16 @@ final class YamlFlattener {
         List<Node> merged = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (int i = 0; i < mapping.children().size(); i += 2) {
-            int line = mapping.children().get(i).line();
-            if (!(mapping.children().get(i).start() instanceof ScalarEvent key)) {
+            Node key = mapping.children().get(i);
+            int line = key.line();
+            if (key.shape() != Shape.SCALAR) {
                 throw new MalformedValueException(line, "mapping keys must be scalars");
             }
-            budget.charge(key.getValue().length(), line);
+            ExpansionBudget.charge(VISIT_BYTES);
             Node value = mapping.children().get(i + 1).at(line);
-            Tag tag = tag(key);
-            String name = tag.equals(Tag.STR) ? key.getValue() : "[" + text(key) + "]";
-            if (tag.equals(Tag.MERGE)) {
+            String name = key.tag().equals(Tag.STR) ? key.literal() : "[" + key.text() + "]";
+            ExpansionBudget.charge(key.tag().equals(Tag.STR) ? 0 : name.length());
+            if (key.tag().equals(Tag.MERGE)) {
                 merged.add(value);
             } else if (names.add(name)) {
                 entries.putIfAbsent(name, value);
@@ -156,7 +197,7 @@ final class YamlFlattener {
     }
 
     private void merge(Node from, Map<String, Node> entries, int depth) throws MalformedValueException {
-        visit(from, 0, depth);
+        visit(from, "", depth);
         if (from.shape() == Shape.SCALAR) {
             throw new MalformedValueException(from.line(), "<< must be followed by a mapping or a list of mappings");
         } else if (from.shape() == Shape.MAPPING) {
@@ -168,15 +209,11 @@ final class YamlFlattener {
         }
     }
 
-    private static Tag tag(ScalarEvent scalar) {
+    private static Tag tagOf(ScalarEvent scalar) {
         String explicit = scalar.getTag().orElse("!").trim();
         if (!explicit.equals("!")) {
             return new Tag(explicit);
         }
         return scalar.getImplicit().canOmitTagInPlainScalar() ? Yaml11Schema.tag(scalar.getValue()) : Tag.STR;
-    }
-
-    private static String text(ScalarEvent scalar) {
-        return Objects.toString(Yaml11Schema.value(tag(scalar), scalar.getValue()), "");
     }
 }

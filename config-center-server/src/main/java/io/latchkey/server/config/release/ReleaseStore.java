@@ -3,9 +3,9 @@ package io.latchkey.server.config.release;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the releases of one namespace, which are numbered without gaps. Thread-safe. */
@@ -64,20 +64,11 @@ public final class ReleaseStore {
         return node == null ? null : node.child(Integer.toString(number));
     }
 
-    /**
-     * Returns the releases below a number, newest first.
-     *
-     * @param wanted a filter; skipped releases cost time but do not count toward the limit
-     */
-    public List<Release> before(int number, int limit, Predicate<Release> wanted) {
-        List<Release> found = new ArrayList<>();
-        for (int i = Math.min(number - 1, newest()); i >= oldest() && found.size() < limit; i--) {
-            Release release = get(i);
-            if (release != null && wanted.test(release)) {
-                found.add(release);
-            }
-        }
-        return found;
+    /** Returns the releases before a number, newest first. Each is decoded when the stream reaches it. */
+    public Stream<Release> before(int number) {
+        return IntStream.iterate(Math.min(number - 1, newest()), i -> i >= oldest(), i -> i - 1)
+                .mapToObj(this::get)
+                .filter(Objects::nonNull);
     }
 
     /** Returns the time of the latest release in epoch milliseconds, or 0 if there is none. */

@@ -1,6 +1,7 @@
 package io.latchkey.server.config.search;
 
 import io.latchkey.protocol.StrictText;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKeyEntry;
 import java.util.Arrays;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeySearch {
     private static final int LINE_MAX = 200;
+
+    /** The buffer of the decoder, the text and its lowercase form. */
+    private static final int VALUE_COPIES = 4;
 
     private final List<String> terms;
 
@@ -38,6 +42,7 @@ public final class KeySearch {
                         + entry.newest().comment())
                 .toLowerCase(Locale.ROOT);
         String joined = stripSeparators(notified);
+        ExpansionBudget.chargeBriefly((long) VALUE_COPIES * entry.value().length);
         String value = Objects.requireNonNullElse(StrictText.utf8(entry.value()), "");
         String lower = value.toLowerCase(Locale.ROOT);
         int first = -1;

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.Property;
 import io.latchkey.server.config.format.SecretMask;
 import java.util.ArrayDeque;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +29,15 @@ public final class Comments {
 
     private static final Pattern LIST_HEAD = Pattern.compile("[^#]*:\\s*+");
 
+    /** Only the end of a comment is searched, because the pattern reads ahead from each separator. */
+    private static final int END_LENGTH = 1_000;
+
     private final FileFormat format;
     private final List<String> lines;
 
     private Comments(FileFormat format, String text) {
         this.format = format;
+        ExpansionBudget.charge(ExpansionBudget.ENTRY_BYTES * text.lines().count() + text.length());
         this.lines = text.lines().toList();
     }
 
@@ -54,6 +60,7 @@ public final class Comments {
 
     /** Formats a comment as a line of a file, or returns an empty string if there is none. */
     static String line(String indent, @Nullable String comment) {
+        FileText.chargeOutput(Objects.requireNonNullElse(comment, ""), Character.MAX_VALUE);
         return comment == null || comment.isBlank()
                 ? ""
                 : indent + "# " + comment.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]+", " ") + "\n";
@@ -68,18 +75,22 @@ public final class Comments {
             number--; // A list has no key, so its first item receives its comment.
         }
         Deque<String> found = new ArrayDeque<>();
+        int indent = format == FileFormat.YAML && number > end ? indent(lines.get(property.line() - 1)) : 0;
         for (; number > end; number--) {
             String line = lines.get(number - 1);
             Matcher comment = COMMENT.matcher(line);
             if (!comment.matches()
                     || line.codePoints().noneMatch(Character::isLetterOrDigit)
-                    || (format == FileFormat.YAML && indent(line) > indent(lines.get(property.line() - 1)))) {
+                    || (format == FileFormat.YAML && indent(line) > indent)) {
                 break; // A line with more indentation may belong to a multi-line scalar.
             }
             String text = comment.group(1).strip();
             Matcher disabled = DISABLED.matcher(text);
             if (!disabled.lookingAt()) {
-                found.addFirst(ENDS_WITH_VALUE.matcher(text).find() ? SecretMask.applyInside(text) : text);
+                found.addFirst(
+                        ENDS_WITH_VALUE.matcher(text).find(Math.max(0, text.length() - END_LENGTH))
+                                ? SecretMask.applyInside(text)
+                                : text);
             } else if (text.endsWith("\\") || text.endsWith("|") || text.endsWith(">")) {
                 return ""; // The following lines are its value.
             } else if (!("." + property.name()).endsWith("." + disabled.group(1))) {

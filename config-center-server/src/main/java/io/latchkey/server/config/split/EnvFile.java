@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.Property;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,7 @@ final class EnvFile {
         char first = text.charAt(position);
         String value = first == '"' || first == '\'' ? quoted(name, first) : unquoted(name);
         Property variable = new Property(name, value, text.substring(start.end(), position), line);
+        ExpansionBudget.chargeEntry(name, value + variable.literal());
         line += FileText.lineFeeds(variable.literal());
         if (!skipLineEnd()) {
             throw new ConversionException(
@@ -128,6 +130,7 @@ final class EnvFile {
             if (!NAME.matcher(name).matches()) {
                 throw new ConversionException("'" + name + "' is not a valid name in a .env file; use another format");
             }
+            FileText.chargeOutput(name + variable.getValue(), Character.MAX_VALUE);
             file.append(Comments.line("", comments.get(name)));
             file.append(name).append('=').append(quote(variable.getValue())).append('\n');
         }

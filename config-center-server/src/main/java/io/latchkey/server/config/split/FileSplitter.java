@@ -2,6 +2,7 @@ package io.latchkey.server.config.split;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.Property;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,7 +34,10 @@ public record FileSplitter(String namespace, Collection<String> existing, Scalar
         if (content.length > BYTES_MAX) {
             throw new ConversionException("the file exceeds the limit of " + BYTES_MAX + " bytes; use several files");
         }
-        String text = FileText.decode(content);
+        return ConversionException.withinBudget(() -> splitText(fileName, format, FileText.decode(content)));
+    }
+
+    private SplitFile splitText(String fileName, FileFormat format, String text) throws ConversionException {
         List<Property> parsed = format.parse(text);
         if (parsed.isEmpty()) {
             throw new ConversionException("the file contains no properties");
@@ -49,6 +53,7 @@ public record FileSplitter(String namespace, Collection<String> existing, Scalar
         for (Property property : properties) {
             if (format == FileFormat.PROPERTIES
                     && LOOKS_LIKE_SYNTAX.matcher(property.value()).find()) {
+                ExpansionBudget.chargeEntry(property.name(), "");
                 warnings.add("line " + property.line() + ": the value of '" + property.name()
                         + "' includes quotes, a # comment or trailing spaces, as it does when Java reads the file");
             }
@@ -89,10 +94,9 @@ public record FileSplitter(String namespace, Collection<String> existing, Scalar
     }
 
     private static List<Property> distinct(List<Property> properties) throws ConversionException {
-        SizeBudget budget = new SizeBudget();
         Map<String, Property> byName = new LinkedHashMap<>();
         for (Property property : properties) {
-            budget.spend(property.name(), property.value());
+            ExpansionBudget.chargeEntry(property.name(), "");
             validate(property);
             Property earlier = byName.putIfAbsent(property.name(), property);
             if (earlier != null && !earlier.value().equals(property.value())) {

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import io.latchkey.server.common.ExpansionBudget;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
@@ -22,7 +23,20 @@ final class FileText {
     /** A no-break or full-width space in indentation or after a separator, as in text copied from a web page. */
     private static final Pattern UNICODE_SPACE = Pattern.compile("(?m)(?:^ *+-?|:)([\\p{Zs}&&[^ ]])");
 
+    /** A builder can have twice the capacity that it needs, and is copied when it grows or becomes a string. */
+    static final int OUTPUT_COPIES = 4;
+
+    private static final int ESCAPE_LENGTH = 6;
+
     private FileText() {}
+
+    /** Charges a text that is about to be written. Characters above {@code plainMax} and control characters are escaped. */
+    static void chargeOutput(String text, char plainMax) {
+        long escapes = text.chars()
+                .filter(c -> c > plainMax || c == 0x2028 || c == 0x2029 || (Character.isISOControl(c) && c != '\n'))
+                .count();
+        ExpansionBudget.charge(OUTPUT_COPIES * (ExpansionBudget.bytes(text) + ESCAPE_LENGTH * escapes));
+    }
 
     /** Returns the text without a byte-order mark, and with line feeds as its line endings. */
     static String decode(byte[] content) throws ConversionException {
@@ -30,6 +44,7 @@ final class FileText {
                 .filter(each -> startsWith(content, BYTE_ORDER_MARK.getBytes(each)))
                 .findFirst()
                 .orElse(StandardCharsets.UTF_8);
+        ExpansionBudget.charge(2L * content.length); // The text, and its bytes for the parser.
         ByteBuffer bytes = ByteBuffer.wrap(content);
         CharBuffer chars = CharBuffer.allocate(content.length);
         boolean malformed = charset.newDecoder().decode(bytes, chars, true).isError();

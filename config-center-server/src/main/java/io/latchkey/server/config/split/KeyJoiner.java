@@ -3,6 +3,7 @@ package io.latchkey.server.config.split;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.latchkey.protocol.StrictText;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.Property;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +25,9 @@ public final class KeyJoiner {
     private static final Comparator<String> PRECEDENCE =
             Comparator.comparing(key -> key.replaceFirst("\\.properties$", ".yml~"));
 
-    private final SizeBudget budget = new SizeBudget();
+    /** Reading the file back encodes and decodes it. */
+    private static final int VERIFIED_COPIES = 4;
+
     private final Map<String, String> properties = new LinkedHashMap<>();
     private final Map<String, String> comments = new HashMap<>();
     /** The relaxed names of the properties and lists that a source with a higher precedence defines. */
@@ -41,6 +44,11 @@ public final class KeyJoiner {
      * @throws ConversionException if one file cannot represent the keys
      */
     public static JoinedFile join(FileFormat format, Map<String, byte[]> values, Map<String, String> descriptions)
+            throws ConversionException {
+        return ConversionException.withinBudget(() -> joinAll(format, values, descriptions));
+    }
+
+    private static JoinedFile joinAll(FileFormat format, Map<String, byte[]> values, Map<String, String> descriptions)
             throws ConversionException {
         KeyJoiner joiner = new KeyJoiner();
         SortedMap<String, byte[]> files = new TreeMap<>(PRECEDENCE.reversed());
@@ -67,7 +75,7 @@ public final class KeyJoiner {
             throw new ConversionException("the value of key '" + key + "' is not UTF-8 text" + USE_ARCHIVE);
         }
         String name = PropertyNames.ofKey(key);
-        budget.spend(name, value);
+        charge(name, value);
         String other = properties.put(name, value);
         if (other != null && !other.equals(value)) {
             throw new ConversionException(
@@ -90,7 +98,7 @@ public final class KeyJoiner {
         List<String> overridden = new ArrayList<>();
         for (Property property : parsed) {
             String name = prefix + property.name();
-            budget.spend(name, property.value());
+            charge(name, property.value());
             if (!defined.contains(relaxedUnit(name))) {
                 properties.put(name, property.value());
                 comments.put(name, fileComments.getOrDefault(property.name(), ""));
@@ -105,12 +113,19 @@ public final class KeyJoiner {
         }
     }
 
+    /** Each name is retained as written and in its relaxed form. */
+    private static void charge(String name, String value) {
+        ExpansionBudget.chargeEntry(name, value);
+        ExpansionBudget.chargeEntry(name, "");
+    }
+
     private static String relaxedUnit(String name) {
         return PropertyNames.relaxed(PropertyNames.unit(name));
     }
 
     private JoinedFile write(FileFormat format) throws ConversionException {
-        String text = format.write(properties, comments);
+        String text = ExpansionBudget.temporary(() -> format.write(properties, comments));
+        ExpansionBudget.charge(VERIFIED_COPIES * ExpansionBudget.bytes(text));
         verify(format, text);
         if (format == FileFormat.ENV) {
             properties.keySet().stream()

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.format.Property;
 import io.latchkey.server.config.format.ValueFormat;
@@ -123,6 +124,7 @@ final class KeyLayout {
     }
 
     private void warn(Property property, String message) {
+        ExpansionBudget.chargeEntry(message, "");
         warnings.add("line " + property.line() + ": " + message);
     }
 }

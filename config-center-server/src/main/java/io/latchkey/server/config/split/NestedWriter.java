@@ -1,6 +1,7 @@
 package io.latchkey.server.config.split;
 
 import io.latchkey.server.config.format.Yaml11Schema;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -74,7 +75,11 @@ final class NestedWriter {
     }
 
     private static String yamlString(String text) {
-        return PLAIN.matcher(text).matches() && Yaml11Schema.isString(text) ? text : quote(text);
+        if (!PLAIN.matcher(text).matches() || !Yaml11Schema.isString(text)) {
+            return quote(text);
+        }
+        FileText.chargeOutput(text, Character.MAX_VALUE);
+        return text;
     }
 
     private String jsonNode(PropertyNode node, String indent) {
@@ -102,6 +107,7 @@ final class NestedWriter {
 
     /** Returns a string that is valid in both JSON and YAML. */
     private static String quote(String text) {
+        FileText.chargeOutput(text, Character.MAX_VALUE);
         return '"'
                 + NEEDS_ESCAPE
                         .matcher(text)
@@ -114,7 +120,7 @@ final class NestedWriter {
         return switch (c) {
             case '"', '\\' -> "\\" + c;
             case '\n' -> "\\n";
-            default -> "\\u%04x".formatted((int) c);
+            default -> "\\u" + HexFormat.of().toHexDigits(c);
         };
     }
 }

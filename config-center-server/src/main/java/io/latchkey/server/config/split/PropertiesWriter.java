@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import java.util.HexFormat;
 import java.util.Map;
 
 /** Writes a properties file. Names and values are ASCII, because readers assume either ISO 8859-1 or UTF-8. */
@@ -19,11 +20,12 @@ final class PropertiesWriter {
     }
 
     private static void escape(String text, String special, StringBuilder file) {
+        FileText.chargeOutput(text, '~');
         text.chars().forEach(c -> {
             if (c == '\n') {
                 file.append("\\n");
             } else if (c < ' ' || c > '~') {
-                file.append("\\u%04x".formatted(c));
+                file.append("\\u").append(HexFormat.of().toHexDigits((char) c));
             } else {
                 file.append(special.indexOf(c) < 0 ? "" : "\\").append((char) c);
             }

@@ -1,5 +1,6 @@
 package io.latchkey.server.config.split;
 
+import io.latchkey.server.common.ExpansionBudget;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,15 +13,19 @@ final class PropertyNode {
     /** SnakeYAML rejects more than 50 levels. */
     private static final int DEPTH_MAX = 32;
 
+    private static final int NODE_BYTES = 250;
+
     private final Map<String, PropertyNode> children = new LinkedHashMap<>();
     private final @Nullable String property;
 
-    private PropertyNode(@Nullable String property) {
+    private PropertyNode(@Nullable String property, int depth) {
+        // The file has up to two lines for a node, indented by two spaces per level.
+        ExpansionBudget.charge(NODE_BYTES + FileText.OUTPUT_COPIES * 4L * depth);
         this.property = property;
     }
 
     static PropertyNode of(Set<String> names) {
-        PropertyNode root = new PropertyNode(null);
+        PropertyNode root = new PropertyNode(null, 0);
         names.forEach(name -> root.add(name, names));
         return root;
     }
@@ -39,12 +44,13 @@ final class PropertyNode {
             depth += boundary ? 1 : 0;
             // A property cannot also be a mapping, so "a.b" becomes a sibling of the property "a".
             if (boundary && !names.contains(name.substring(0, i))) {
-                node = node.children.computeIfAbsent(name.substring(start, i), level -> new PropertyNode(null));
+                int level = depth;
+                node = node.children.computeIfAbsent(name.substring(start, i), key -> new PropertyNode(null, level));
                 start = c == '.' ? i + 1 : i;
             }
             bracketed = c == '[' || (bracketed && c != ']');
         }
-        node.children.put(name.substring(start), new PropertyNode(name));
+        node.children.put(name.substring(start), new PropertyNode(name, depth));
     }
 
     /** Returns the full name of a leaf, or null for a mapping or list. */

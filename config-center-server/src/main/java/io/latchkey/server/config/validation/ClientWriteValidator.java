@@ -1,5 +1,6 @@
 package io.latchkey.server.config.validation;
 
+import io.latchkey.server.common.ExpansionQueue;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.CheckLevel;
@@ -38,25 +39,29 @@ public final class ClientWriteValidator {
     }
 
     /** Validates a request on the client port. The result is null if all values are valid, and otherwise a log message. */
-    public static Future<@Nullable String> validate(Vertx vertx, DataTree tree, Request request) {
+    public static Future<@Nullable String> validate(
+            Vertx vertx, ExpansionQueue expansions, DataTree tree, Request request) {
         List<ValueValidator.Candidate> candidates = candidates(request, null)
                 .filter(each -> needsValidation(tree, each.key()))
                 .toList();
-        return new ValueValidator().validate(vertx, tree, tree, candidates).map(verdict -> {
-            ValidationIssue first = verdict.rejected() ? verdict.errors().get(0) : null;
-            // The parser's message may quote the value, and this text is logged.
-            return first == null
-                    ? null
-                    : candidates.stream()
-                                    .map(ValueValidator.Candidate::key)
-                                    .filter(key -> key.key().equals(first.key()))
-                                    .findFirst()
-                                    .orElseThrow()
-                                    .namespace()
-                            + "/" + first.key() + " does not match its declared format "
-                            + first.format().displayName() + ": "
-                            + first.fault().location();
-        });
+        return new ValueValidator(expansions)
+                .validate(vertx, tree, tree, candidates)
+                .map(verdict -> {
+                    ValidationIssue first =
+                            verdict.rejected() ? verdict.errors().get(0) : null;
+                    // The parser's message may quote the value, and this text is logged.
+                    return first == null
+                            ? null
+                            : candidates.stream()
+                                            .map(ValueValidator.Candidate::key)
+                                            .filter(key -> key.key().equals(first.key()))
+                                            .findFirst()
+                                            .orElseThrow()
+                                            .namespace()
+                                    + "/" + first.key() + " does not match its declared format "
+                                    + first.format().displayName() + ": "
+                                    + first.fault().location();
+                });
     }
 
     /**
@@ -65,8 +70,9 @@ public final class ClientWriteValidator {
      * @param level the requested level, or null for that of each namespace
      * @return a future that fails with {@link ConfigWriteException} if a value must be rejected
      */
-    public static Future<Void> requireValid(Vertx vertx, DataTree tree, Request request, @Nullable CheckLevel level) {
-        return new ValueValidator()
+    public static Future<Void> requireValid(
+            Vertx vertx, ExpansionQueue expansions, DataTree tree, Request request, @Nullable CheckLevel level) {
+        return new ValueValidator(expansions)
                 .validate(vertx, tree, tree, candidates(request, level).toList())
                 .compose(verdict -> verdict.rejected()
                         ? Future.failedFuture(ConfigWriteException.malformed(verdict.errors(), false))

@@ -1,5 +1,7 @@
 package io.latchkey.server.config.validation;
 
+import io.latchkey.server.common.ExpansionBudget;
+import io.latchkey.server.common.ExpansionQueue;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.format.BareScalarCheck;
 import io.latchkey.server.config.format.CheckLevel;
@@ -20,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +33,15 @@ public final class ValueValidator {
     /** Up to this many bytes are parsed on the event loop. */
     private static final int SHORT_BYTES = 2_000;
 
+    /** The total length of the warnings about ambiguous values. Each repeats its key, and can stem from three bytes. */
+    private static final int DOUBT_CHARACTERS_MAX = 1_000_000;
+
     private final SchemaValidator schemas = new SchemaValidator();
+    private final ExpansionQueue expansions;
+
+    public ValueValidator(ExpansionQueue expansions) {
+        this.expansions = expansions;
+    }
 
     /** @param level what to do if the value is invalid, or null for the level of its namespace */
     public record Candidate(
@@ -84,18 +95,21 @@ public final class ValueValidator {
         for (String namespace : formats.keySet()) {
             withSchemas = FormatSettings.hasSchemas(rules, namespace) ? namespace : withSchemas;
         }
+        Callable<Verdict> work = () -> verdict(live, rules, changed);
+        ExpansionQueue.Job job = new ExpansionQueue.Job(changed.get(0).key().namespace(), live.memoryBytes(), 0, bytes);
         if (withSchemas != null) {
-            return ValidationQueue.of(vertx).run(vertx, withSchemas, () -> verdict(live, rules, changed));
+            String namespace = withSchemas;
+            return expansions.run(
+                    vertx, job, attempt -> ValidationQueue.of(vertx).run(vertx, namespace, attempt), work);
         }
-        return slow
-                ? vertx.executeBlocking(() -> verdict(live, rules, changed), false)
-                : Future.succeededFuture(verdict(live, rules, changed));
+        return slow ? expansions.run(vertx, job, work) : Future.succeededFuture(verdict(live, rules, changed));
     }
 
     private Verdict verdict(DataTree live, DataTree rules, List<Candidate> candidates) {
         Map<String, FormatSettings> byNamespace = new HashMap<>(2);
         List<ValidationIssue> issues = new ArrayList<>(0);
         boolean rejected = false;
+        long doubtCharacters = 0;
         for (Candidate candidate : candidates) {
             FormatSettings settings =
                     byNamespace.computeIfAbsent(candidate.key().namespace(), name -> FormatSettings.of(rules, name));
@@ -110,9 +124,18 @@ public final class ValueValidator {
             if (fault != null) {
                 issues.add(new ValidationIssue(key, format, fault, false));
                 rejected |= Objects.requireNonNullElse(candidate.level(), settings.check()) != CheckLevel.WARN;
-            } else if (yaml != null) {
-                Yaml11AmbiguityCheck.differences(yaml)
-                        .forEach(doubt -> issues.add(new ValidationIssue(key, format, doubt, true)));
+            } else if (yaml != null && doubtCharacters <= DOUBT_CHARACTERS_MAX) {
+                for (SyntaxFault doubt : Yaml11AmbiguityCheck.differences(yaml)) {
+                    doubtCharacters += 2L * key.length() + doubt.message().length();
+                    ExpansionBudget.chargeCopy(ExpansionBudget.ENTRY_BYTES + ExpansionBudget.bytes(doubt.message()));
+                    if (doubtCharacters > DOUBT_CHARACTERS_MAX) {
+                        String omitted = "this and later ambiguous values of the request are not listed";
+                        issues.add(new ValidationIssue(
+                                key, format, SyntaxFault.at(doubt.line(), doubt.column(), omitted), true));
+                        break;
+                    }
+                    issues.add(new ValidationIssue(key, format, doubt, true));
+                }
             }
         }
         return new Verdict(issues, rejected);

@@ -1,5 +1,7 @@
 package io.latchkey.server.config.write;
 
+import io.latchkey.protocol.ZPath;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
@@ -15,7 +17,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,14 +74,20 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
 
     /** Builds the requests, including the precondition checks described in {@link WritePlan}. */
     private static final class RequestBuilder {
+        /** The size of a creation in a transaction, without its path. */
+        private static final int FOLDER_BYTES = 40;
+
         private final ConfigTree config;
         private final List<Request> requests = new ArrayList<>();
         /** Deletions come last, because folders are created by the keys written under them. */
         private final List<ConfigKey> deleted = new ArrayList<>();
         /** The znodes that the requests create. */
         private final Set<String> created = new HashSet<>();
-        /** The znodes under which the requests create children. */
-        private final Set<String> parentsOfCreated = new HashSet<>();
+
+        private final NavigableSet<String> written = new TreeSet<>();
+
+        /** Each folder has its full path, so those of one deep key grow with the square of its depth. */
+        private long folderBytes;
 
         RequestBuilder(ConfigTree config) {
             this.config = config;
@@ -94,6 +104,9 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
                     checkStillAbsent(key);
                 }
             }
+            ExpansionBudget.chargeCopy(
+                    ReleaseWrite.BYTES_OF_KEY + 6L * key.key().length());
+            written.add(key.path());
             List<Acl> acl = createFolders(key);
             if (node == null && created.add(key.path())) {
                 requests.add(new Request.Create(key.path(), value, acl, CreateMode.PERSISTENT));
@@ -106,25 +119,42 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
         private List<Acl> createFolders(ConfigKey key) {
             List<Acl> acl = Acl.OPEN;
             String path = key.path();
-            for (int slash = ConfigKey.ROOT.length(); slash > 0; slash = path.indexOf('/', slash + 1)) {
-                String folder = path.substring(0, slash);
-                ZNode node = config.tree().node(folder);
-                parentsOfCreated.add(folder);
+            ZNode node = config.tree().node(ZPath.ROOT);
+            for (int start = 1, slash = path.indexOf('/', 1);
+                    slash > 0;
+                    start = slash + 1, slash = path.indexOf('/', start)) {
+                node = node == null ? null : node.child(path.substring(start, slash));
                 if (node == null) {
-                    if (created.add(folder)) {
-                        requests.add(new Request.Create(folder, null, acl, CreateMode.PERSISTENT));
-                    }
+                    createFolder(path.substring(0, slash), acl);
                 } else if (node.kind() == NodeKind.EPHEMERAL) {
                     throw new ConfigWriteException(
                             ConfigFailureReason.PARENT_IS_EPHEMERAL,
                             KeyedMessage.EMPTY
-                                    .about(key.key(), folder, "a parent of a key that you cannot read")
+                                    .about(
+                                            key.key(),
+                                            path.substring(0, slash),
+                                            "a parent of a key that you cannot read")
                                     .text(" is an ephemeral znode and cannot have children; choose another key"));
                 } else {
                     acl = node.acl();
                 }
             }
             return acl;
+        }
+
+        private void createFolder(String path, List<Acl> acl) {
+            if (!created.add(path)) {
+                return;
+            }
+            folderBytes += FOLDER_BYTES + path.length();
+            if (folderBytes > ReleaseWrite.BYTES_MAX) {
+                throw new ConfigWriteException(
+                        ConfigFailureReason.TOO_LARGE,
+                        "the paths of the new prefixes of these keys exceed the limit of " + ReleaseWrite.BYTES_MAX
+                                + " bytes; use keys with fewer segments, or several releases");
+            }
+            ExpansionBudget.chargeCopy(ReleaseWrite.BYTES_OF_KEY + 2L * path.length());
+            requests.add(new Request.Create(path, null, acl, CreateMode.PERSISTENT));
         }
 
         private void delete(ConfigKey key, WriteCondition condition) {
@@ -147,7 +177,9 @@ public record KeyWrite(ConfigKey key, byte @Nullable [] value, WriteCondition co
             List<Request> all = new ArrayList<>(requests);
             for (ConfigKey key : deleted) {
                 ZNode node = config.tree().node(key.path());
-                boolean folder = parentsOfCreated.contains(key.path()) || (node != null && node.childCount() > 0);
+                String next = written.ceiling(key.path() + "/");
+                boolean folder =
+                        (next != null && next.startsWith(key.path() + "/")) || (node != null && node.childCount() > 0);
                 all.add(
                         folder
                                 ? new Request.SetData(key.path(), null, Request.ANY_VERSION)

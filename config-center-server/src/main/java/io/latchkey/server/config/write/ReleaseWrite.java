@@ -18,6 +18,7 @@ import io.latchkey.zab.tree.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -126,7 +127,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
     record Undo(String namespace, int release, boolean force, Map<String, Integer> seen, ReleaseSplitter splitter)
             implements ReleaseWrite {
         public Undo {
-            seen = Map.copyOf(seen);
+            seen = Collections.unmodifiableMap(new TreeMap<>(seen)); // Map.copyOf is quadratic for similar hash codes.
         }
 
         @Override
@@ -202,7 +203,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             ReleaseSplitter splitter)
             implements ReleaseWrite {
         public RestoreToPoint {
-            seen = Map.copyOf(seen);
+            seen = Collections.unmodifiableMap(new TreeMap<>(seen)); // Map.copyOf is quadratic for similar hash codes.
         }
 
         @Override

@@ -104,13 +104,25 @@ public final class TimelineRoutes {
                                     .reversed())
                             .limit(limit)
                             .flatMap(name -> releases(caller, tree, name, limit))
-                            .forEach(events::add);
-            grayEvents(caller, tree, limit).forEach(events::add);
-            events.sort(Comparator.comparingLong((JsonObject event) -> event.getLong(TIME))
-                    .reversed());
-            return ApiResponse.ok(response.put(
-                    "events", new JsonArray(events.subList(0, Math.min(limit, events.size())))));
+                            .forEach(event -> add(events, event, limit));
+            grayEvents(caller, tree, limit).forEach(event -> add(events, event, limit));
+            retainNewest(events, limit);
+            return ApiResponse.ok(response.put("events", ApiJson.array(events, event -> event)));
         });
+    }
+
+    /** Each namespace can contribute as many events as the response may have. */
+    private static void add(List<JsonObject> events, JsonObject event, int limit) {
+        events.add(event);
+        if (events.size() > 2 * limit) {
+            retainNewest(events, limit);
+        }
+    }
+
+    private static void retainNewest(List<JsonObject> events, int limit) {
+        events.sort(Comparator.comparingLong((JsonObject event) -> event.getLong(TIME))
+                .reversed());
+        events.subList(Math.min(limit, events.size()), events.size()).clear();
     }
 
     private static JsonObject json(ClusterEvents.ReportedEvent notified) {
@@ -139,12 +151,9 @@ public final class TimelineRoutes {
     /** Lists releases with a few key names that the caller may read. Releases without any are omitted. */
     private static Stream<JsonObject> releases(AuthenticatedCaller caller, DataTree tree, String namespace, int limit) {
         ReleaseStore releases = ReleaseStore.of(tree, namespace);
-        return releases
-                .before(
-                        releases.newest() + 1,
-                        limit,
-                        release -> !readable(caller, namespace, release).isEmpty())
-                .stream()
+        return releases.before(releases.newest() + 1)
+                .filter(release -> !readable(caller, namespace, release).isEmpty())
+                .limit(limit)
                 .map(release -> {
                     List<String> keys = readable(caller, namespace, release);
                     return new JsonObject()
@@ -155,7 +164,10 @@ public final class TimelineRoutes {
                             .put("author", release.author())
                             .put("comment", release.comment())
                             .put("changed", keys.size())
-                            .put("keys", new JsonArray(keys.subList(0, Math.min(KEYS_NAMED, keys.size()))));
+                            .put(
+                                    "keys",
+                                    new JsonArray(
+                                            keys.stream().limit(KEYS_NAMED).toList()));
                 });
     }
 

@@ -24,6 +24,7 @@ import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
+import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Action;
@@ -164,8 +165,7 @@ public record TreeRoutes(HttpLoopContext loop) {
                 .put("stat", ApiJson.stat(NodeVisibilityFilter.stat(scope, path, node)));
         boolean whole = scope.of(path) == Visibility.ALL;
         if (whole) {
-            json.put("acl", ApiJson.array(node.acl(), TreeRoutes::json))
-                    .put("below", descendants(path, node).size());
+            json.put("acl", ApiJson.array(node.acl(), TreeRoutes::json)).put("below", countDescendants(node, 0));
         }
         return ApiJson.putBytes(json, "data", reader.data(scope, path, node));
     }
@@ -190,6 +190,19 @@ public record TreeRoutes(HttpLoopContext loop) {
             }
         }
         return letters.toString();
+    }
+
+    /** Adds the descendants to a count, and stops at {@link #DESCENDANTS_MAX}. */
+    private static int countDescendants(ZNode node, int counted) {
+        int count = counted;
+        for (String name : node.childNames()) {
+            ZNode child = node.child(name);
+            if (count >= DESCENDANTS_MAX || child == null) {
+                break;
+            }
+            count = countDescendants(child, count) + 1;
+        }
+        return count;
     }
 
     /** Returns up to {@link #DESCENDANTS_MAX} descendants, children before their parents. */
@@ -245,6 +258,11 @@ public record TreeRoutes(HttpLoopContext loop) {
                 throw ProblemException.conflict("'" + path + "' has more than " + DESCENDANTS_MAX
                         + " descendants; delete them in several requests");
             }
+            RequestLimiter.retain(
+                    request.context(),
+                    below.stream()
+                            .mapToLong(one -> BYTES_OF_ZNODE + one.length())
+                            .sum());
             below.forEach(one -> steps.add(new Request.Delete(one, Request.ANY_VERSION)));
         }
         steps.add(new Request.Delete(path, version));
@@ -268,7 +286,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         Caller caller = asClientCaller(request.caller());
         request.respond(loop.withTimeout(loop.view().sync())
                 .compose(before -> ClientWriteValidator.requireValid(
-                                request.context().vertx(), before, change, level)
+                                request.context().vertx(), loop.expansions(), before, change, level)
                         .map(RequestMetadata.ofValidation(before.zxid()).addTo(caller))
                         // The caller supplied the values, or may read their source.
                         .recover(failure -> Future.failedFuture(
@@ -330,6 +348,7 @@ public record TreeRoutes(HttpLoopContext loop) {
         }
         CopyPlan copy = new CopyPlan(reader, scope);
         copy.add(from, node, to);
+        RequestLimiter.retain(request.context(), copy.bytes);
         JsonObject response = new JsonObject().put("copied", copy.steps.size());
         submit(request, to, new Request.Multi(copy.steps), ApiResponse.ok(response));
     }

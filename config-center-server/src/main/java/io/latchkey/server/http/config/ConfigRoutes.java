@@ -31,6 +31,7 @@ import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.EntityTag;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -126,7 +127,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     }
 
     private void listNamespaces(ApiRequest request) {
-        loop.read(request, tree -> {
+        loop.readInBackground(request, tree -> {
             JsonArray names = ApiJson.array(
                     new ConfigTree(tree)
                             .namespaces().stream()
@@ -222,11 +223,16 @@ public record ConfigRoutes(HttpLoopContext loop) {
                 throw namespaceNotFound(namespace);
             }
             KeyIndex.Page page = page(request.caller(), namespace, node, after, limit);
-            JsonArray keys = new JsonArray();
-            page.keys().forEach(key -> keys.add(summary(config, new ConfigKey(namespace, key))));
-            JsonObject json = new JsonObject().put("keys", keys);
-            return ApiResponse.ok(
-                    page.more() ? json.put("next", page.keys().get(page.keys().size() - 1)) : json);
+            JsonPage keys = new JsonPage();
+            int listed = 0;
+            while (listed < page.keys().size()
+                    && keys.add(
+                            summary(config, new ConfigKey(namespace, page.keys().get(listed))))) {
+                listed++;
+            }
+            JsonObject json = new JsonObject().put("keys", keys.elements());
+            boolean more = page.more() || listed < page.keys().size();
+            return ApiResponse.ok(more ? json.put("next", page.keys().get(listed - 1)) : json);
         });
     }
 
@@ -373,7 +379,7 @@ public record ConfigRoutes(HttpLoopContext loop) {
     private void history(ApiRequest request) {
         ConfigKey key = request.key();
         int version = request.query(VERSION, 0, 1, Integer.MAX_VALUE);
-        loop.read(request, tree -> {
+        loop.readInBackground(request, tree -> {
             ConfigTree config = new ConfigTree(tree);
             return ApiResponse.ok(
                     version == 0

@@ -6,7 +6,6 @@ import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.KeyChangeIndex;
 import io.latchkey.server.config.Revision;
-import io.latchkey.server.config.release.Release;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryAck;
@@ -161,14 +160,12 @@ public final class DeliveryRoutes {
     }
 
     private static LastChange lastChange(ReleaseStore releases, ConfigSubscriber subscriber) {
-        List<Release> last = releases.before(
-                releases.newest() + 1,
-                1,
-                release -> release.items().stream().anyMatch(item -> subscriber.subscribesTo(item.key())));
         // Even without a release, an instance whose values are withheld must not count as current.
-        return last.isEmpty()
-                ? LastChange.UNKNOWN
-                : new LastChange(last.get(0).zxid(), last.get(0).timeMs());
+        return releases.before(releases.newest() + 1)
+                .filter(release -> release.items().stream().anyMatch(item -> subscriber.subscribesTo(item.key())))
+                .findFirst()
+                .map(last -> new LastChange(last.zxid(), last.timeMs()))
+                .orElse(LastChange.UNKNOWN);
     }
 
     private JsonObject report(

@@ -5,6 +5,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import io.latchkey.server.change.ConfigWriter;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyedMessage;
@@ -172,10 +173,13 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
             Function<ConfigWriter.AppliedChange, ApiResponse> response) {
         return new ConfigWriteService(loop)
                 .perform(request, by, write)
-                .compose(done -> request.context()
-                        .vertx()
-                        .executeBlocking(
-                                () -> ConfigWriteService.withWarnings(response.apply(done), done.warnings()), false));
+                .compose(done -> loop.expand(
+                                request, () -> ConfigWriteService.withWarnings(response.apply(done), done.warnings()))
+                        // Status 503 would claim that nothing was changed.
+                        .recover(failure -> Future.failedFuture(
+                                failure instanceof ExpansionBudget.ExceededException
+                                        ? ProblemException.outcomeUnknown()
+                                        : failure)));
     }
 
     private boolean hasUniqueVersions() {

@@ -26,6 +26,7 @@ import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -55,6 +56,12 @@ public record GrayRoutes(HttpLoopContext loop) {
     private static final String DRY_RUN = "dryRun";
     private static final String VERSION = BodyFields.VERSION;
     private static final int PRIORITY_MAX = 1_000;
+
+    /** Every server caches the parsed rules of each gray release. */
+    private static final int RULES_MAX = 1_000;
+
+    private static final int LABEL_BYTES_MAX = 64_000;
+
     private static final Set<String> OF_CHANGE = Set.of(LABELS, ADDRESSES, INSTANCES, PERCENT, VERSION);
     private static final Set<String> OF_FIRST = Set.of(LABELS, ADDRESSES, INSTANCES, PERCENT, PRIORITY);
     private static final Set<String> OF_START = Set.of(
@@ -241,6 +248,14 @@ public record GrayRoutes(HttpLoopContext loop) {
             loop.require(Feature.INSTANCE_TARGETING);
         }
         BodyFields.number(body, PERCENT, 1, GrayTargeting.ALL, GrayTargeting.ALL);
+        JsonObject labels = body.getJsonObject(LABELS, new JsonObject());
+        if (labels.size() > RULES_MAX
+                || body.getJsonArray(ADDRESSES, new JsonArray()).size() > RULES_MAX
+                || JsonEncoder.length(labels) > LABEL_BYTES_MAX) {
+            throw ProblemException.badRequest("a gray release must not have more than " + RULES_MAX + " addresses, "
+                    + RULES_MAX + " labels or " + LABEL_BYTES_MAX
+                    + " bytes of labels; use CIDR blocks, or one label that the instances share");
+        }
         GrayTargeting audience = GrayTargeting.of(body);
         String problem = audience.validationError();
         if (problem != null) {

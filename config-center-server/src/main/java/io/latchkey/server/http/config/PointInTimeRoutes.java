@@ -15,6 +15,7 @@ import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonPage;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.zab.tree.DataTree;
@@ -120,7 +121,8 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             ApiRequest request, DataTree tree, ValueSource source, Predicate<String> wanted, int limit) {
         String namespace = request.namespace();
         ConfigReader.Bulk reader = loop.reader(tree, request.caller()).bulk(namespace);
-        JsonArray entries = new JsonArray();
+        JsonPage page = new JsonPage();
+        JsonArray entries = page.elements();
         JsonObject response = new JsonObject().put("zxid", ApiJson.zxid(tree.zxid()));
         long bytes = 0;
         String last = "";
@@ -134,12 +136,13 @@ public record PointInTimeRoutes(HttpLoopContext loop) {
             }
             byte[] value = reader.value(entry);
             bytes += value.length;
-            if (entries.size() == limit || (bytes > loop.config().limits().responseBytesMax() && !entries.isEmpty())) {
+            if (entries.size() == limit
+                    || (bytes > loop.config().limits().responseBytesMax() && !entries.isEmpty())
+                    || !page.add(ApiJson.entry(entry, value))) {
                 // The response would be too large, so return a cursor.
                 response.put("next", last);
                 break;
             }
-            entries.add(ApiJson.entry(entry, value));
             last = name;
         }
         return response.put("entries", entries);

@@ -4,6 +4,7 @@ import static io.vertx.core.http.HttpMethod.POST;
 
 import io.latchkey.server.change.Preflight;
 import io.latchkey.server.change.WriteSimulator.Simulation;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.release.PointInTime;
@@ -56,7 +57,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
     private void check(ApiRequest request) {
         loop.requireServing();
         request.respond(loop.withTimeout(loop.view().sync())
-                .compose(tree -> request.context().vertx().executeBlocking(() -> simulate(request, tree), false)));
+                .compose(tree -> loop.expand(request, () -> simulate(request, tree))));
     }
 
     private ApiResponse simulate(ApiRequest request, DataTree tree) {
@@ -135,6 +136,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
         for (String name : lengths.fieldNames()) {
             ConfigKey key = ReleaseBody.key(namespace, name);
 
+            ExpansionBudget.chargeEntry(name, "");
             Object given = lengths.getValue(name);
             byte[] value = null;
             if (given instanceof Integer length && length >= 0) {
@@ -146,6 +148,7 @@ public record PreflightRoutes(HttpLoopContext loop) {
                     throw ProblemException.tooLarge(
                             "a release exceeds the limit of " + ReleaseWrite.BYTES_MAX + " bytes; split it");
                 }
+                ExpansionBudget.chargeCopy(2L * length);
                 value = new byte[length];
                 Arrays.fill(value, PLACEHOLDER);
             } else if (given != null) {

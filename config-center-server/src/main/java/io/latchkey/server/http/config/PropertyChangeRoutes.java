@@ -2,7 +2,7 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
-import io.latchkey.server.common.WorkerPool;
+import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.format.PropertyDiff;
 import io.latchkey.server.config.format.ValueFormat;
@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the properties of two values that the caller supplies. Reads no stored value. */
-public record PropertyChangeRoutes(HttpLoopContext loop) {
+public record PropertyChangeRoutes(HttpLoopContext loop, WorkerThrottle workers) {
     private static final String BEFORE = "before";
     private static final String AFTER = "after";
 
@@ -39,7 +39,7 @@ public record PropertyChangeRoutes(HttpLoopContext loop) {
     private void compare(ApiRequest request) {
         loop.requireServing();
         DataTree tree = loop.latest();
-        request.respond(WorkerPool.PREVIEWS.run(request.context().vertx(), () -> response(request, tree)));
+        request.respond(loop.expand(request, workers::run, () -> response(request, tree)));
     }
 
     private static ApiResponse response(ApiRequest request, DataTree tree) {

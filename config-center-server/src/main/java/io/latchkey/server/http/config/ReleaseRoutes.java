@@ -71,20 +71,24 @@ public record ReleaseRoutes(HttpLoopContext loop, DraftPlans plans) {
                 throw ConfigRoutes.namespaceNotFound(namespace);
             }
             ReleaseJson json = new ReleaseJson(config, namespace, request.caller());
-            List<Release> page = releases.before(before, limit + 1, json::isVisible);
-            JsonArray listed = ApiJson.array(page.stream().limit(limit), release -> json.summary(release));
+            // Only the summaries are retained, because a release can list thousands of keys.
+            JsonArray listed = ApiJson.array(
+                    releases.before(before).filter(json::isVisible).limit(limit + 1L), json::summary);
+            boolean more = listed.size() > limit;
+            if (more) {
+                listed.remove(limit);
+            }
             // Consecutive pages meet at the zxid of a release, so each event is on exactly one page.
             Release boundary = releases.get(before);
             long toZxid = boundary != null ? boundary.zxid() : before > releases.newest() ? Long.MAX_VALUE : 0;
-            long fromZxid = page.size() > limit ? page.get(limit - 1).zxid() : 0;
+            long fromZxid =
+                    more ? Long.parseLong(listed.getJsonObject(limit - 1).getString("zxid")) : 0;
             Stream<JsonObject> events = new GrayHistoryJson(tree, namespace, request.caller()).events(fromZxid, toZxid);
             JsonObject response = new JsonObject()
                     .put("releases", listed)
-                    .put("grayEvents", new JsonArray(events.limit(PAGE_MAX).toList()));
+                    .put("grayEvents", ApiJson.array(events.limit(PAGE_MAX), event -> event));
             return ApiResponse.ok(
-                    page.size() > limit
-                            ? response.put("next", page.get(limit - 1).number())
-                            : response);
+                    more ? response.put("next", listed.getJsonObject(limit - 1).getInteger("number")) : response);
         });
     }
 

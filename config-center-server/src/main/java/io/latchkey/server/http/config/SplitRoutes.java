@@ -2,7 +2,8 @@ package io.latchkey.server.http.config;
 
 import static io.vertx.core.http.HttpMethod.POST;
 
-import io.latchkey.server.common.WorkerPool;
+import io.latchkey.server.common.ExpansionBudget;
+import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.config.split.ConversionException;
 import io.latchkey.server.config.split.FileFormat;
 import io.latchkey.server.config.split.FileSplitter;
@@ -10,6 +11,7 @@ import io.latchkey.server.config.split.JoinedFile;
 import io.latchkey.server.config.split.KeyJoiner;
 import io.latchkey.server.config.split.ScalarMode;
 import io.latchkey.server.config.split.SplitFile;
+import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.BodyFields;
@@ -28,7 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Converts between one file and keys. The input is in the request, so no stored data is read or changed. */
-public record SplitRoutes(HttpLoopContext loop) {
+public record SplitRoutes(HttpLoopContext loop, WorkerThrottle workers) {
     private static final String FORMAT = "format";
     private static final String KEYS = "keys";
     private static final String KEY = "key";
@@ -40,12 +42,11 @@ public record SplitRoutes(HttpLoopContext loop) {
     }
 
     private Endpoint endpoint(String path, Function<ApiRequest, JsonObject> conversion) {
-        return Endpoint.of(
-                        POST,
-                        ConfigRoutes.NAMESPACE + path,
-                        RequiredPermission.someKeys(),
-                        request -> loop.readInBackground(
-                                request, WorkerPool.PREVIEWS, tree -> ApiResponse.ok(conversion.apply(request))))
+        return Endpoint.of(POST, ConfigRoutes.NAMESPACE + path, RequiredPermission.someKeys(), request -> {
+                    loop.requireServing();
+                    request.respond(
+                            loop.expand(request, workers::run, () -> ApiResponse.ok(conversion.apply(request))));
+                })
                 .withBody(RequestBodyType.VALUES);
     }
 
@@ -60,16 +61,17 @@ public record SplitRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest("\"yamlScalars\" must be " + ScalarMode.NAMES);
         }
         List<String> existing = body.containsKey("existingKeys") ? BodyFields.texts(body, "existingKeys") : List.of();
+        existing.forEach(key -> ExpansionBudget.chargeEntry(key, key));
         try {
             SplitFile file = new FileSplitter(request.namespace(), existing, scalars)
                     .split(name, format, bytes(body, "contentBase64"));
-            JsonArray keys = new JsonArray();
-            file.values()
-                    .forEach((key, value) -> keys.add(new JsonObject()
-                            .put(KEY, key)
-                            .put("value", value)
-                            .put(DESCRIPTION, file.descriptions().getOrDefault(key, ""))));
-            return new JsonObject().put(KEYS, keys).put("warnings", new JsonArray(file.warnings()));
+            JsonArray keys = ApiJson.array(
+                    file.values().entrySet(),
+                    each -> new JsonObject()
+                            .put(KEY, each.getKey())
+                            .put("value", each.getValue())
+                            .put(DESCRIPTION, file.descriptions().getOrDefault(each.getKey(), "")));
+            return new JsonObject().put(KEYS, keys).put("warnings", ApiJson.array(file.warnings(), warning -> warning));
         } catch (ConversionException e) {
             throw ProblemException.badRequest("cannot split " + name + ": " + e.getMessage());
         }

@@ -1,6 +1,7 @@
 package io.latchkey.server.http.rollout;
 
 import io.latchkey.protocol.DeliveryRemark;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
@@ -13,6 +14,7 @@ import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.ConfigReader;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.rollout.Coverage;
 import io.latchkey.server.rollout.Coverage.Role;
 import io.latchkey.server.rollout.EnumNames;
@@ -200,6 +202,23 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
     }
 
     JsonObject detail(Rollout rollout, DeliveryTable deliveries) {
+        return detail(rollout, deliveries, changes(rollout));
+    }
+
+    /** Omits the changes if they exceed the limit, because the response to a committed write must not fail. */
+    JsonObject detailAfterWrite(Rollout rollout, DeliveryTable deliveries, long bytesMax) {
+        try {
+            return detail(rollout, deliveries, ExpansionBudget.within(bytesMax, () -> {
+                JsonArray changes = changes(rollout);
+                ExpansionBudget.charge(JsonEncoder.length(changes));
+                return changes;
+            }));
+        } catch (ExpansionBudget.ExceededException e) {
+            return detail(rollout, deliveries, new JsonArray());
+        }
+    }
+
+    private JsonObject detail(Rollout rollout, DeliveryTable deliveries, JsonArray changes) {
         List<SubscriberEntry> subscriptions = deliveries.withDeparted(store.tree(), store.namespace());
         GrayRelease gray = store.gray(rollout);
         Collection<ProcessReport> reports = gray == null ? List.of() : ProcessReport.of(visible(subscriptions), gray);
@@ -226,7 +245,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
             json.put("reach", reach(rollout.spec().plan(), rollout.spec().keyNames(), subscriptions));
         }
         return json.put("events", ApiJson.array(rollout.events(), event -> event(rollout, event)))
-                .put("changes", changes(rollout))
+                .put("changes", changes)
                 .put("instances", gray == null ? new JsonArray() : instances(rollout, connected, reports))
                 .mergeIn(counts(connected.values()))
                 .put("applications", applications(rollout, connected.values()))

@@ -104,13 +104,17 @@ public record RolloutRoutes(HttpLoopContext loop) {
             if (!json.isVisible(json.store().require(number))) {
                 throw json.store().notFound(number);
             }
-            return ApiResponse.ok(detail(request, tree, number));
+            return ApiResponse.ok(json.detail(
+                    json.store().require(number), loop.dependencies().deliveries()));
         });
     }
 
-    private JsonObject detail(ApiRequest request, DataTree tree, int number) {
+    private JsonObject detailAfterWrite(ApiRequest request, DataTree tree, int number) {
         RolloutJson json = json(request, tree);
-        return json.detail(json.store().require(number), loop.dependencies().deliveries());
+        return json.detailAfterWrite(
+                json.store().require(number),
+                loop.dependencies().deliveries(),
+                loop.config().limits().memoryBytes());
     }
 
     /** @throws ProblemException if the plan is invalid, or the cluster does not support rollouts */
@@ -198,7 +202,8 @@ public record RolloutRoutes(HttpLoopContext loop) {
         String namespace = request.namespace();
         new ConfigWriteService(loop).applyAndRespond(request, body, write, done -> {
             DataTree tree = done.after().tree();
-            return new ApiResponse(201, Map.of(), detail(request, tree, new RolloutStore(tree, namespace).newest()));
+            return new ApiResponse(
+                    201, Map.of(), detailAfterWrite(request, tree, new RolloutStore(tree, namespace).newest()));
         });
     }
 
@@ -220,6 +225,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
                         request,
                         body,
                         write,
-                        done -> ApiResponse.ok(detail(request, done.after().tree(), number)));
+                        done -> ApiResponse.ok(
+                                detailAfterWrite(request, done.after().tree(), number)));
     }
 }

@@ -1,6 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.protocol.StrictText;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigKeyEntry;
 import io.latchkey.server.config.Revision;
@@ -8,8 +9,10 @@ import io.latchkey.server.config.TraceContext;
 import io.latchkey.zab.tree.Stat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +54,16 @@ public final class ApiJson {
         return putBytes(new JsonObject(), "value", bytes);
     }
 
-    /** Encodes each element. */
+    /** Encodes each element, and charges it to the {@link ExpansionBudget}. */
     public static <T> JsonArray array(Stream<T> all, Function<? super T, ?> form) {
-        return new JsonArray(all.map(form).toList());
+        boolean charged = ExpansionBudget.isActive();
+        List<Object> elements = new ArrayList<>();
+        all.forEachOrdered(each -> {
+            Object element = form.apply(each);
+            ExpansionBudget.charge(charged ? JsonEncoder.heapBytes(element) : 0);
+            elements.add(element);
+        });
+        return new JsonArray(elements);
     }
 
     public static <T> JsonArray array(Collection<T> all, Function<? super T, ?> form) {

@@ -3,7 +3,7 @@ package io.latchkey.server.http.support;
 import io.latchkey.protocol.EntryName;
 import io.latchkey.protocol.StrictText;
 import io.latchkey.protocol.ZPath;
-import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.write.WriteCondition;
 import io.latchkey.server.lock.LeaseCredentials;
@@ -19,7 +19,6 @@ import io.latchkey.zab.tree.Submission.Note;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLDecoder;
@@ -46,9 +45,6 @@ public final class ApiRequest {
 
     private static final int AUTHOR_MAX = 200;
     private static final int COMMENT_MAX = 2_000;
-
-    /** A parsed JSON value takes up to about 100 bytes however short its text is. */
-    private static final long JSON_VALUES_MAX = MemoryBudget.ofProcess().http() / 64;
 
     private static final Pattern RAW_TEXT = Pattern.compile("(?i)\\s*text/plain\\s*(;[^,]*)?");
 
@@ -339,29 +335,13 @@ public final class ApiRequest {
 
     /** Returns the body as a JSON object. */
     public JsonObject json() {
-        byte[] body = bytes();
-        if (jsonValues(body) > JSON_VALUES_MAX) {
-            throw ProblemException.tooLarge("the body must not contain more than " + JSON_VALUES_MAX
-                    + " JSON values; split it into several requests");
+        Buffer body = Objects.requireNonNullElseGet(context.body().buffer(), Buffer::buffer);
+        // A body that is declared as JSON was checked when it arrived. A task has less memory left while it holds the
+        // values.
+        if (!endpoint.content().isJson() || ExpansionBudget.isActive()) {
+            ExpansionBudget.charge(JsonBody.parsedBytes(body) + 2L * body.length());
         }
-        try {
-            return new JsonObject(Buffer.buffer(body));
-        } catch (DecodeException e) {
-            throw ProblemException.badRequest("the body must be a JSON object");
-        }
-    }
-
-    /** Counts the separators outside strings, without building the values. */
-    private static int jsonValues(byte[] json) {
-        int values = 0;
-        boolean inString = false;
-        boolean escaped = false;
-        for (byte b : json) {
-            inString ^= b == '"' && !escaped;
-            escaped = inString && b == '\\' && !escaped;
-            values += !inString && (b == ',' || b == '[' || b == '{') ? 1 : 0;
-        }
-        return values;
+        return JsonBody.parse(body);
     }
 
     /** Returns the body as a JSON object, rejecting unknown fields. */

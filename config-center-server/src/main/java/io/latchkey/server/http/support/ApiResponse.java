@@ -18,7 +18,7 @@ public record ApiResponse(
     private static final String VARY = "Vary";
 
     public ApiResponse(int status, Map<String, String> headers, JsonObject json) {
-        this(status, headers, json.toBuffer());
+        this(status, headers, JsonEncoder.encode(json));
     }
 
     public static ApiResponse ok(JsonObject json) {

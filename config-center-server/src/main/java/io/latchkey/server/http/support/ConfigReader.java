@@ -19,6 +19,7 @@ import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -153,7 +154,8 @@ public final class ConfigReader {
 
     /** Returns what the caller may learn from errors and warnings, given the keys whose values it supplied. */
     public Diagnostics diagnostics(String namespace, Collection<String> suppliedKeys) {
-        return new Diagnostics(namespace, Set.copyOf(suppliedKeys));
+        // Set.copyOf takes quadratic time for names with similar hash codes.
+        return new Diagnostics(namespace, new HashSet<>(suppliedKeys));
     }
 
     /** Returns the value of a change, or null if it is a deletion. */

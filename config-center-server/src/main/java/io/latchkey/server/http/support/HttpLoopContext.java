@@ -1,6 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.change.ConfigWriter;
+import io.latchkey.server.common.ExpansionQueue;
 import io.latchkey.server.common.Timeouts;
 import io.latchkey.server.common.WorkerPool;
 import io.latchkey.server.config.ConfigWriteException;
@@ -20,6 +21,7 @@ import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
+import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +71,30 @@ public record HttpLoopContext(
 
     /** Returns the pipeline for configuration changes. */
     public ConfigWriter writer() {
-        return new ConfigWriter(view, dependencies.pending(), this::wallClockMs);
+        return new ConfigWriter(view, dependencies.pending(), expansions(), this::wallClockMs);
+    }
+
+    public ExpansionQueue expansions() {
+        return dependencies.ledger().expansions;
+    }
+
+    /**
+     * Runs work that expands a request or stored data, under an {@link io.latchkey.server.common.ExpansionBudget}. It may
+     * run more than once.
+     *
+     * @param workers runs the first attempt
+     */
+    public <T> Future<T> expand(
+            ApiRequest request, Function<Callable<Boolean>, Future<Boolean>> workers, Callable<T> work) {
+        ExpansionQueue.Job job = new ExpansionQueue.Job(
+                request.caller().identity() + "@" + request.caller().address(),
+                view.tree().memoryBytes());
+        return expansions().run(view.vertx(), job, workers, work);
+    }
+
+    /** Like {@link #expand(ApiRequest, Function, Callable)}, for work that must not queue behind reads. */
+    public <T> Future<T> expand(ApiRequest request, Callable<T> work) {
+        return expand(request, attempt -> view.vertx().executeBlocking(attempt, false), work);
     }
 
     public LockMonitor locks() {
@@ -123,7 +148,7 @@ public record HttpLoopContext(
 
     /**
      * Like {@link #read}, but on a worker thread, for slow reads. Trees are immutable, so the event loop continues to
-     * serve clients and peers.
+     * serve clients and peers. The function is subject to the rules of {@link #expand}.
      */
     public void readInBackground(ApiRequest request, Function<DataTree, ApiResponse> reading) {
         request.respond(inBackground(request, reading));
@@ -145,7 +170,7 @@ public record HttpLoopContext(
     private Future<ApiResponse> inBackground(ApiRequest request, Function<DataTree, ApiResponse> reading) {
         return tree(request).compose(tree -> {
             reads.beforeExpose(tree.zxid());
-            return reads.throttled(() -> request.context().vertx().executeBlocking(() -> reading.apply(tree), false));
+            return expand(request, reads.workers::run, () -> reading.apply(tree));
         });
     }
 
@@ -153,7 +178,7 @@ public record HttpLoopContext(
     public void readInBackground(ApiRequest request, WorkerPool pool, Function<DataTree, ApiResponse> reading) {
         request.respond(tree(request).compose(tree -> {
             reads.beforeExpose(tree.zxid());
-            return pool.run(request.context().vertx(), () -> reading.apply(tree));
+            return expand(request, attempt -> pool.run(view.vertx(), attempt), () -> reading.apply(tree));
         }));
     }
 

@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.LoopObserver;
@@ -7,14 +8,11 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Provides monotonic reads over HTTP and tracks what readers are waiting for on one event loop. A client's next request
@@ -22,14 +20,11 @@ import java.util.function.Supplier;
  * any loop has exposed. Confined to the event loop.
  */
 public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopObserver {
-    private static final int BACKGROUND_READS_MAX = 4;
-
     private final LocalTreeView view;
     private final AtomicLong exposedZxid;
     private final Map<Future<Void>, Waiter> waiters = new LinkedHashMap<>();
     private int needs;
-    private final Deque<Runnable> queuedReads = new ArrayDeque<>();
-    private int activeReads;
+    final WorkerThrottle workers;
 
     private record Waiter(Promise<Void> promise, BooleanSupplier condition) {}
 
@@ -37,6 +32,7 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
     public HttpReadTracker(LocalTreeView view, AtomicLong exposedZxid) {
         this.view = view;
         this.exposedZxid = exposedZxid;
+        this.workers = new WorkerThrottle(view.vertx());
         view.setEager(false);
         view.addObserver(this);
     }
@@ -96,27 +92,6 @@ public final class HttpReadTracker implements SubscriptionDispatcher.Host, LoopO
     public void cancel(Future<Void> future) {
         if (waiters.remove(future) != null) {
             release();
-        }
-    }
-
-    /**
-     * Limits how many responses workers have built, or are building, that this loop has not yet charged. Workers would
-     * otherwise outpace a busy loop and fill the heap.
-     */
-    <T> Future<T> throttled(Supplier<Future<T>> survey) {
-        Promise<T> result = Promise.promise();
-        queuedReads.add(() -> survey.get().andThen(result).onComplete(done -> {
-            activeReads--;
-            startBackgroundReads();
-        }));
-        startBackgroundReads();
-        return result.future();
-    }
-
-    private void startBackgroundReads() {
-        while (activeReads < BACKGROUND_READS_MAX && !queuedReads.isEmpty()) {
-            activeReads++;
-            queuedReads.remove().run();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.protocol.LostKeys;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.config.format.ValidationIssue;
 import io.latchkey.server.delivery.Withheld;
@@ -74,6 +75,8 @@ public final class ProblemException extends RuntimeException {
                     "the disk is nearly full; nothing was changed. Free disk space, or use another server");
         } else if (failure instanceof OverloadedException) {
             return overloaded(failure.getMessage() + "; nothing was changed, so retry later");
+        } else if (failure instanceof ExpansionBudget.ExceededException) {
+            return overloaded(String.valueOf(failure.getMessage()));
         } else if (failure instanceof TimeoutException) {
             return writing
                     ? outcomeUnknown()
@@ -293,7 +296,7 @@ public final class ProblemException extends RuntimeException {
         return of(503, "overloaded", "Server overloaded", detail);
     }
 
-    static ProblemException outcomeUnknown() {
+    public static ProblemException outcomeUnknown() {
         return of(
                 504,
                 "outcome-unknown",

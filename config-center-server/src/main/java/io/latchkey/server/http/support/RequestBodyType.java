@@ -32,11 +32,15 @@ public enum RequestBodyType {
         this.isLong = isLong;
     }
 
+    public boolean isJson() {
+        return this == JSON || this == VALUES;
+    }
+
     /** @throws ProblemException if this kind of body is not accepted, or was surely sent by mistake */
     public void check(HttpServerRequest request) {
         String type = request.getHeader("Content-Type");
         String lower = type == null ? "" : type.toLowerCase(Locale.ROOT).trim();
-        if ((this == JSON || this == VALUES) && !lower.startsWith(JSON_TYPE)) {
+        if (isJson() && !lower.startsWith(JSON_TYPE)) {
             throw ProblemException.unsupportedMediaType("the body must be JSON with Content-Type: " + JSON_TYPE);
         } else if (this == FORM && type != null && !lower.startsWith(FORM_TYPE)) {
             throw ProblemException.unsupportedMediaType("the body must be a form with Content-Type: " + FORM_TYPE);

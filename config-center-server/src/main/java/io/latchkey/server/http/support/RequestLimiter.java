@@ -26,6 +26,9 @@ public final class RequestLimiter {
     /** The fixed cost of a request covers a body up to this length, such as that of a lock request. */
     private static final int SMALL_BODY_BYTES = 512;
 
+    /** What a small body can expand to. */
+    private static final int SMALL_RETAINED_BYTES = 32 << 10;
+
     /** The URI is stored as text, as decoded parameters and as what an endpoint derives from them. */
     private static final int URI_COPIES = 6;
 
@@ -166,6 +169,17 @@ public final class RequestLimiter {
         visit(context).shrinkBody(Math.max(0, context.body().length()));
     }
 
+    /**
+     * Charges what a request retains in addition to its body until it is answered, such as its parsed JSON.
+     *
+     * @throws ProblemException if the memory is not available
+     */
+    public static void retain(RoutingContext context, long bytes) {
+        if (bytes > SMALL_RETAINED_BYTES) {
+            visit(context).retain(bytes);
+        }
+    }
+
     private static long declaredBytes(HttpServerRequest request, int bytesMax) {
         String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
         if (length == null) {
@@ -189,6 +203,7 @@ public final class RequestLimiter {
      */
     public static void beginWaiting(RoutingContext context) {
         RequestCredential.of(context).requireValid();
+        bodyRead(context); // A waiting request does not retain its parsed body.
         visit(context).beginWaiting();
     }
 
@@ -292,11 +307,23 @@ public final class RequestLimiter {
             if (over || bytes == 0) {
                 return;
             }
-            body = ledger.httpBodies.tryReserveItem(bytes);
-            if (body == null) {
+            body = reserveBody(bytes);
+        }
+
+        void retain(long bytes) {
+            // The request's own body must not count against it, or a request that exceeds the account could never run.
+            long own = body == null ? 0 : body.bytes();
+            shrinkBody(0);
+            body = over ? null : reserveBody(own + bytes);
+        }
+
+        private Reservation reserveBody(long bytes) {
+            Reservation memory = ledger.httpBodies.tryReserveItem(bytes);
+            if (memory == null) {
                 throw ProblemException.overloaded(
                         "the memory for request bodies is exhausted; nothing was changed, so retry later");
             }
+            return memory;
         }
 
         void shrinkBody(long length) {

@@ -66,6 +66,24 @@ class PropertyDiffTest {
                 .containsExactly(new Change("token", "", "******", "******"), new Change("token-ttl", "", "1", "2"));
     }
 
+    /** A comparison that reaches its CPU time limit has a problem and no changes. */
+    @ParameterizedTest
+    @ValueSource(strings = {":", "a:", "key:", "://:", ":@"})
+    void large_value_is_compared_and_its_secret_is_masked(String repeated) {
+        String start = "a: '" + repeated.repeat(900_000 / repeated.length());
+        PropertyDiff diff = yaml(start + " redis://ann:hunter2@old'", start + " redis://ann:hunter2@new'");
+
+        assertThat(diff.changed()).isEqualTo(1);
+        assertThat(diff.toString()).doesNotContain("hunter2");
+    }
+
+    @Test
+    void password_that_continues_beyond_the_excerpt_is_masked() {
+        assertThat(yaml("", "url: redis://ann:" + "hunter2".repeat(1_000) + "@db")
+                        .toString())
+                .doesNotContain("hunter2");
+    }
+
     @Test
     void long_lists_and_values_are_shortened() {
         String start = "x: " + "y".repeat(5_000);

@@ -93,7 +93,7 @@ class PropertyParserTest {
                 "[".repeat(5_000),
                 aliases.repeat(100),
                 "a: &a {" + wide + "}\nb: {<<: [" + "*a,".repeat(2_000) + "]}",
-                "a: &a " + "x".repeat(50_000) + "\nb: [" + "*a,".repeat(2_000) + "]")) {
+                "a: &a " + "x".repeat(100_000) + "\nb: [" + "*a,".repeat(2_000) + "]")) {
             assertThatThrownBy(() -> parse(ValueFormat.YAML, text)).isInstanceOf(MalformedValueException.class);
         }
         String name = "n".repeat(40_000);

@@ -6,8 +6,10 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,19 @@ class SchemaBoundsTest {
         assertThat(error(names, new JsonObject().put(BAD_HOST, 1), SHORT)).contains("CPU time");
         assertThat(error(new JsonObject().put("format", "url"), "http://" + "a".repeat(100_000) + " ", SHORT))
                 .isNotNull();
+    }
+
+    @Test
+    void comparison_of_unique_items_stops_at_the_cpu_time_limit() {
+        List<Integer> items = IntStream.range(0, 140_000).boxed().toList();
+        assertThat(error(new JsonObject().put("uniqueItems", true), items, SHORT))
+                .contains("CPU time");
+    }
+
+    @Test
+    void errors_that_would_fill_the_heap_are_not_explained() {
+        JsonObject schema = JsonObject.of("items", JsonObject.of("enum", JsonArray.of("x".repeat(200_000))));
+        assertThat(error(schema, Collections.nCopies(15_000, 1), AMPLE)).contains("does not match the schema");
     }
 
     @Test

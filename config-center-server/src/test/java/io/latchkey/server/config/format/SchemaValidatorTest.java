@@ -83,7 +83,7 @@ class SchemaValidatorTest {
         for (int i = 1; i < 24; i++) {
             laughs.append("a%d: &a%d [*a%d, *a%d]\n".formatted(i, i, i - 1, i - 1));
         }
-        assertInvalid(ValueFormat.YAML, laughs.toString(), "", "more than 200000 values");
+        assertInvalid(ValueFormat.YAML, laughs.toString(), "", "limit of 128 MB");
     }
 
     @Test

@@ -42,7 +42,7 @@ class ReleaseRuleTest {
     /** Describes each release by its number, its kind and its changed keys with their versions. */
     private List<String> summaries(String namespace) {
         List<String> lines = new ArrayList<>();
-        for (Release release : releases(namespace).before(Integer.MAX_VALUE, 100, any -> true)) {
+        for (Release release : releases(namespace).before(Integer.MAX_VALUE).toList()) {
             StringBuilder line = new StringBuilder(release.number() + " " + release.kind());
             release.items()
                     .forEach(item -> line.append(' ')

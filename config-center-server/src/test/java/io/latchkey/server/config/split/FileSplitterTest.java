@@ -152,11 +152,9 @@ class FileSplitterTest {
     }
 
     @Test
-    void the_number_of_properties_is_bounded() throws Exception {
-        String full = IntStream.range(0, SizeBudget.PROPERTIES_MAX)
-                .mapToObj(i -> "A" + i + "=\n")
-                .collect(Collectors.joining());
-        assertThat(split(".env", full).values()).hasSize(SizeBudget.PROPERTIES_MAX);
-        assertRejected(".env", full + "B=", "must not exceed");
+    void expansion_of_a_file_is_bounded() throws Exception {
+        String full = IntStream.range(0, 20_000).mapToObj(i -> "A" + i + "=\n").collect(Collectors.joining());
+        assertThat(split(".env", full).values()).hasSize(20_000);
+        assertRejected("a.properties", "n".repeat(4_000) + "[]=" + ",".repeat(40_000), "limit of 128 MB");
     }
 }

@@ -7,6 +7,7 @@ import io.latchkey.compat.common.ClientNamespaceView;
 import io.latchkey.compat.common.ConfigContentService;
 import io.latchkey.compat.common.DeliveredKeys;
 import io.latchkey.compat.common.PropertyDocument;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.ConfigSubscriber;
@@ -184,10 +185,7 @@ public final class ApolloAdapter implements CompatAdapter {
 
     // Values.
 
-    /** @param keys the {@link DeliveredKeys#suffix} of the release key */
-    private record Content(Map<String, String> values, String keys) {}
-
-    /** @param form renders the components of a {@link Content} for the client */
+    /** @param form renders the values and the {@link DeliveredKeys#suffix} of the release key, on a worker thread */
     private void configuration(ApiRequest request, BiFunction<Map<String, String>, String, ApiResponse> form) {
         String application = application(request.pathParam("application"));
         String cluster = request.pathParam("cluster");
@@ -215,7 +213,7 @@ public final class ApolloAdapter implements CompatAdapter {
                     .map(each -> requester.asSubscriber(each.name()))
                     .filter(contents.polling::isPolling)
                     .toList();
-            Callable<Content> work = () -> {
+            Callable<ApiResponse> work = () -> {
                 Map<String, String> found = find(seen, plain, requester.caller());
                 if (found == null) {
                     throw ProblemException.notFound("'" + name + "' was found neither in application '" + application
@@ -227,11 +225,11 @@ public final class ApolloAdapter implements CompatAdapter {
                         namespaces(seen.keySet()),
                         (namespace, each) -> places.stream()
                                 .anyMatch(place -> place.namespace().equals(namespace) && place.covers(plain, each)));
-                return new Content(found, keys.suffix());
+                return form.apply(found, keys.suffix());
             };
-            return compute(plain, seen.values(), work).map(found -> {
+            return compute(plain, seen.values(), work).map(response -> {
                 listening.forEach(subscriber -> contents.polling.acknowledge(subscriber, tree.zxid()));
-                return form.apply(found.values(), found.keys());
+                return response;
             });
         }));
     }
@@ -299,6 +297,12 @@ public final class ApolloAdapter implements CompatAdapter {
     }
 
     private static ApiResponse reply(ApiRequest request, Map<String, String> found, String keys) {
+        // The text that is hashed exists as a builder, a string and bytes.
+        ExpansionBudget.chargeBriefly(2
+                * found.entrySet().stream()
+                        .mapToLong(
+                                each -> ExpansionBudget.bytes(each.getKey()) + ExpansionBudget.bytes(each.getValue()))
+                        .sum());
         String releaseKey = TokenFormat.hash(new TreeMap<>(found).toString()) + keys;
         return releaseKey.equals(request.query("releaseKey"))
                 ? NOT_MODIFIED

@@ -1,6 +1,8 @@
 package io.latchkey.compat.apollo;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.http.support.ApiResponse;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -14,10 +16,14 @@ import java.util.stream.Collectors;
 final class TextRenderer {
     private static final String TEXT = "text/plain;charset=UTF-8";
 
+    private static final int COPIES = 4;
+
     private TextRenderer() {}
 
     /** Renders a properties file. A document has the single property {@code content}. */
     static ApiResponse properties(Map<String, String> found) {
+        // The escapes resemble those of JSON. The text is written, split, sorted and joined.
+        ExpansionBudget.charge(COPIES * JsonEncoder.length(found));
         Properties properties = new Properties();
         properties.putAll(found);
         StringWriter text = new StringWriter();

@@ -2,6 +2,9 @@ package io.latchkey.compat.common;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.latchkey.server.common.ExpansionBudget;
+import io.latchkey.server.common.ExpansionQueue;
+import io.latchkey.server.common.WorkerThrottle;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.KeyChange;
@@ -62,9 +65,14 @@ public final class ConfigContentService {
 
     private static final long TIDY_MS = TimeUnit.SECONDS.toMillis(15);
 
+    /** The values exist as strings, while they are decoded or hashed, and as the response body. */
+    private static final int COPIES = 4;
+
+    private static final int KEY_BYTES = 100;
+
     private final HttpLoopContext loop;
     private final LongPollRegistry waits;
-    private final RenderQueue rendering;
+    private final WorkerThrottle workers;
     public final PollingClients polling;
     private final AccessStore access = new AccessStore();
     private final KeyChangeIndex changes = new KeyChangeIndex();
@@ -100,7 +108,7 @@ public final class ConfigContentService {
     public ConfigContentService(Vertx vertx, HttpLoopContext loop, PollingClients polling) {
         this.loop = loop;
         this.polling = polling;
-        this.rendering = new RenderQueue(vertx, loop);
+        this.workers = new WorkerThrottle(vertx);
         this.waits = new LongPollRegistry(vertx, loop.view(), loop.reads());
         vertx.setPeriodic(TIDY_MS, ignored -> polling.evictIdle());
     }
@@ -183,11 +191,19 @@ public final class ConfigContentService {
 
     /**
      * Builds a response from all values of these namespaces on a worker thread, once its memory is available. The
-     * memory is reserved until the handlers of the result return. The work must not capture copies of values, which
-     * would not be charged while it waits.
+     * protocols of Spring and Apollo have no pagination, so it fails if it exceeds the {@link ExpansionBudget}. The work may
+     * run more than once. It must not capture copies of values, which would not be charged while it waits.
      */
     public <T> Future<T> compute(Collection<ClientNamespaceView> namespaces, Callable<T> work) {
-        return closed ? computeNow(work) : rendering.render(namespaces, work);
+        long bytes = namespaces.stream()
+                .mapToLong(namespace -> namespace.valueBytes() + KEY_BYTES * namespace.keyCount())
+                .sum();
+        String client =
+                namespaces.stream().map(ClientNamespaceView::name).findFirst().orElse("");
+        return expand(client, bytes, () -> {
+            ExpansionBudget.charge(2 * bytes);
+            return work.call();
+        });
     }
 
     /**
@@ -197,13 +213,22 @@ public final class ConfigContentService {
      * @param valueBytes an upper bound for the total length of the values in the response
      */
     public <T> Future<T> compute(long keys, long valueBytes, Callable<T> work) {
-        return closed ? computeNow(work) : rendering.render(keys, valueBytes, work);
+        return expand("", valueBytes + KEY_BYTES * keys, work);
+    }
+
+    private <T> Future<T> expand(String client, long bytes, Callable<T> work) {
+        ExpansionQueue.Job job =
+                new ExpansionQueue.Job(client, loop.view().tree().memoryBytes(), COPIES * bytes, 0);
+        return closed
+                ? computeNow(job, work)
+                : loop.expansions().run(loop.view().vertx(), job, workers::run, work);
     }
 
     /** A server that is stopping must respond immediately. */
-    private static <T> Future<T> computeNow(Callable<T> work) {
+    private <T> Future<T> computeNow(ExpansionQueue.Job job, Callable<T> work) {
+        long limit = loop.cluster().status().capacity().budget().expansion(job.dataBytes());
         try {
-            return Future.succeededFuture(work.call());
+            return Future.succeededFuture(ExpansionBudget.within(limit, work::call));
         } catch (Exception e) {
             return Future.failedFuture(e);
         }
@@ -323,9 +348,11 @@ public final class ConfigContentService {
      * Returns a namespace's properties in increasing precedence: the files by name, then the plain keys. Thread-safe.
      */
     public List<PropertyDocument> documents(ClientNamespaceView namespace) {
-        return namespace.isUnfiltered()
+        List<PropertyDocument> documents = ExpansionBudget.temporary(() -> namespace.isUnfiltered()
                 ? namespaceDocuments.get(namespace.node(), unread -> read(namespace))
-                : read(namespace);
+                : read(namespace));
+        documents.forEach(PropertyDocument::charge); // A response needs this memory even if they were cached.
+        return documents;
     }
 
     private List<PropertyDocument> read(ClientNamespaceView namespace) {
@@ -387,8 +414,10 @@ public final class ConfigContentService {
             Map<String, String> plain = new HashMap<>();
             values.forEach((key, value) -> {
                 if (PropertyFileParser.isFile(key)) {
-                    documents.addAll(files.get(
-                            value, unread -> file(namespace, new ConfigKey(namespace.name(), key), unread)));
+                    List<PropertyDocument> parsed = ExpansionBudget.temporary(() ->
+                            files.get(value, unread -> file(namespace, new ConfigKey(namespace.name(), key), unread)));
+                    parsed.forEach(PropertyDocument::charge);
+                    documents.addAll(parsed);
                     return;
                 }
                 String text = SyntaxValidator.text(value);

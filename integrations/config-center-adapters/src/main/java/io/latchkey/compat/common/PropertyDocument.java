@@ -1,5 +1,6 @@
 package io.latchkey.compat.common;
 
+import io.latchkey.server.common.ExpansionBudget;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +30,15 @@ public record PropertyDocument(
     private static final String ACTIVATE = "spring.config.activate.";
 
     private static final Pattern LIST_INDEX = Pattern.compile("\\[\\d+]");
+
+    /** Charges the properties of a file, with their copies in a response. Those of plain keys are charged in advance. */
+    void charge() {
+        if (!name.isEmpty()) {
+            ExpansionBudget.charge(ExpansionBudget.ENTRY_BYTES * (4L + properties.size() + onProfiles.size()));
+            properties.forEach(ExpansionBudget::chargeEntry);
+            onProfiles.forEach(expression -> ExpansionBudget.charge(expression.length()));
+        }
+    }
 
     /** Returns whether the document is active in all applications. */
     public boolean isUnconditional() {

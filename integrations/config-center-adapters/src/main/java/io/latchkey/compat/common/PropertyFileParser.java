@@ -1,5 +1,6 @@
 package io.latchkey.compat.common;
 
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.format.MalformedValueException;
 import io.latchkey.server.config.format.PropertyParser;
 import io.latchkey.server.config.format.ValueFormat;
@@ -50,8 +51,12 @@ public final class PropertyFileParser {
         List<String> onProfiles = new ArrayList<>();
         String onPlatform = null;
         for (Map.Entry<String, String> each : all.entrySet()) {
+            ExpansionBudget.chargeEntry(folder, each.getKey());
             String name = normalize(each.getKey());
             if (name.startsWith(ACTIVATE + "onprofile")) {
+                // Each expression receives the profile from the name of the file.
+                long expressions = each.getValue().chars().filter(c -> c == ',').count();
+                ExpansionBudget.charge(expressions * (ExpansionBudget.ENTRY_BYTES + key.length()));
                 for (String expression : each.getValue().split(",", -1)) {
                     onProfiles.add(expression.strip());
                 }
@@ -74,6 +79,7 @@ public final class PropertyFileParser {
         for (String expression : onProfiles) {
             ProfileExpression.matches(expression, List.of()); // Report an invalid expression now.
         }
+        ExpansionBudget.chargeEntry(key, key);
         String name = key + (number == 1 ? "" : " #" + number);
         return new PropertyDocument(name, properties, profile, List.copyOf(onProfiles), onPlatform);
     }

@@ -14,6 +14,7 @@ import io.latchkey.server.http.support.AuthenticatedCaller;
 import io.latchkey.server.http.support.CompatAdapter;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
+import io.latchkey.server.http.support.JsonEncoder;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestBodyType;
 import io.latchkey.server.http.support.RequiredPermission;
@@ -24,7 +25,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -440,7 +440,7 @@ public final class NacosAdapter implements CompatAdapter {
 
         private void plain(ApiRequest request, ListQuery query) {
             request.respond(
-                    runQuery(request, query, found -> new ApiResponse(200, Map.of(), Json.encodeToBuffer(found))));
+                    runQuery(request, query, found -> new ApiResponse(200, Map.of(), JsonEncoder.encode(found))));
         }
 
         private void toV2Reply(ApiRequest request, ListQuery query) {

@@ -1,6 +1,7 @@
 package io.latchkey.compat.springcloud;
 
 import io.latchkey.compat.common.PropertyDocument;
+import io.latchkey.server.common.ExpansionBudget;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ final class OverridingProperties {
     /** Adds a document whose precedence is lower than that of all documents added so far. */
     void add(PropertyDocument document) {
         document.properties().forEach((property, value) -> {
+            ExpansionBudget.chargeEntry(property, property);
             spellings.add(property);
             values.putIfAbsent(relaxed(property), value);
             defined.add(relaxed(PropertyDocument.listName(property)));

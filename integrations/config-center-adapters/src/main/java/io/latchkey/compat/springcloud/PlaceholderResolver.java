@@ -1,5 +1,6 @@
 package io.latchkey.compat.springcloud;
 
+import io.latchkey.server.common.ExpansionBudget;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Function;
@@ -8,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Resolves {@code ${name:otherwise}} placeholders as Spring Cloud Config Server does. */
 final class PlaceholderResolver {
     private static final String OPEN = "${";
-    /** The maximum length after nested placeholders are expanded. */
-    private static final int LENGTH_MAX = 10_000_000;
+    /** A builder can have twice the capacity that it needs, and becomes a string and then the response. */
+    private static final int COPIES = 4;
 
     private static final int PLACEHOLDERS_MAX = 10_000;
     private static final int LEVELS_MAX = 100;
@@ -27,10 +28,11 @@ final class PlaceholderResolver {
 
     /** Leaves unknown placeholders unchanged. An escaped placeholder only loses its backslash. */
     static String of(String text, Function<String, @Nullable String> properties) {
-        return new PlaceholderResolver(properties).resolve(text);
+        return ExpansionBudget.document(() -> new PlaceholderResolver(properties).resolve(text));
     }
 
     private String resolve(String text) {
+        ExpansionBudget.charge(COPIES * ExpansionBudget.bytes(text));
         StringBuilder filled = new StringBuilder();
         int at = 0;
         for (int begin = text.indexOf(OPEN); begin >= 0; begin = text.indexOf(OPEN, at)) {
@@ -40,7 +42,7 @@ final class PlaceholderResolver {
                 continue;
             }
             int end = end(text, begin + OPEN.length());
-            if (end < 0 || filled.length() > LENGTH_MAX) {
+            if (end < 0) {
                 break;
             }
             String value = value(text.substring(begin + OPEN.length(), end));

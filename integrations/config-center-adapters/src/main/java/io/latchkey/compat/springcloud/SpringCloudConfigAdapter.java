@@ -482,10 +482,12 @@ public record SpringCloudConfigAdapter(ConfigContentService contents) implements
                 PropertyDocument document = ordered.get(i);
                 if (!document.name().isEmpty()) {
                     ordered.set(i, (document.isUnconditional() ? always : active).removeFrom(document));
-                    if (document.onPlatform() == null) {
+                    boolean overrides = ordered.subList(0, i).stream()
+                            .anyMatch(lower -> !lower.name().isEmpty());
+                    if (overrides && document.onPlatform() == null) {
                         active.add(document);
                     }
-                    if (document.isUnconditional()) {
+                    if (overrides && document.isUnconditional()) {
                         always.add(document);
                     }
                 }

@@ -3,8 +3,8 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.compat.AdapterSettings;
+import io.latchkey.server.common.ExpansionQueue;
 import io.latchkey.server.common.MemoryAccount;
-import io.latchkey.server.common.Reservation;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +48,19 @@ class AdapterMemoryTest {
         return server.client().sendAsync(server.request(path).build(), HttpTestClient.TEXT);
     }
 
+    /** Runs a task that holds the whole account until the result is completed. */
+    private CompletableFuture<Void> occupyAccount() {
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        server.ledger().expansions.run(server.vertx(), new ExpansionQueue.Job("other", 0, rendering.limit(), 0), () -> {
+            started.complete(null);
+            release.join();
+            return true;
+        });
+        started.join();
+        return release;
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -64,24 +77,28 @@ class AdapterMemoryTest {
     void large_response_waits_for_memory(String path) throws Exception {
         assertThat(server.get(path).statusCode()).isEqualTo(200);
         CompletableFuture<HttpResponse<String>> response;
-        try (Reservation all = rendering.reserve(rendering.limit())) {
-            assertThat(all.bytes()).isPositive();
+        CompletableFuture<Void> release = occupyAccount();
+        try {
             response = getAsync(path);
             assertThat(response.thenApply(HttpResponse::statusCode)).failsWithin(UNHINDERED);
+        } finally {
+            release.complete(null);
         }
         assertThat(response.get(1, TimeUnit.MINUTES).statusCode()).isEqualTo(200);
     }
 
     @Test
     void small_responses_do_not_wait_for_large_ones() {
-        try (Reservation all = rendering.reserve(rendering.limit())) {
-            assertThat(all.bytes()).isPositive();
+        CompletableFuture<Void> release = occupyAccount();
+        try {
             List<CompletableFuture<HttpResponse<String>>> responses = Stream.generate(
                             () -> getAsync("/nacos/v1/cs/configs?search=blur&tenant=small"))
                     .limit(50)
                     .toList();
             assertThat(responses)
                     .allSatisfy(each -> assertThat(each.join().statusCode()).isEqualTo(200));
+        } finally {
+            release.complete(null);
         }
     }
 

@@ -1,0 +1,28 @@
+package io.latchkey.server.http.support;
+
+import io.latchkey.server.common.ExpansionBudget;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/** The elements of a response with a cursor. The page ends early instead of exceeding the {@link ExpansionBudget}. */
+public final class JsonPage {
+    private final JsonArray elements = new JsonArray();
+    private long encodedBytes;
+
+    /** Returns false if the element must start the next page. The first element is always added. */
+    public boolean add(JsonObject element) {
+        long bytes = JsonEncoder.heapBytes(element);
+        encodedBytes += JsonEncoder.length(element);
+        // The second half is for the rest of the response, and keeps a page well below the limit.
+        if (!elements.isEmpty() && !ExpansionBudget.fits(2 * (bytes + encodedBytes))) {
+            return false;
+        }
+        ExpansionBudget.charge(bytes);
+        elements.add(element);
+        return true;
+    }
+
+    public JsonArray elements() {
+        return elements;
+    }
+}
