@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -43,8 +44,20 @@ final class HttpRequests {
 
     private final JsonObject document;
 
+    /**
+     * An operation of the document, with its references resolved.
+     *
+     * @param type the content type of the body, or empty if there is none
+     */
+    record Operation(
+            String name, String method, String template, List<JsonObject> parameters, String type, JsonObject schema) {
+        boolean hasJsonBody() {
+            return type.equals("application/json");
+        }
+    }
+
     @SuppressWarnings("unchecked")
-    private HttpRequests() throws IOException {
+    HttpRequests() throws IOException {
         try (InputStream yaml = HttpRequests.class.getResourceAsStream("/openapi.yaml")) {
             Object parsed = new Load(LoadSettings.builder().build()).loadFromInputStream(yaml);
             document = new JsonObject((Map<String, Object>) parsed);
@@ -52,7 +65,11 @@ final class HttpRequests {
     }
 
     static List<RequestType> all() throws IOException {
-        List<RequestType> all = new HttpRequests().operations();
+        HttpRequests requests = new HttpRequests();
+        List<RequestType> all = new ArrayList<>();
+        for (Operation operation : requests.operations()) {
+            all.add(new RequestType(operation.name(), true, sample -> requests.encode(operation, sample)));
+        }
         String big = Sample.READ_NAMESPACE;
         String nacos = "/nacos/v1/cs/configs";
         all.add(get("spring.environment", s -> "/spring/" + big + "/default"));
@@ -111,59 +128,80 @@ final class HttpRequests {
                 .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private List<RequestType> operations() {
-        List<RequestType> all = new ArrayList<>();
+    List<Operation> operations() {
+        List<Operation> all = new ArrayList<>();
         JsonObject paths = document.getJsonObject("paths");
         for (String template : paths.fieldNames()) {
             JsonObject item = paths.getJsonObject(template);
             for (String method : item.fieldNames()) {
                 if (METHODS.contains(method)) {
-                    String name = item.getJsonObject(method).getString("operationId");
-                    all.add(new RequestType(name, true, sample -> operation(name, template, item, method, sample)));
+                    all.add(operation(template, item, method));
                 }
             }
         }
         return all;
     }
 
-    private byte[] operation(String name, String template, JsonObject item, String method, Sample sample) {
+    private Operation operation(String template, JsonObject item, String method) {
         JsonObject operation = item.getJsonObject(method);
-        String path = template;
-        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
-        for (JsonObject owner : List.of(item, operation)) {
-            for (Object each : owner.getJsonArray("parameters", new JsonArray())) {
-                JsonObject parameter = resolve((JsonObject) each);
-                String key = parameter.getString("name");
-                String value = parameter(name, method, key, sample);
-                if (parameter.getString("in").equals("path")) {
-                    path = path.replace("{" + key + "}", value);
-                } else if (parameter.getString("in").equals("query")
-                        && (parameter.getBoolean("required", false) || name.equals("waitForChange"))) {
-                    query.add(key + "=" + value);
-                }
-            }
-        }
+        List<JsonObject> parameters = Stream.of(item, operation)
+                .flatMap(owner -> owner.getJsonArray("parameters", new JsonArray()).stream())
+                .map(each -> resolve((JsonObject) each))
+                .toList();
         JsonObject content = resolve(operation.getJsonObject("requestBody", new JsonObject()))
                 .getJsonObject("content", new JsonObject());
-        String type = content.fieldNames().stream().findFirst().orElse("").replace("*/*", "text/plain");
-        String body = sample.value();
-        if (type.equals("application/json")) {
-            body = DEFUSED.contains(name)
-                    ? "[]"
-                    : Json.encode(generate(
-                            "", content.getJsonObject(type).getJsonObject("schema", new JsonObject()), sample));
-        }
-        if (name.equals("startRollout")) { // Its "at" is a time, and not a zxid as elsewhere.
-            body = new JsonObject(body)
-                    .put("at", Instant.now().plus(Duration.ofDays(1)).toString())
-                    .encode();
-        }
+        String type = content.fieldNames().stream().findFirst().orElse("");
+        JsonObject media = content.getJsonObject(type, new JsonObject());
+        return new Operation(
+                operation.getString("operationId"),
+                method,
+                template,
+                parameters,
+                type.replace("*/*", "text/plain"),
+                resolve(media.getJsonObject("schema", new JsonObject())));
+    }
+
+    private byte[] encode(Operation operation, Sample sample) {
+        String body = operation.hasJsonBody()
+                ? DEFUSED.contains(operation.name()) ? "[]" : Json.encode(body(operation, sample))
+                : sample.value();
+        return request(operation, target(operation, sample, Map.of()), sample, body);
+    }
+
+    static byte[] request(Operation operation, String target, Sample sample, String body) {
         return request(
-                method.toUpperCase(Locale.ROOT),
-                path + query,
-                name.equals("signOut") ? "" : sample.token(),
-                type,
-                type.isEmpty() ? "" : body);
+                operation.method().toUpperCase(Locale.ROOT),
+                target,
+                operation.name().equals("signOut") ? "" : sample.token(),
+                operation.type(),
+                operation.type().isEmpty() ? "" : body);
+    }
+
+    /** @param given parameters to send in addition to the required ones, or instead of their usual values */
+    static String target(Operation operation, Sample sample, Map<String, String> given) {
+        String path = operation.template();
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        for (JsonObject parameter : operation.parameters()) {
+            String key = parameter.getString("name");
+            String value = given.getOrDefault(key, parameter(operation.name(), operation.method(), key, sample));
+            if (parameter.getString("in").equals("path")) {
+                path = path.replace("{" + key + "}", value);
+            } else if (parameter.getString("in").equals("query")
+                    && (parameter.getBoolean("required", false)
+                            || given.containsKey(key)
+                            || operation.name().equals("waitForChange"))) {
+                query.add(key + "=" + value);
+            }
+        }
+        return path + query;
+    }
+
+    JsonObject body(Operation operation, Sample sample) {
+        JsonObject body = (JsonObject) generate("", operation.schema(), sample);
+        // The "at" of a rollout is a time, and not a zxid as elsewhere.
+        return operation.name().equals("startRollout")
+                ? body.put("at", Instant.now().plus(Duration.ofDays(1)).toString())
+                : body;
     }
 
     private static String parameter(String operation, String method, String name, Sample s) {
@@ -195,7 +233,7 @@ final class HttpRequests {
         return sample.name().substring(0, Math.min(sample.name().length(), 30));
     }
 
-    private Object generate(String name, JsonObject reference, Sample sample) {
+    Object generate(String name, JsonObject reference, Sample sample) {
         JsonObject schema = resolve(reference);
         Object known = known(name, sample);
         if (name.equals("keys") && "array".equals(schema.getValue("type"))) {
@@ -265,7 +303,7 @@ final class HttpRequests {
         };
     }
 
-    private JsonObject resolve(JsonObject object) {
+    JsonObject resolve(JsonObject object) {
         String reference = object.getString("$ref");
         if (reference == null) {
             return object;

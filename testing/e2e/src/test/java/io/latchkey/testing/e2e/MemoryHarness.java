@@ -30,7 +30,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A cluster with a given heap, the data that floods refer to, and the checks that must hold under any load. */
 final class MemoryHarness implements AutoCloseable {
-    private static final String NAMESPACES = "/api/v1/namespaces/";
+    static final String NAMESPACES = "/api/v1/namespaces/";
     private static final int LARGE_BYTES = 900_000;
     private static final int WIDE_VALUE_BYTES = 480_000;
     private static final int LEASE_MS = 300_000;
@@ -56,7 +56,7 @@ final class MemoryHarness implements AutoCloseable {
         }
     }
 
-    private record Response(int status, String body) {
+    record Response(int status, String body) {
         JsonObject json() {
             assertThat(status).as(body).isLessThan(300);
             return new JsonObject(body);
@@ -284,6 +284,10 @@ final class MemoryHarness implements AutoCloseable {
         });
     }
 
+    int httpPort() {
+        return cluster.httpPort(1);
+    }
+
     int heapMib() {
         return heapMib;
     }
@@ -311,7 +315,7 @@ final class MemoryHarness implements AutoCloseable {
         return last[0];
     }
 
-    private Response call(String method, String path, @Nullable Object body) throws IOException {
+    Response call(String method, String path, @Nullable Object body) throws IOException {
         return send(method, path, "Bearer " + token, body);
     }
 
