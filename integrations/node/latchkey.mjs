@@ -1863,7 +1863,8 @@ export class View {
     const transient = error instanceof UnavailableError;
     const servers = this.#context.cluster.servers.length;
     if (!transient || error.kind === "data-lost" || failures > servers) this.#liveUntil = 0; // failover does not help
-    const category = `${error.status} ${error.kind}`; // unlike the message, it is the same on every server
+    // Unlike the message, the category is the same on every server. The lost keys change as they are published again.
+    const category = error.kind === "data-lost" ? error.message.replace(/^\S+: /, "") : `${error.status} ${error.kind}`;
     const stale = this.#loaded && now() >= this.#liveUntil;
     if ((stale || !transient) && !this.#loggedCauses.has(category)) {
       this.#loggedCauses.add(category);

@@ -2240,7 +2240,8 @@ class _ViewBase:
         self._error = error
         if not transient or error.kind == "data-lost" or failures > len(self._client._cluster.servers):
             self._live_until = 0  # failover does not help
-        cause = (error.status, error.kind)  # unlike the message, it is the same on every server
+        # Unlike the message, the cause is the same on every server. The lost keys change as they are published again.
+        cause = (error.status, str(error).partition(": ")[2] if error.kind == "data-lost" else error.kind)
         stale = self._loaded and time.monotonic() >= self._live_until
         if (stale or not transient) and cause not in self._logged_causes:
             self._logged_causes.add(cause)

@@ -103,6 +103,8 @@ class LibraryRecoveryIT {
         cluster.restart(1, "--data-dir", dir.resolve("empty").toString());
         awaitAll("has lost");
         runOnAll("await STALE", "STALE 503 production red");
+        publish(Map.of("key", "ui/color", "value", "blue"));
+        awaitAll("key 'web/db/url' is missing");
 
         cluster.restart(1);
         runOnAll("await LIVE", "LIVE - production red");
