@@ -64,11 +64,13 @@ export function TokensPanel({ roles }) {
       <${SurvivingTokens} login=${dialog.token} listed=${answer?.tokens ?? []} /></${ConfirmDialog}>`}`;
 }
 
-/** Lists the application tokens that do not end with a login, and offers to revoke them too. */
+/** Lists the tokens that a login has created or rotated, and offers to revoke the created ones too. */
 function SurvivingTokens({ login, listed }) {
-  const names = (login.createdTokens ?? []).map(id => listed.find(token => token.id === id)?.name ?? id).join(', ');
-  return names && html`<p>${t('tokens.surviving', { names })}</p>
-    <label><input name="withTokens" type="checkbox" /> ${t('tokens.surviving.revoke')}</label>`;
+  const [created, rotated] = [login.createdTokens, login.rotatedTokens]
+    .map(ids => (ids ?? []).map(id => listed.find(token => token.id === id)?.name ?? id).join(', '));
+  return html`${created && html`<p>${t('tokens.surviving', { names: created })}</p>
+    <label><input name="withTokens" type="checkbox" /> ${t('tokens.surviving.revoke')}</label>`}
+    ${rotated && html`<p>${t('tokens.surviving.rotated', { names: rotated })}</p>`}`;
 }
 
 const lifetimeLabel = days => days ? t('tokens.days', { n: days }) : t('tokens.forever');

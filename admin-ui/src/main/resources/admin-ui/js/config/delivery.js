@@ -145,6 +145,7 @@ export function InstanceTable({ clients, held }) {
       <th scope="row" title=${client.instance}>${client.application || client.instance || '–'} <span class="quiet">${client.application && givenName(client.instance)}</span></th>
       <td><span class="state ${client.state}"><${Icon} name=${iconOf(client.state)} />${isKnownState(client.state) ? t(client.state === 'gray' && client.grayValues?.[0]?.rollout ? 'delivery.rollout' : `delivery.${client.state}`) : client.state}</span>
         <${Gray} client=${client} />
+        ${client.staleReason && html`<div class="small">${escapeInvisible(client.staleReason)}</div>`}
         ${[...client.refused, ...client.unconfirmed ?? [], ...client.unread ?? []].map(one => html`<div class="small">${escapeInvisible(one.key)}: <${Reason} name=${one.key} text=${one.reason} /></div>`)}</td>
       ${held && html`<td class="num">${held(client) ?? '–'}</td>`}
       <td class="mono">${client.address} <span class="quiet">→ ${client.server}</span></td>

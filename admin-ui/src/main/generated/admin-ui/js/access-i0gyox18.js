@@ -91,8 +91,9 @@ import{html as a,useState as h,useRef as ie}from"../vendor/ui.js";import{t as s,
     ${i?.kind==="made"&&a`<${ks} token=${i.token} onClose=${$} />`}
     ${i?.kind==="revoke"&&a`<${C} title=${s("tokens.revoke",{name:i.token.name})} danger
       text=${s("tokens.revoke.text")} go=${s("access.revoke")} act=${d} onClose=${b}>
-      <${ms} login=${i.token} listed=${l?.tokens??[]} /></${C}>`}`}function ms({login:e,listed:t}){const n=(e.createdTokens??[]).map(l=>t.find(o=>o.id===l)?.name??l).join(", ");return n&&a`<p>${s("tokens.surviving",{names:n})}</p>
-    <label><input name="withTokens" type="checkbox" /> ${s("tokens.surviving.revoke")}</label>`}const te=e=>e?s("tokens.days",{n:e}):s("tokens.forever");function ps({overlap:e}){const t=e.lastUsedMs?s("tokens.previous.unusedSince",{time:y(e.lastUsedMs)}):s("tokens.previous.unused");return a`<div class="quiet">${s("tokens.previous",{time:y(e.untilMs)})}</div>
+      <${ms} login=${i.token} listed=${l?.tokens??[]} /></${C}>`}`}function ms({login:e,listed:t}){const[n,l]=[e.createdTokens,e.rotatedTokens].map(o=>(o??[]).map(r=>t.find(i=>i.id===r)?.name??r).join(", "));return a`${n&&a`<p>${s("tokens.surviving",{names:n})}</p>
+    <label><input name="withTokens" type="checkbox" /> ${s("tokens.surviving.revoke")}</label>`}
+    ${l&&a`<p>${s("tokens.surviving.rotated",{names:l})}</p>`}`}const te=e=>e?s("tokens.days",{n:e}):s("tokens.forever");function ps({overlap:e}){const t=e.lastUsedMs?s("tokens.previous.unusedSince",{time:y(e.lastUsedMs)}):s("tokens.previous.unused");return a`<div class="quiet">${s("tokens.previous",{time:y(e.untilMs)})}</div>
     <span class=${e.inUse?"badge warn":"badge"}>${e.inUse?s("tokens.previous.inUse"):t}</span>`}function bs({token:e,onClose:t,onRotated:n}){const{submit:l,busy:o,error:r}=S(i=>{const{overlap:m,life:$}=i.target.elements;return Te(e.id,Re(Number(m.value),$.value==="same"?null:Number($.value)))},n);return a`<${f} small title=${s("tokens.rotate",{name:e.name})} onClose=${t}>
     <form onSubmit=${l}>
       <p>${s("tokens.rotate.text")}</p>
