@@ -287,7 +287,7 @@ class ConfigTest {
         assertThat(max.get()).isEqualTo(30);
         get(client.publish("docs/app.yaml", "db:\n  pool: {max: 50}"));
         assertThat(take(received)).isEqualTo(50);
-        assertThat(view.refused()).isEmpty();
+        until("no value is rejected", () -> view.refused().isEmpty());
         assertThatThrownBy(() -> view.value("app.conf")).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -70,6 +70,7 @@ class LostLeaseTest extends ClientTestBase {
         bench.server.expire(session.id());
         // the server may report the entry's deletion before it closes the connection
         assertThat(get(old.lost())).isIn(LossReason.SESSION_EXPIRED, LossReason.ENTRY_REMOVED);
+        until("the client detects the expiry", () -> client.core.session().serverSession() != session);
         LockLease now = lock.acquire();
         assertThat(now.token()).isGreaterThan(old.token());
         for (LockLease lost : new LockLease[] {old, shared}) {

@@ -56,14 +56,15 @@ class MetricsTest {
         CompletableFuture<LockLease> waiting =
                 client.lock("a").acquireAsync(AcquireOptions.waitForever()).toCompletableFuture();
         client.lock("a").tryAcquire();
-        assertThat(gauge("locks.waiting")).isEqualTo(1);
+        // a blocking call may return before the event loop updates the meters
+        LockFixture.until("one request is waiting", () -> gauge("locks.waiting") == 1);
         assertThat(gauge("locks.held")).isZero();
         otherLease.close();
         LockLease ownLease = waiting.get();
         client.semaphore("pool", 2).acquire(2);
         client.readWriteLock("rw").writeLock().acquire();
         client.all("b", "c").acquire();
-        assertThat(gauge("locks.held")).isEqualTo(5);
+        LockFixture.until("five locks are held", () -> gauge("locks.held") == 5);
         assertThat(gauge("locks.waiting")).isZero();
         var waits = registry.get("latchkey.client.locks.wait").functionTimer();
         assertThat(waits.count()).isEqualTo(4);
