@@ -20,6 +20,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetServerOptions;
+import io.latchkey.server.http.CheckedHttpClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -183,11 +184,10 @@ class TlsEnginesTest {
                         .listen(0, HOST)
                         .toCompletionStage())
                 .actualPort();
-        HttpResponse<String> response = HttpClient.newBuilder()
-                .sslContext(SslContextFactory.trusting(ecdsa.certificate(), other.inPem()))
-                .build()
+        SSLContext context = SslContextFactory.trusting(ecdsa.certificate(), other.inPem());
+        HttpResponse<String> response = CheckedHttpClient.create(options -> options.sslContext(context))
                 .send(
-                        HttpRequest.newBuilder(URI.create("https://" + HOST + ":" + port))
+                        HttpRequest.newBuilder(URI.create("https://" + HOST + ":" + port + "/"))
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
         assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
