@@ -77,7 +77,7 @@ class WithoutServerTest {
                 view.onChange(change -> received.add(change.key() + "=" + change.after()));
                 server.start();
                 until("a server has responded", () -> view.state() == ConfigView.State.LIVE);
-                until("the snapshot time is cleared", () -> view.snapshotTime().isEmpty());
+                assertThat(view.snapshotTime()).isEmpty();
                 get(client.publish("orders/max", "2"));
                 assertThat(take(received)).isEqualTo("max=2");
             }

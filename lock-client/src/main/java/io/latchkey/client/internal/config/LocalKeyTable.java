@@ -138,8 +138,8 @@ final class LocalKeyTable {
     }
 
     void markLive() {
+        snapshotTime = null; // First, so that no thread sees a live view with a snapshot time.
         state = ConfigView.State.LIVE;
-        snapshotTime = null;
         updated |= !savedKeys.isEmpty(); // All of them may have been deleted.
         savedKeys.clear();
         ready.complete(null);

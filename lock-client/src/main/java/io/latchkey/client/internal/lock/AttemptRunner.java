@@ -145,7 +145,10 @@ record AttemptRunner<L>(
     }
 
     private void start(AcquireAttempt<L> attempt) {
-        queues.counts.track(attempt.result(), lease -> holds.apply(lease).forEach(HeldLock::recordGrant));
+        // A caller that is blocked on the result can run this callback instead of the event loop.
+        queues.counts.track(
+                attempt.result(),
+                lease -> queues.core.onLoop(() -> holds.apply(lease).forEach(HeldLock::recordGrant)));
         queues.core.onLoop(attempt::start);
     }
 

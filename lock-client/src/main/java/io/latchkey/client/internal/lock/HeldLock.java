@@ -306,11 +306,13 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
         }
     }
 
-    /** Records the grant in the statistics if the lock is still held. Confined to the event loop. */
+    /** Records the grant in the statistics, or a loss that has overtaken it. Confined to the event loop. */
     void recordGrant() {
         if (state.get() == State.HELD) {
             counted = true;
             queues.counts.begun();
+        } else if (lost.isDone()) {
+            queues.counts.lost(lost.join());
         }
     }
 
