@@ -13,6 +13,8 @@ import io.latchkey.server.settings.Settings;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -31,12 +33,19 @@ class ServicesCommandTest {
         return new EmbeddedServer(dir.resolve("data"), Map.of(Settings.CLIENT_PORT, Integer.toString(port)));
     }
 
+    /** Repeats a command, because the HTTP API may lag behind a write that the client port has acknowledged. */
+    private static void awaitOutput(EmbeddedServer server, String text, String... arguments) throws TimeoutException {
+        BooleanSupplier printed = () -> server.runOk(arguments).contains(text);
+        Waiting.until("the output contains " + text, printed);
+    }
+
     @Test
     void services_and_their_instances_are_listed() throws Exception {
         try (EmbeddedServer server = start();
                 LockClient client = LockClient.connect("127.0.0.1:" + port)) {
             assertThat(server.runOk("services")).contains("no services are registered");
             client.group("workers").join("10.0.0.7:9000".getBytes(UTF_8));
+            awaitOutput(server, "/locks/_groups/workers", "services");
 
             assertThat(server.runOk("services")).containsPattern("workers +group +1 +/locks/_groups/workers");
             assertThat(server.runOk("services", "--search", "WORK")).contains("workers");
@@ -59,6 +68,7 @@ class ServicesCommandTest {
                 client.create(
                         "/" + base + "/orders/1", json.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
             }
+            awaitOutput(server, "test:80", "services", "orders", "--limit", "1");
             assertThat(server.runOk("services", "orders", "--limit", "1"))
                     .containsPattern("prod:80 .* /prod/orders ")
                     .containsPattern("test:80 .* /test/orders ");
@@ -75,6 +85,7 @@ class ServicesCommandTest {
             assertThat(server.runOk("locks", "/job")).contains("is free");
 
             client.create("/job/active", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            awaitOutput(server, "unknown layout", "locks", "/job");
             assertThat(server.runOk("locks", "/job")).contains("unknown layout").doesNotContain("free");
 
             for (String id : new String[] {"b", "a"}) {
@@ -84,6 +95,7 @@ class ServicesCommandTest {
                         Ids.OPEN_ACL_UNSAFE,
                         CreateMode.EPHEMERAL_SEQUENTIAL);
             }
+            awaitOutput(server, "candidate", "locks", "/job");
             assertThat(server.runOk("locks", "/job")).containsPattern("leader +b .*\\Rcandidate +a ");
             assertFails(
                     server.run("locks", "/job", "--force-release", "--reason", "x", "--author", "ann", "--yes"),

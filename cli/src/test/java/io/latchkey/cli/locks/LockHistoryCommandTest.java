@@ -30,6 +30,9 @@ class LockHistoryCommandTest {
             Waiting.get(client.election("scheduler").campaign());
             server.runOk("locks");
             client.lock("history").acquire();
+            Waiting.until(
+                    "the HTTP API reports the holder of the lock",
+                    () -> server.runOk("locks", "history").contains("PLACE"));
             assertThat(server.runOk("locks", "--order", "held")).containsSubsequence("scheduler", "history");
             assertThat(server.runOk("locks", "history")).contains("PLACE");
             server.runOk("locks", "history", "--force-release", "--reason", "stuck", "--author", "ann", "--yes");

@@ -102,6 +102,9 @@ class ExpiryOnThreeServersTest {
                     .as("the complete event stream")
                     .contains("sign-in-required", "token has expired");
         }
+        for (HttpTestServer server : servers) { // A follower may not have applied the expiry yet.
+            Waiting.until("the server rejects the token", () -> status(server, "Bearer " + token) != 200);
+        }
         assertThat(servers).allMatch(server -> status(server, "Bearer " + token) == 401);
     }
 }

@@ -35,6 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JavaClientTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 
+    /** A local read over HTTP may miss a write that the client port has just acknowledged. */
+    private static final String LINEARIZABLE = "?consistency=linearizable";
+
     private static HttpTestServer server;
     private static ConfigClient client;
 
@@ -58,7 +61,7 @@ class JavaClientTest {
     }
 
     private static JsonObject overHttp(String namespace, String key) {
-        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/keys/" + key));
+        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/keys/" + key + LINEARIZABLE));
     }
 
     @Test
@@ -125,8 +128,8 @@ class JavaClientTest {
                 .put("rel/old/below", "1", -1)
                 .put("rel/db/url", "b", 1)
                 .publish());
-        assertThat(HttpTestServer.json(server.get("/api/v1/namespaces/rel/values")).getJsonArray("entries").stream()
-                        .map(entry -> ((JsonObject) entry).getString("key")))
+        JsonObject values = HttpTestServer.json(server.get("/api/v1/namespaces/rel/values" + LINEARIZABLE));
+        assertThat(values.getJsonArray("entries").stream().map(entry -> ((JsonObject) entry).getString("key")))
                 .containsExactly("db/url", "old/below");
         assertThat(get(client.release().remove("rel/never").publish())).isZero();
         assertThatThrownBy(() -> client.release().put("rel/a", "1").put("rel/a", "2"))
@@ -144,7 +147,8 @@ class JavaClientTest {
         PublishOptions options = PublishOptions.ifAbsent().withAuthor("安").withComment("Black Friday");
         assertThat(get(client.publish("notes/pool.max", "30", options))).isEqualTo(1);
         get(client.remove("notes/pool.max", PublishOptions.ifVersion(1).withComment("over")));
-        JsonObject history = HttpTestServer.json(server.get("/api/v1/namespaces/notes/history/pool.max"));
+        String path = "/api/v1/namespaces/notes/history/pool.max";
+        JsonObject history = HttpTestServer.json(server.get(path + LINEARIZABLE));
         assertThat(history.encode()).contains("安", "Black Friday", "over").doesNotContain("session 0x");
     }
 

@@ -2,8 +2,8 @@ package io.latchkey.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Waiting;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +18,16 @@ class MemoryLimitsTest {
             StandaloneHttpServer.DEFAULT_CONFIG.withMemory(4 * BYTES_MAX), ScriptedEngine.serving());
 
     @Test
-    void total_size_of_in_flight_request_bodies_is_bounded() throws IOException {
+    void total_size_of_in_flight_request_bodies_is_bounded() throws Exception {
         try (server) {
             server.namespace("app");
             String key = "/api/v1/namespaces/app/keys/a";
             assertThat(server.put(key, "x".repeat(2 * BYTES_MAX)).statusCode())
                     .as("a single request may exceed the limit")
                     .isEqualTo(201);
+            Waiting.until(
+                    "the server has released the memory of the first body",
+                    () -> server.dependencies.ledger().httpBodies.used() == 0);
             try (Socket slow = new Socket("127.0.0.1", server.port())) {
                 OutputStream out = slow.getOutputStream();
                 out.write(("PUT " + key + " HTTP/1.1\r\nHost: localhost\r\nContent-Type: text/plain\r\nContent-Length: "
