@@ -25,9 +25,6 @@ final class Operator {
     private static final Pattern REJECTED = Pattern.compile("(?i)access token|credential|authenticat");
     private static final Pattern UNAVAILABLE = Pattern.compile("(?i)stale|suspended|no server|unreachable");
 
-    private static final Set<Operation> WITH_HISTORY_GAP =
-            Set.of(Operation.UPGRADE, Operation.LOSE_TWO_DISKS, Operation.START_EMPTY);
-
     /** More than the credentials to which a session can be bound. */
     private static final int ROTATIONS = 10;
 
@@ -120,7 +117,7 @@ final class Operator {
             if (!latest.isReleased()) {
                 fleet.awaitJob(transcript.now()
                         - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
-                compareHistory(start, WITH_HISTORY_GAP.contains(operation));
+                compareHistory(start, operation);
             }
             monitoring.finished();
         } finally {
@@ -128,7 +125,7 @@ final class Operator {
         }
     }
 
-    private void compareHistory(long since, boolean allowGaps) throws IOException, InterruptedException {
+    private void compareHistory(long since, Operation operation) throws IOException, InterruptedException {
         Instant origin = Instant.now().minusNanos(transcript.now());
         List<LockHold> observed = Invariants.holds(transcript.observations()).stream()
                 .filter(hold -> hold.end() >= since)
@@ -136,7 +133,7 @@ final class Operator {
         Instant from = origin.plusNanos(since).minusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
         cluster.run("latchkey locks history --since " + from + " --limit 100000 -o json >history.json");
         invariants.history.compare(
-                observed, Files.readString(cluster.directory.resolve("history.json")), origin, allowGaps);
+                observed, Files.readString(cluster.directory.resolve("history.json")), origin, operation, deployed);
     }
 
     /** Returns the server that suffers a fault. It is the leader in two of three cases. */
