@@ -299,7 +299,7 @@ public final class LockedProcessRunner implements AutoCloseable {
         static final String OVER = "over";
 
         private static final String SCRIPT = "keeper-watch.sh";
-        /** A killed process runs no more code, but appears alive until its parent reaps it, which may never happen. */
+        /** A killed process has stopped, but appears alive until its parent reaps it, which may never happen. */
         private static final Duration REAP_WAIT = Duration.ofSeconds(1);
 
         /**
