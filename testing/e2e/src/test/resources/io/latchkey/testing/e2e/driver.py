@@ -13,7 +13,9 @@ leases = {}
 
 
 def say(*words):
-    print(*words, flush=True)
+    # One write, because the log shares the output and print() writes each word separately.
+    sys.stdout.write(" ".join(map(str, words)) + "\n")
+    sys.stdout.flush()
 
 
 for line in sys.stdin:
