@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Ports {
     private static final int LOWEST = 15_000;
-    private static final int BLOCKS = 75;
-    private static final int BLOCK_PORTS = 200;
+    private static final int BLOCKS = 15;
+
+    /** Enough that a port is not assigned again while a long test restarts the server that has it. */
+    private static final int BLOCK_PORTS = 1_000;
 
     /** Bound to the block's first port for the lifetime of the process, which claims the block. */
     private static final ServerSocket CLAIM = claim();
