@@ -53,9 +53,9 @@ class InvariantsTest {
     void history_must_cover_each_observed_hold(int token, int startMs, int endMs, Verdict verdict) throws Exception {
         Observation held = Observation.parse("java", "@ HELD 1000000000 2000000000 job 7", 0);
         String json = """
-                {"holds": [{"name": "job", "token": "%d", "startMs": %d, "endMs": %d}]}""".formatted(token, startMs, endMs);
+                {"holds": [{"name": "job", "token": "%d", "startMs": %d, "endMs": %d, "outcome": "RELEASED"}]}""".formatted(token, startMs, endMs);
 
-        invariants.history.compare(Invariants.holds(List.of(held)), json, Instant.EPOCH, true);
+        invariants.history.compare(Invariants.holds(List.of(held)), json, Instant.EPOCH, Operation.UPGRADE, Set.of());
 
         assertThat(invariants.history.result.verdict()).isEqualTo(verdict);
     }
