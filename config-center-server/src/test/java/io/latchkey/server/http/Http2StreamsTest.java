@@ -64,6 +64,9 @@ class Http2StreamsTest {
             join(get(path).otherwiseEmpty()); // The last request fails with the connection.
         }
 
+        assertThat(account.rejections())
+                .as("closed for its memory, not for being idle")
+                .isPositive();
         Waiting.until("the memory is released", () -> account.used() < 20_000);
     }
 

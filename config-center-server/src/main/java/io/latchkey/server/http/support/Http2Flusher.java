@@ -8,9 +8,10 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpServerConnection;
 
 /**
- * Flushes what is written to an unwritable HTTP/2 connection. Vert.x leaves a HEADERS frame for the response's first DATA
- * frame to flush, and holds DATA frames back while the channel is unwritable. Enough unflushed HEADERS frames would
- * therefore keep the channel unwritable indefinitely, at any water mark. Confined to the connection's event loop.
+ * Flushes what is written to an HTTP/2 connection. Vert.x leaves a HEADERS frame for the response's first DATA frame to
+ * flush, and holds DATA frames back while the flow-control window is closed or the channel is unwritable. The client
+ * would then not receive the headers, and enough of them would keep the channel unwritable indefinitely, at any water
+ * mark. Confined to the connection's event loop.
  */
 public final class Http2Flusher extends ChannelOutboundHandlerAdapter {
     private boolean scheduled;
@@ -29,13 +30,11 @@ public final class Http2Flusher extends ChannelOutboundHandlerAdapter {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         var unused = context.write(message, promise);
-        if (context.channel().isWritable()) {
-            return;
+        if (!context.channel().isWritable()) {
+            // With TLS, this event is deferred. If the channel is writable again by then, the flow controller sees no
+            // change, and does not resume the streams that were opened in between.
+            context.fireChannelWritabilityChanged();
         }
-        // With TLS, this event is deferred. If the channel is writable again by then, the flow controller sees no
-        // change,
-        // and does not resume the streams that were opened in between.
-        context.fireChannelWritabilityChanged();
         if (!scheduled) {
             scheduled = true;
             context.executor()
