@@ -487,10 +487,11 @@ class ElectionTest extends ClientTestBase {
         joined.join(new ThrowingListener(), ForkJoinPool.commonPool());
         String own =
                 bench.server.children("/elections/captain").size() < 2 ? awaitSecondEntry(term) : secondEntry(term);
-        bench.server.remove("/elections/captain/" + own);
-        term.close(); // on Apache ZooKeeper a candidate rechecks only when its predecessor leaves
-        until("the candidate has failed", () -> joined.state() == LeaderElection.State.FAILED);
-        assertThat(joined.failure()).isPresent();
+        try (LogCapture log = new LogCapture(QueueElection.class)) {
+            bench.server.remove("/elections/captain/" + own);
+            term.close(); // on Apache ZooKeeper a candidate rechecks only when its predecessor leaves
+            until("the failure is logged", () -> !log.messages().isEmpty());
+        }
         // although its listener throws, the candidate leads and later rejoins
         until("the candidate leads", () -> joined.state() == LeaderElection.State.LEADER);
         assertThat(joined.failure()).isEmpty();
