@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * exposes it, and then its submitter receives the response. No response or read on this event loop therefore exposes a
  * change before its event has been written.
  *
- * <p>All methods except {@link #onBatch} must be called on the event loop.
+ * <p>All methods except those of {@link Subscriber} must be called on the event loop.
  */
 public final class LocalTreeView implements Subscriber {
     private static final Logger log = LoggerFactory.getLogger(LocalTreeView.class);
@@ -76,6 +76,9 @@ public final class LocalTreeView implements Subscriber {
     private final AtomicReference<Batch> overrun = new AtomicReference<>();
 
     private final AtomicBoolean woken = new AtomicBoolean();
+    /** Whether the last batch must wake the event loop. Confined to the engine's turn. */
+    private boolean wakeDue;
+
     private volatile boolean eager = true;
     private volatile boolean hasClients;
 
@@ -335,18 +338,29 @@ public final class LocalTreeView implements Subscriber {
 
     @Override
     public void onBatch(Batch batch) {
+        offer(batch);
+        signal();
+    }
+
+    @Override
+    public void offer(Batch batch) {
         int txns = batch.committed().size();
         boolean late = waitingTxns.get() + txns > waitingMax || waitingBytes.get() > WAITING_BYTES_MAX;
         if (late || overrun.get() != null) {
             overrun.set(batch);
-            wake();
+            wakeDue = true;
             return;
         }
         int now = waitingTxns.addAndGet(txns);
         long deletedBytes = Math.max(0, treeBytes - batch.tree().memoryBytes());
         long bytes = waitingBytes.addAndGet(batch.bytes()) + deletedBytes;
         waiting.add(batch);
-        if (eager || txns == 0 || now > LAZY_MAX || bytes > LAZY_BYTES_MAX || isRelevant(batch)) {
+        wakeDue = eager || txns == 0 || now > LAZY_MAX || bytes > LAZY_BYTES_MAX || isRelevant(batch);
+    }
+
+    @Override
+    public void signal() {
+        if (wakeDue) {
             wake();
         }
     }

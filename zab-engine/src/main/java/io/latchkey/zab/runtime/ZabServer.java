@@ -156,6 +156,18 @@ public interface ZabServer extends AutoCloseable {
         void onBatch(Batch batch);
 
         /**
+         * Like {@link #onBatch}, but the subscriber may leave its thread asleep until {@link #signal}. All subscribers are
+         * offered a batch before any is signaled. Otherwise, a client could receive a response from one event loop and
+         * then read an older tree from another.
+         */
+        default void offer(Batch batch) {
+            onBatch(batch);
+        }
+
+        /** Follows each {@link #offer}, in the same turn. */
+        default void signal() {}
+
+        /**
          * Returns whether this subscriber is waiting for commits. If none on the server is, the leader may delay commit
          * notifications by a few milliseconds. Thread-safe.
          */

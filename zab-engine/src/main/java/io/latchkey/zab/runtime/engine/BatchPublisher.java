@@ -42,7 +42,8 @@ final class BatchPublisher {
     void add(Subscriber subscriber) {
         flush(); // Flush first, so that the new subscriber receives nothing twice.
         subscribers.add(subscriber);
-        notifySubscriber(subscriber, new Batch(tree, List.of(), state));
+        offer(subscriber, new Batch(tree, List.of(), state));
+        signal(subscriber);
     }
 
     /** Removes a subscriber, which may still receive a batch in flight. Thread-safe. */
@@ -114,15 +115,26 @@ final class BatchPublisher {
         synced.clear();
         changed = false;
         for (Subscriber subscriber : subscribers) {
-            notifySubscriber(subscriber, batch);
+            offer(subscriber, batch);
+        }
+        for (Subscriber subscriber : subscribers) {
+            signal(subscriber);
         }
     }
 
-    private static void notifySubscriber(Subscriber subscriber, Batch batch) {
+    private static void offer(Subscriber subscriber, Batch batch) {
         try {
-            subscriber.onBatch(batch);
+            subscriber.offer(batch);
         } catch (RuntimeException e) {
             log.error("a subscriber failed to process a batch; it will still receive the next one", e);
+        }
+    }
+
+    private static void signal(Subscriber subscriber) {
+        try {
+            subscriber.signal();
+        } catch (RuntimeException e) {
+            log.error("a subscriber could not be woken; it will still receive the next batch", e);
         }
     }
 }
