@@ -4367,9 +4367,10 @@ components:
               type: array
               description: The last 100 transitions, oldest first
               items: {$ref: "#/components/schemas/RolloutEvent"}
+            changesOmitted: {type: boolean, description: "Present and true if the values are too large for the response to a write, so `changes` is empty. `keys` is complete, and a GET returns the values"}
             changes:
               type: array
-              description: Empty once the rollout has ended, unless it is retryable
+              description: Empty once the rollout has ended, unless it is retryable, and with `changesOmitted`
               items:
                 type: object
                 required: [key, before, after]

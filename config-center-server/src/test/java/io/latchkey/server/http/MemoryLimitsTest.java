@@ -3,9 +3,11 @@ package io.latchkey.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Waiting;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,27 @@ class MemoryLimitsTest {
             status = server.put(key, "y".repeat(10_000)).statusCode();
         }
         assertThat(status).isEqualTo(200);
+    }
+
+    @Test
+    void response_to_a_rollout_command_reports_that_it_omits_large_values() {
+        try (server) {
+            String rollouts = "/api/v1/namespaces/app/rollouts";
+            server.namespace("app");
+            server.publish("app", "a", "x".repeat(5 * BYTES_MAX));
+            JsonArray changes = JsonArray.of(JsonObject.of("key", "a", "value", "1"));
+
+            HttpResponse<String> response =
+                    server.post(rollouts, JsonObject.of("changes", changes, "steps", JsonArray.of("1")));
+
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+            JsonObject started = new JsonObject(response.body());
+            assertThat(started.getBoolean("changesOmitted")).isTrue();
+            assertThat(started.getJsonArray("keys")).hasSize(1);
+            JsonObject status = new JsonObject(server.get(rollouts + "/1").body());
+            assertThat(status.containsKey("changesOmitted")).isFalse();
+            assertThat(status.getJsonArray("changes")).hasSize(1);
+        }
     }
 
     @Test

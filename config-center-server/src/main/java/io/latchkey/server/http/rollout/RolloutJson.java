@@ -214,7 +214,7 @@ record RolloutJson(RolloutStore store, AuthenticatedCaller caller, ConfigReader 
                 return changes;
             }));
         } catch (ExpansionBudget.ExceededException e) {
-            return detail(rollout, deliveries, new JsonArray());
+            return detail(rollout, deliveries, new JsonArray()).put("changesOmitted", true);
         }
     }
 
