@@ -400,6 +400,43 @@ class RolloutPolicyTest {
         assertThat(shop.published()).isEqualTo(NEW);
     }
 
+    /** Stops an instance every 12 seconds and starts its successor 30 seconds later, so two or three are always missing. */
+    private void overlapReplacements() {
+        long startMs = shop.nowMs;
+        shop.onTick = () -> {
+            long elapsedMs = shop.nowMs - startMs;
+            if (elapsedMs % 12_000 == 0) {
+                shop.fleet.get(0).stop(true);
+            } else if (elapsedMs > 30_000 && elapsedMs % 12_000 == 6_000) {
+                shop.add("app", "successor-" + elapsedMs);
+            }
+        };
+    }
+
+    @Test
+    void fleet_that_is_never_at_full_size_passes_the_last_hold() {
+        shop = new SimulatedRollout(60);
+        shop.holdMs = 4 * HOLD_MS;
+        overlapReplacements();
+        shop.run(60_000);
+        shop.start("1,all");
+        assertOutcome(Transition.COMPLETED, null, 2);
+    }
+
+    @Test
+    void fleet_that_stays_smaller_after_the_last_hold_has_started_passes_a_repeated_step() {
+        shop = new SimulatedRollout(60);
+        shop.holdMs = 4 * HOLD_MS;
+        shop.start("1,all").runToHold(2);
+        overlapReplacements();
+        shop.run(2 * shop.holdMs);
+        assertThat(shop.published()).isEqualTo(OLD);
+
+        shop.act(UserAction.PAUSE);
+        shop.act(UserAction.REPEAT);
+        assertOutcome(Transition.COMPLETED, null, 2);
+    }
+
     @Test
     void successor_may_start_before_the_last_hold() {
         shop.start("1,all").runUntil(rollout -> rollout.step() == 2);
