@@ -4,6 +4,7 @@ import io.latchkey.compat.apollo.ApolloFuzzTarget;
 import io.latchkey.compat.nacos.NacosFuzzTarget;
 import io.latchkey.compat.springcloud.SpringFuzzTarget;
 import io.latchkey.server.backup.BackupFuzzTarget;
+import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.config.split.SplitterFuzzTarget;
 import io.latchkey.server.peer.PeerFrameFuzzTarget;
 import io.latchkey.server.zk.ClientFrameFuzzTarget;
@@ -32,6 +33,9 @@ public final class Fuzzer {
 
     /** Generous, because instrumented code is many times slower. */
     private static final long CPU_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    /** The memory for one request on a full server with the smallest documented heap. */
+    private static final long EXPANSION_BYTES_MAX = 16_000_000;
 
     private static final int STRETCH_ONE_IN = 256;
     private static final int STRETCH_BYTES = 128 << 10;
@@ -66,15 +70,27 @@ public final class Fuzzer {
             case "snapshot" -> new Fuzzer(StorageFuzzTargets.snapshot(scratch), 4 << 20, 2_000);
             case "backup" -> new Fuzzer(BackupFuzzTarget.create(), 4 << 20, 2_000);
             // YAML aliases and placeholders expand a short input up to a fixed limit.
-            case "splitters" -> new Fuzzer(SplitterFuzzTarget.create(), 256 << 20, 20_000);
+            case "splitters" -> new Fuzzer(budgeted(SplitterFuzzTarget.create()), 256 << 20, 20_000);
             case "adapters" ->
                 new Fuzzer(
-                        FuzzTarget.anyOf(
-                                NacosFuzzTarget.create(), ApolloFuzzTarget.create(), SpringFuzzTarget.create()),
+                        budgeted(FuzzTarget.anyOf(
+                                NacosFuzzTarget.create(), ApolloFuzzTarget.create(), SpringFuzzTarget.create())),
                         256 << 20,
                         20_000);
             default -> throw new IllegalArgumentException("unknown target '" + name + "'; must be one of " + TARGETS);
         };
+    }
+
+    /** Runs a target as a server does. Without a budget, one document may legitimately fill half of the fuzzer's heap. */
+    private static FuzzTarget budgeted(FuzzTarget target) {
+        return new FuzzTarget(target.seeds(), input -> {
+            try {
+                return ExpansionBudget.within(
+                        EXPANSION_BYTES_MAX, () -> target.parser().accepts(input));
+            } catch (ExpansionBudget.ExceededException e) {
+                return false;
+            }
+        });
     }
 
     /** Called by Jazzer in the target's directory, with the target's name, before it reads the corpus. */

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.latchkey.compat.common.MalformedFileException;
 import io.latchkey.compat.common.PropertyDocument;
 import io.latchkey.compat.common.PropertyFileParser;
-import io.latchkey.server.common.ExpansionBudget;
 import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.zab.testing.FuzzTarget;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ public final class SpringFuzzTarget {
             }
             PlaceholderResolver.of(text, PropertyDocument.merged(active)::get);
             return true;
-        } catch (MalformedFileException | ProblemException | ExpansionBudget.ExceededException e) {
+        } catch (MalformedFileException | ProblemException e) {
             return false;
         }
     }
