@@ -62,8 +62,7 @@ class ExtremeInputIT {
         sendAll(
                 dir,
                 false,
-                String.join(
-                        "|",
+                List.of(
                         "splitFile .*: list.yaml",
                         "joinKeys body.keys\\[\\d{5}].key: dotted json",
                         "compareProperties body.after: (colons|laughs).yaml",
@@ -75,11 +74,12 @@ class ExtremeInputIT {
     @Tag("long")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void server_survives_the_extreme_input_of_every_operation(@TempDir Path dir) throws Exception {
-        sendAll(dir, true, System.getProperty("extreme.only", ""));
+        sendAll(dir, true, List.of(System.getProperty("extreme.only", "")));
     }
 
-    private static void sendAll(Path dir, boolean withStoredData, String selection) throws Exception {
-        Predicate<String> selected = Pattern.compile(selection).asPredicate();
+    private static void sendAll(Path dir, boolean withStoredData, List<String> selections) throws Exception {
+        Predicate<String> selected =
+                Pattern.compile(String.join("|", selections)).asPredicate();
         HttpRequests api = new HttpRequests();
         try (MemoryHarness harness = new MemoryHarness(dir, 1, HEAP_MIB)) {
             harness.start();
@@ -110,8 +110,11 @@ class ExtremeInputIT {
                         operation.name(),
                         new ExtremeRequests(api, operation, sample, bodyBytesMax, reviewRequests).all());
             }
-            assertThat(sender.sent()).as("requests sent").isPositive();
             assertThat(sender.findings()).isEmpty();
+            assertThat(selections)
+                    .as("each selection matches a request")
+                    .allMatch(each -> sender.sent().stream()
+                            .anyMatch(Pattern.compile(each).asPredicate()));
             harness.assertHealthy();
             harness.assertBuffersReleased();
         }

@@ -51,7 +51,7 @@ final class ExtremeSender {
     private final MemoryHarness harness;
     private final Predicate<String> selected;
     private final List<String> findings = new ArrayList<>();
-    private int sent;
+    private final List<String> sent = new ArrayList<>();
 
     record Response(int status, String excerpt, long bytes, long elapsedMs) {}
 
@@ -65,7 +65,8 @@ final class ExtremeSender {
         return findings;
     }
 
-    int sent() {
+    /** Returns the operation and shape of each request. */
+    List<String> sent() {
         return sent;
     }
 
@@ -78,13 +79,13 @@ final class ExtremeSender {
             if (selected.test(name)) {
                 byte[] bytes = request.bytes().get();
                 Response response = exchange(bytes);
+                sent.add(name);
                 responses.put(request, response);
                 statuses.merge(response.status(), 1, Integer::sum);
                 check(name, response, false);
                 cleanUp(bytes, response);
             }
         }
-        sent += responses.size();
         if (!responses.isEmpty()) {
             System.out.println(operation + ": statuses " + statuses + " in "
                     + responses.values().stream().mapToLong(Response::elapsedMs).sum() + " ms");
