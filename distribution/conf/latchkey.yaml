@@ -233,8 +233,9 @@ http:
 #  # Use io_uring for sockets and small journal writes where Linux allows it, which lowers write and notification
 #  # latency. Containers usually block io_uring; the server then uses epoll.
 #  ioUring: true
-#  # Use BoringSSL for TLS where possible, which makes handshakes several times cheaper. false selects the JDK.
-#  nativeTls: true
+#  # Use BoringSSL for TLS, which makes handshakes several times cheaper. auto excludes the ports that request
+#  # certificates. true includes them, and requires clients and peers to have RSA, ECDSA P-256 or ECDSA P-384 keys.
+#  nativeTls: auto
 #  # For testing: start a new epoch every 255 transactions, at the end of the 32-bit counter, to exercise zxid rollover.
 #  # The setting may differ between servers and restarts. It reduces throughput.
 #  shortEpochs: false

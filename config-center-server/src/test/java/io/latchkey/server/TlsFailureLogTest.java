@@ -16,7 +16,6 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,13 +30,17 @@ class TlsFailureLogTest {
     private static final int ATTEMPTS = 30;
 
     @ParameterizedTest
-    @CsvSource({"true, BoringSSL", "false, 'the JDK, because engine.nativeTls is false'"})
+    @CsvSource({
+        "auto, BoringSSL, 'the JDK, because the port requests certificates and engine.nativeTls is auto'",
+        "true, BoringSSL, BoringSSL",
+        "false, 'the JDK, because engine.nativeTls is false', 'the JDK, because engine.nativeTls is false'"
+    })
     void every_port_logs_its_engine_and_failed_handshakes_with_the_address_and_a_rate_limit(
-            boolean nativeTls, String engine, @TempDir Path dir) throws Exception {
+            String nativeTls, String engine, String peerEngine, @TempDir Path dir) throws Exception {
         TestCertificate certificate = TestCertificate.create(dir, "server", "ip:127.0.0.1");
         int peers = Ports.free();
         Map<Setting<?>, String> settings = new HashMap<>(certificate.forHttp());
-        settings.put(Settings.ENGINE_NATIVE_TLS, String.valueOf(nativeTls));
+        settings.put(Settings.ENGINE_NATIVE_TLS, nativeTls);
         settings.put(Settings.CLIENT_TLS_PORT, "0");
         settings.put(Settings.PEERS_SERVERS, "1=127.0.0.1:" + peers);
         settings.put(
@@ -51,9 +54,11 @@ class TlsFailureLogTest {
                 LogCapture vertx = new LogCapture(ConnectionBase.class)) {
             try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
                 nodes.start(1, settings);
-                for (String port : List.of("client", "HTTP", "peer")) {
-                    assertThat(engines.messages()).contains("TLS on the " + port + " port uses " + engine);
-                }
+                assertThat(engines.messages())
+                        .contains(
+                                "TLS on the client port uses " + engine,
+                                "TLS on the HTTP port uses " + engine,
+                                "TLS on the peer port uses " + peerEngine);
                 failHandshakes(nodes.node(1).httpPort(), handshakes, "the HTTP client");
                 failHandshakes(peers, handshakes, "the peer");
                 failHandshakes(nodes.node(1).clientTlsPort(), clientPort, "the client");

@@ -79,7 +79,7 @@ public final class TlsHandshakeDiagnostics {
         }
         return switch (name) {
             case "peer_did_not_return_a_certificate" ->
-                NO_CERTIFICATE + "; if its key is not RSA, ECDSA P-256 or ECDSA P-384, set engine.nativeTls to false";
+                NO_CERTIFICATE + "; if its key is not RSA, ECDSA P-256 or ECDSA P-384, set engine.nativeTls to auto";
             case "bad_packet_length" -> ABORTED; // OpenSSL's unencrypted alert.
             case "no_shared_cipher", "wrong_curve" -> "no cipher suites or curves in common";
             default -> name.replace('_', ' ');

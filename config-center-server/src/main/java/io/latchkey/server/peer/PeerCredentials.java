@@ -2,6 +2,7 @@ package io.latchkey.server.peer;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.server.security.tls.CertificateNameMapping;
+import io.latchkey.server.security.tls.NativeTls;
 import io.latchkey.server.security.tls.RevocationCheck;
 import io.latchkey.server.security.tls.ServerTls;
 import io.vertx.core.http.ClientAuth;
@@ -55,16 +56,16 @@ public record PeerCredentials(
      * @param certificate this server's certificate and key, with any intermediate CAs
      * @param authority the CAs, one of which must have signed a peer's certificate
      * @param revoked the CRLs in PEM or DER, or null
-     * @param nativeTls whether to use BoringSSL where possible
+     * @param nativeTls where to use BoringSSL
      */
     public record Tls(
             KeyStoreSource certificate,
             KeyStoreSource authority,
             @Nullable Path revoked,
-            boolean nativeTls) {
+            NativeTls nativeTls) {
         /** Uses PEM files and the default engine. */
         public Tls(Path certificate, Path key, Path authority, @Nullable Path revoked) {
-            this(new KeyStoreSource(certificate, key, null), new KeyStoreSource(authority), revoked, true);
+            this(new KeyStoreSource(certificate, key, null), new KeyStoreSource(authority), revoked, NativeTls.AUTO);
         }
 
         /** Uses no CRLs. */

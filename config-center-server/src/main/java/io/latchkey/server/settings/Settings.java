@@ -434,8 +434,11 @@ public final class Settings {
             "for testing: start a new epoch every 255 transactions, at the end of the counter range");
     public static final Setting<Boolean> ENGINE_IO_URING =
             flag("engine.ioUring", true, "use io_uring for sockets and small journal writes where Linux permits it");
-    public static final Setting<Boolean> ENGINE_NATIVE_TLS =
-            flag("engine.nativeTls", true, "use BoringSSL for TLS where possible; false selects the JDK on all ports");
+    public static final Setting<String> ENGINE_NATIVE_TLS = setting(
+            "engine.nativeTls",
+            SettingType.oneOf("auto", "true", "false"),
+            "auto",
+            "use BoringSSL for TLS: auto uses the JDK on ports that request certificates, and false on all ports");
 
     public static final List<Setting<?>> ALL = withProvided();
 

@@ -6,6 +6,7 @@ import io.latchkey.server.peer.EnsembleConfig;
 import io.latchkey.server.peer.PeerAddress;
 import io.latchkey.server.peer.PeerConfig;
 import io.latchkey.server.peer.PeerCredentials;
+import io.latchkey.server.security.tls.NativeTls;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ record PeerConfigReader(SettingsValidator settings) {
                     certificate,
                     authority,
                     settings.find(Settings.PEERS_TLS_REVOKED),
-                    settings.get(Settings.ENGINE_NATIVE_TLS));
+                    NativeTls.parse(settings.get(Settings.ENGINE_NATIVE_TLS)));
         }
         if (certificate != null || authority != null || settings.find(key) != null) {
             settings.problems()

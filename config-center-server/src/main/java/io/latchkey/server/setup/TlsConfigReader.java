@@ -7,6 +7,7 @@ import io.latchkey.server.security.authn.SaslUsers;
 import io.latchkey.server.security.oidc.GroupRoleMapping;
 import io.latchkey.server.security.oidc.OidcConfig;
 import io.latchkey.server.security.tls.CertificateNameMapping;
+import io.latchkey.server.security.tls.NativeTls;
 import io.latchkey.server.security.tls.RevocationCheck;
 import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.settings.JaasFile;
@@ -89,7 +90,12 @@ record TlsConfigReader(SettingsValidator settings) {
         Path revoked = crlFile(Settings.HTTP_TLS_REVOKED, authority, "http.tlsCa");
         RevocationCheck check = revoked == null ? null : new RevocationCheck(revoked, false);
         return new ServerTls.Config(
-                certificate, authority, check, auth, userName(), settings.get(Settings.ENGINE_NATIVE_TLS));
+                certificate,
+                authority,
+                check,
+                auth,
+                userName(),
+                NativeTls.parse(settings.get(Settings.ENGINE_NATIVE_TLS)));
     }
 
     /** Returns the CRL file. Only CRLs issued by the configured CAs apply. */
@@ -211,6 +217,6 @@ record TlsConfigReader(SettingsValidator settings) {
                         clientsRevoked(authority),
                         auth,
                         userName(),
-                        settings.get(Settings.ENGINE_NATIVE_TLS)));
+                        NativeTls.parse(settings.get(Settings.ENGINE_NATIVE_TLS))));
     }
 }

@@ -45,7 +45,7 @@ final class TlsHandshake {
             int timeoutMs,
             Consumer<@Nullable ClientCertificate> done,
             Consumer<Throwable> failed) {
-        SslHandler handler = new SslHandler(tls.engine(), task -> queue.execute(ctx.channel(), task));
+        SslHandler handler = tls.handler(task -> queue.execute(ctx.channel(), task));
         handler.setHandshakeTimeoutMillis(timeoutMs);
         TlsDetectionHandler first = new TlsDetectionHandler(true, (from, text) -> text ? NO_HTTP : new byte[0]);
         ctx.pipeline().addBefore(ctx.name(), "first-byte", first);

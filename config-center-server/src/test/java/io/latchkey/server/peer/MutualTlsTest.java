@@ -121,7 +121,7 @@ class MutualTlsTest extends PeerSocketTestBase {
 
     /** BoringSSL cannot verify the Ed25519 key of server 1, so only the JDK can link the servers. */
     @Test
-    void servers_with_different_key_types_and_engines_are_linked() throws Exception {
+    void servers_with_different_key_types_are_linked() throws Exception {
         X509Bundle ca = new CertificateBuilder()
                 .ecp256()
                 .subject("CN=ca")

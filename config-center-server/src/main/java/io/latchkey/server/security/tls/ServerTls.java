@@ -5,6 +5,7 @@ import io.latchkey.certificates.ReloadingKeyManager;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.server.common.WallClock;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.net.KeyCertOptions;
@@ -19,8 +20,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ public final class ServerTls {
      * @param revoked the revocation check, or null for none
      * @param clientAuth whether a client certificate is required
      * @param userName the certificate field that holds the user name
-     * @param nativeTls whether to use BoringSSL where possible
+     * @param nativeTls where to use BoringSSL
      */
     public record Config(
             KeyStoreSource certificate,
@@ -63,10 +64,10 @@ public final class ServerTls {
             @Nullable RevocationCheck revoked,
             ClientAuth clientAuth,
             CertificateNameMapping userName,
-            boolean nativeTls) {
+            NativeTls nativeTls) {
         /** Uses the common name as the user name and the default engine, and does not check revocation. */
         public Config(KeyStoreSource certificate, @Nullable KeyStoreSource authorities, ClientAuth clientAuth) {
-            this(certificate, authorities, null, clientAuth, CertificateNameMapping.COMMON_NAME, true);
+            this(certificate, authorities, null, clientAuth, CertificateNameMapping.COMMON_NAME, NativeTls.AUTO);
         }
     }
 
@@ -242,9 +243,13 @@ public final class ServerTls {
         }
     }
 
-    /** Creates the server-side engine for one connection. Pass it to an {@code SslHandler}, which frees it. */
-    public SSLEngine engine() {
-        return engines.accept(ByteBufAllocator.DEFAULT, List.of());
+    /**
+     * Creates the handler of an accepted connection. Its engine is final only after the handshake.
+     *
+     * @param tasks runs the expensive steps of the handshake
+     */
+    public SslHandler handler(Executor tasks) {
+        return new AcceptingSslHandler(engines, ByteBufAllocator.DEFAULT, List.of(), tasks);
     }
 
     /** Enables TLS for outgoing connections to such ports, with host name verification. */

@@ -3,17 +3,16 @@ package io.latchkey.server.security.tls;
 import io.latchkey.certificates.ReloadingKeyManager;
 import io.latchkey.certificates.TlsHandshakeDiagnostics;
 import io.latchkey.server.security.tls.TlsContexts.Purpose;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLEngine;
@@ -29,9 +28,6 @@ final class TlsEngines {
     private final ReloadingKeyManager keys;
     private final X509TrustManager trust;
 
-    /** The addresses whose last handshake with BoringSSL failed. */
-    private final Set<String> dialWithJdk = ConcurrentHashMap.newKeySet();
-
     /** Prevents the release of a context while a connection is about to use it. */
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -39,7 +35,9 @@ final class TlsEngines {
 
     /** @param whyJdk null if the contexts use BoringSSL */
     private record Generation(
-            TlsContexts contexts, @Nullable String whyJdk) {}
+            TlsContexts contexts,
+            ClientHelloFilter hellos,
+            @Nullable String whyJdk) {}
 
     /** Blocks. */
     TlsEngines(ServerTls.Config config, ReloadingKeyManager keys, X509TrustManager trust) throws IOException {
@@ -62,7 +60,6 @@ final class TlsEngines {
         } finally {
             lock.unlock();
         }
-        dialWithJdk.clear();
     }
 
     private Generation next() {
@@ -75,8 +72,14 @@ final class TlsEngines {
         TlsContexts contexts = new TlsContexts(policy, own, trust, clientAuth);
         List<X509Certificate> certificates = new ArrayList<>(keys.chain());
         certificates.addAll(List.of(trust.getAcceptedIssuers()));
-        String whyJdk =
-                config.nativeTls() ? BoringSsl.obstacle(policy, own, certificates) : "engine.nativeTls is false";
+        String whyJdk = switch (config.nativeTls()) {
+            case AUTO -> risk();
+            case TRUE -> null;
+            case FALSE -> "engine.nativeTls is false";
+        };
+        if (whyJdk == null) {
+            whyJdk = BoringSsl.obstacle(policy, own, certificates);
+        }
         if (whyJdk == null) {
             try {
                 BoringSsl.tryHandshake(contexts.get(new Purpose(true, false, List.of())));
@@ -85,7 +88,20 @@ final class TlsEngines {
                 whyJdk = "a trial handshake with BoringSSL failed: " + TlsHandshakeDiagnostics.describe(e);
             }
         }
-        return new Generation(contexts, whyJdk);
+        boolean rsa = own.getServerAliases("RSA", null) != null;
+        return new Generation(contexts, new ClientHelloFilter(policy.suites(), rsa), whyJdk);
+    }
+
+    /** Returns why only the operator can know whether BoringSSL suits this port, or null. */
+    private @Nullable String risk() {
+        if (config.clientAuth() != io.vertx.core.http.ClientAuth.NONE) {
+            // BoringSSL verifies fewer key types, and a client reveals its key only after the engine has responded.
+            return "the port requests certificates and engine.nativeTls is auto";
+        }
+        String provider = Security.getProviders()[0].getName();
+        return provider.equals("SUN")
+                ? null
+                : "the JVM prefers the security provider " + provider + " and engine.nativeTls is auto";
     }
 
     /** Names the engine of new connections, with the reason if it is the JDK's. */
@@ -98,28 +114,20 @@ final class TlsEngines {
      * Creates the engine of an accepted connection. Its {@link SslHandler} frees it.
      *
      * @param protocols the ALPN protocols, possibly none
+     * @param boringSsl whether to use BoringSSL if the port does
      */
-    SSLEngine accept(ByteBufAllocator allocator, List<String> protocols) {
-        return create(allocator, new Purpose(true, false, protocols), null, -1);
+    SSLEngine accept(ByteBufAllocator allocator, List<String> protocols, boolean boringSsl) {
+        return create(allocator, new Purpose(boringSsl, false, protocols), null, -1);
     }
 
-    /**
-     * Creates the handler of an outgoing connection. After BoringSSL has failed, the next attempt uses the JDK, because
-     * the peer may have a key or cipher suites that only the JDK supports.
-     */
+    /** See {@link ClientHelloFilter#suitsBoringSsl}. */
+    boolean suitsBoringSsl(ByteBuf hello) {
+        return current.hellos().suitsBoringSsl(hello);
+    }
+
+    /** Creates the handler of an outgoing connection. */
     SslHandler dial(ByteBufAllocator allocator, String host, int port, Executor tasks) {
-        String address = host + ":" + port;
-        boolean boringSsl = !dialWithJdk.remove(address);
-        SslHandler handler =
-                new SslHandler(create(allocator, new Purpose(boringSsl, true, List.of()), host, port), tasks);
-        var unused = handler.handshakeFuture().addListener(done -> {
-            if (boringSsl
-                    && done.cause() instanceof SSLException failure
-                    && !(failure instanceof SslHandshakeTimeoutException)) {
-                dialWithJdk.add(address);
-            }
-        });
-        return handler;
+        return new SslHandler(create(allocator, new Purpose(true, true, List.of()), host, port), tasks);
     }
 
     private SSLEngine create(ByteBufAllocator allocator, Purpose preferred, @Nullable String host, int port) {

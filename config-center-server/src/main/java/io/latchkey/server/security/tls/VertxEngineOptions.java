@@ -60,10 +60,9 @@ final class VertxEngineOptions extends JdkSSLEngineOptions {
             if (dialer) {
                 throw new IllegalStateException("host name verification requires the peer's address");
             }
-            SSLEngine engine = engines.accept(allocator, protocols);
             return inbound == null
-                    ? new SslHandler(engine, startTls, tasks)
-                    : inbound.newHandler(engine, startTls, tasks);
+                    ? new AcceptingSslHandler(engines, allocator, protocols, tasks)
+                    : inbound.newHandler(engines, allocator, protocols, tasks);
         }
 
         @Override

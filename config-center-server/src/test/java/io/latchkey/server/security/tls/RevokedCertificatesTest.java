@@ -73,7 +73,7 @@ class RevokedCertificatesTest {
                 new RevocationCheck(revoked, false),
                 ClientAuth.REQUIRED,
                 CertificateNameMapping.COMMON_NAME,
-                nativeTls));
+                nativeTls ? NativeTls.TRUE : NativeTls.FALSE));
     }
 
     private static SSLContext client(TestCertificate with) throws Exception {

@@ -87,7 +87,7 @@ class ServerTlsTest {
         TestCertificate one = TestCertificate.create(dir, "one", "ip:127.0.0.1");
         ServerTls tls = ServerTls.load(
                 new ServerTls.Config(new KeyStoreSource(one.certificate(), one.key(), null), null, ClientAuth.NONE));
-        assertThat(tls.engine().getEnabledProtocols())
+        assertThat(tls.handler(Runnable::run).engine().getEnabledProtocols())
                 .filteredOn(name -> !name.equals("SSLv2Hello")) // A message format, which Netty always lists.
                 .containsExactlyInAnyOrder("TLSv1.2", "TLSv1.3");
         Vertx vertx = Vertx.vertx();

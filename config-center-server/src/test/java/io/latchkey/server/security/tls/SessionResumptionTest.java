@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.certificates.KeyStoreSource;
 import io.latchkey.client.internal.session.SslContextFactory;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.pkitesting.CertificateBuilder.Algorithm;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -156,7 +155,7 @@ class SessionResumptionTest {
                 null,
                 ClientAuth.REQUIRED,
                 CertificateNameMapping.COMMON_NAME,
-                nativeTls));
+                nativeTls ? NativeTls.TRUE : NativeTls.FALSE));
     }
 
     private static int listen(Port kind, ServerTls tls) {
@@ -167,7 +166,7 @@ class SessionResumptionTest {
                                     ((NetSocketInternal) socket)
                                             .channelHandlerContext()
                                             .pipeline()
-                                            .addFirst(new SslHandler(tls.engine()));
+                                            .addFirst(tls.handler(Runnable::run));
                                     socket.exceptionHandler(rejected -> socket.close());
                                     respond(socket);
                                 })

@@ -142,8 +142,9 @@ class TlsEnginesTest {
     @Test
     void replaced_context_is_freed_with_its_last_abandoned_handshake(@TempDir Path own) throws Exception {
         ServerTls tls = load(new KeyStoreSource(install(ecdsa, own)), null, true);
-        ReferenceCountedOpenSslEngine engine = (ReferenceCountedOpenSslEngine) tls.engine();
-        EmbeddedChannel connection = new EmbeddedChannel(new SslHandler(engine));
+        SslHandler handler = tls.handler(Runnable::run);
+        ReferenceCountedOpenSslEngine engine = (ReferenceCountedOpenSslEngine) handler.engine();
+        EmbeddedChannel connection = new EmbeddedChannel(handler);
         OpenSslSessionContext context =
                 (OpenSslSessionContext) engine.getSession().getSessionContext();
         assertThat(context.isSessionCacheEnabled()).isFalse();
@@ -160,12 +161,13 @@ class TlsEnginesTest {
     /** The response contains the key exchange and the signature, which must not run on an event loop. */
     @Test
     void boringssl_computes_its_response_in_the_delegated_task() throws Exception {
-        SSLEngine server = load(ecdsa.inPem(), null, true).engine();
         Queue<Runnable> tasks = new ArrayDeque<>();
-        EmbeddedChannel connection = new EmbeddedChannel(new SslHandler(server, tasks::add));
+        SslHandler handler = load(ecdsa.inPem(), null, true).handler(tasks::add);
+        SSLEngine server = handler.engine();
+        EmbeddedChannel connection = new EmbeddedChannel(handler);
         SSLEngine dialer = trusting(ecdsa).createSSLEngine(HOST, 1);
         dialer.setUseClientMode(true);
-        Object hello = new Side(dialer).channel.readOutbound();
+        Object hello = new Side(new SslHandler(dialer)).channel.readOutbound();
         connection.writeInbound(hello);
         assertThat(server.getHandshakeStatus()).isEqualTo(HandshakeStatus.NEED_TASK);
         tasks.remove().run();
@@ -220,8 +222,8 @@ class TlsEnginesTest {
     private static Reasons fail(ServerTls tls, SSLContext context) {
         SSLEngine dialer = context.createSSLEngine(HOST, 1);
         dialer.setUseClientMode(true);
-        Side client = new Side(dialer);
-        Side server = new Side(tls.engine());
+        Side client = new Side(new SslHandler(dialer));
+        Side server = new Side(tls.handler(Runnable::run));
         while (!client.channel.outboundMessages().isEmpty()) {
             client.sendTo(server);
             server.sendTo(client);
@@ -233,8 +235,8 @@ class TlsEnginesTest {
         private final EmbeddedChannel channel;
         private String reason = "";
 
-        Side(SSLEngine engine) {
-            channel = new EmbeddedChannel(new SslHandler(engine), new ChannelInboundHandlerAdapter() {
+        Side(SslHandler handler) {
+            channel = new EmbeddedChannel(handler, new ChannelInboundHandlerAdapter() {
                 @Override
                 public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
                     reason = reason.isEmpty() ? TlsErrorFormatter.describe(cause) : reason;
@@ -268,11 +270,11 @@ class TlsEnginesTest {
                 null,
                 ca == null ? ClientAuth.NONE : ClientAuth.REQUIRED,
                 CertificateNameMapping.COMMON_NAME,
-                nativeTls));
+                nativeTls ? NativeTls.TRUE : NativeTls.FALSE));
     }
 
     private static boolean usesBoringSsl(ServerTls tls) {
-        SSLEngine engine = tls.engine();
+        SSLEngine engine = tls.handler(Runnable::run).engine();
         ReferenceCountUtil.release(engine);
         return engine instanceof ReferenceCountedOpenSslEngine;
     }
