@@ -175,8 +175,18 @@ scenario("a lock survives one unanswered heartbeat", async ({ name, connect, pro
   assert.ok(heartbeats > 1);
 });
 
-scenario("a lease ends a sixth of the session timeout before the server expires it", async ({ name, client }) => {
-  assert.ok((await client.lock(name).acquire()).remaining() <= 25_000);
+scenario("a lease ends a sixth of the session timeout before the server expires it", async ({ name, connect }) => {
+  const lease = await connect(API, { sessionTimeout: 12_000 }).lock(name).acquire();
+  const firstDeadline = performance.now() + lease.remaining();
+  assert.ok(lease.remaining() <= 10_000);
+  await until(() => performance.now() + lease.remaining() > firstDeadline + 1_000);
+  assert.ok(lease.valid() && lease.remaining() <= 10_000, "the margin also applies to a renewal");
+});
+
+scenario("a release is recorded as a release", async ({ name, client }) => {
+  await client.withLock(name, () => {});
+  const { holds } = await api("GET", `locks/history?path=/locks/${name}&consistency=linearizable`);
+  assert.equal(String(holds.map((hold) => hold.outcome)), "RELEASED");
 });
 
 scenario("a lost lock reports its reason, aborts the signal and fails withLock", async ({ name, connect, proxy, logged }) => {

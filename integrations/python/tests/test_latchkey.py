@@ -225,7 +225,11 @@ class LockTest(Base):
         self.assertGreater(len(heartbeats), 1)
 
     def test_a_lease_ends_a_sixth_of_the_session_timeout_before_the_server_expires_it(self):
-        self.assertLessEqual(self.client.lock(self.name).acquire().remaining(), 25)
+        lease = self.connect(session_timeout=12).lock(self.name).acquire()
+        first_deadline = time.monotonic() + lease.remaining()
+        self.assertLessEqual(lease.remaining(), 10)
+        until(lambda: time.monotonic() + lease.remaining() > first_deadline + 1)
+        self.assertTrue(0 < lease.remaining() <= 10, "the margin also applies to a renewal")
 
     def test_a_release_is_recorded_as_a_release(self):
         self.client.lock(self.name).acquire().release()

@@ -1,7 +1,6 @@
 package io.latchkey.client;
 
 import static io.latchkey.client.testing.Waiting.get;
-import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.ClientTestBed;
@@ -67,7 +66,9 @@ class StopTimeTest {
             assertThat(client.lock("invoice").tryAcquire()).isEmpty();
 
             both.close();
-            until("the other lock is released", () -> bed.queued("invoice") == 0);
+            assertThat(client.lock("invoice").tryAcquire())
+                    .as("the other lock is released without waiting for the stop time")
+                    .isPresent();
         }
     }
 }

@@ -6,6 +6,7 @@ import io.latchkey.client.LeaderElection;
 import io.latchkey.client.Leadership;
 import io.latchkey.client.LockClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -125,7 +126,8 @@ class LockCommandsIT {
     @Test
     void terminated_lock_holds_the_lock_and_guards_the_descendants_after_the_command_has_exited() throws Exception {
         String work = "sh -c 'trap \"\" TERM; echo deaf=$$; " + Shell.RUN_UNTIL_KILLED + "; true'; true";
-        try (Program holder = shell.start("lock", "it/slow", "--kill-after", "1h", "--", "sh", "-c", work)) {
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
+                Program holder = shell.start("lock", "it/slow", "--kill-after", "1h", "--", "sh", "-c", work)) {
             holder.awaitOutput("deaf=");
             ProcessHandle ignoresSigterm = ProcessHandle.of(
                             Long.parseLong(holder.output().strip().replaceAll("(?s).*deaf=", "")))
@@ -133,9 +135,7 @@ class LockCommandsIT {
             ProcessHandle command = ignoresSigterm.parent().orElseThrow();
             holder.terminate();
             Waiting.get(command.onExit());
-            assertThat(shell.runInProcess("lock", "it/slow", "--timeout", "1s", "--", "true")
-                            .exitCode())
-                    .isNotZero();
+            assertThat(client.lock("it/slow").tryAcquire(Duration.ofSeconds(1))).isEmpty();
             holder.kill();
             Waiting.until("the descendant is killed", () -> !ignoresSigterm.isAlive());
         }
