@@ -11,17 +11,21 @@ import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.ThreeServerTestBase;
+import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -36,6 +40,9 @@ import org.junit.jupiter.api.Test;
 class SessionRevocationTest extends ThreeServerTestBase {
     private static final int SHORT_MS = 4_000;
     private static final int LONG_MS = 40_000;
+    /** What the guarantee allows in addition to the session timeout. */
+    private static final int REVOCATION_MS = 2_000;
+
     private static final String OWNER = "ann:" + PASSWORD;
 
     private final Map<Integer, Path> dataDirs = new HashMap<>();
@@ -246,6 +253,62 @@ class SessionRevocationTest extends ThreeServerTestBase {
         ConnectResponse session = abandonedSession(SHORT_MS, OWNER);
 
         until("the session is rejected", () -> !canResume(2, session));
+    }
+
+    /**
+     * A request can restart the timeout even though it is rejected. Other sessions measure the leader's time, so a slow
+     * machine does not fail this test.
+     */
+    @Test
+    void no_request_restarts_the_timeout_of_a_revoked_session_or_lease() throws Exception {
+        int timeoutMs = 2 * SHORT_MS;
+        String owner = basic("insistent", PASSWORD);
+        role("locker", "lock shop/");
+        assertThat(put(1, ACCESS + "users/insistent", user("locker"), ADMIN_KEY_HEADER)
+                        .statusCode())
+                .isEqualTo(200);
+        JsonObject ttl = new JsonObject().put("ttlMs", timeoutMs);
+        String lease = json(post(1, "leases", ttl, owner)).getString("lease");
+        JsonObject acquire = new JsonObject().put("lease", lease);
+        String token = json(post(1, "locks/acquire/shop/held", acquire, owner)).getString("token");
+        ConnectResponse session = abandonedSession(timeoutMs, "insistent:" + PASSWORD);
+        List<Long> revoked = List.of(
+                session.getSessionId(),
+                Objects.requireNonNull(LeaseCredentials.decode(lease)).sessionId());
+
+        setDisabled("insistent", true);
+        long bound = abandonedSession(timeoutMs + REVOCATION_MS).getSessionId();
+        long halfway = abandonedSession(SHORT_MS).getSessionId();
+        until("half of the timeout has elapsed", () -> tree(1).session(halfway) == null);
+        until("the revocation is permanent", () -> revoked.stream().allMatch(this::hasEnded));
+        setDisabled("insistent", false); // The owner's requests now pass authentication.
+        for (int id : ALL) {
+            sync(id);
+            assertThat(canResume(id, session)).isFalse();
+            try (RawClient standby = new RawClient(clientPort(id))) {
+                standby.sendStandbyRequest(session.getSessionId(), session.getPasswd(), 0);
+            }
+            assertThat(List.of(
+                            send(id, "PUT", "/api/v1/leases/" + lease + "/keep-alive", "", "Authorization", owner),
+                            get(id, "/api/v1/leases/" + lease, owner),
+                            post(id, "locks/acquire/shop/free", acquire, owner),
+                            post(id, "locks/release/shop/held", acquire.copy().put("token", token), owner)))
+                    .extracting(HttpResponse::statusCode)
+                    .containsOnly(410);
+        }
+
+        until("the bound has elapsed", () -> tree(1).session(bound) == null);
+        assertThat(revoked).allMatch(id -> tree(1).session(id) == null, "has expired");
+    }
+
+    private HttpResponse<String> post(int server, String path, JsonObject body, String authorization) {
+        return send(server, "POST", "/api/v1/" + path, body.encode(), "Authorization", authorization);
+    }
+
+    private boolean hasEnded(long session) {
+        DataTree tree = tree(1);
+        SessionBinding binding = SessionBinding.of(tree, AccessStore.read(tree), session);
+        return binding == null || binding.ended();
     }
 
     @Test
