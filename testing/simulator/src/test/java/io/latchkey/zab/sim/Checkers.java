@@ -69,8 +69,9 @@ import java.util.stream.Stream;
  *   <li>MinHold: unless it is force-released, a lock stays blocked for its minimum hold, less any forward step of the
  *       leaders' clock
  *   <li>LockLoss: a holder is notified of a forced release before it can observe it
- *   <li>LockWakeUp: at the end, no client waits at the head of a queue for a lock or for available permits, and every
- *       lock request has a response
+ *   <li>StopTime: no session ends within its client's stop time after a loss
+ *   <li>LockWakeUp: a client without a request in flight does not wait for a lock or permits that were available at the
+ *       zxid of its last response; at the end, every lock request has a response
  *   <li>GuardedWrites: a guarded write takes effect only for the current holder, however late it arrives
  *   <li>KeyVersions: a conditional publish applies only to the expected version, even if the key was deleted and
  *       re-created; the publisher receives the correct new version

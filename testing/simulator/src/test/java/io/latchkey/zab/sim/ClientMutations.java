@@ -23,6 +23,17 @@ enum ClientMutations implements SourceMutation {
     VALID_WITHOUT_SESSION(
             "a lease does not expire with its session",
             edit("lock/HeldLock", "Math.min(ownerSession.remainingNanos(), untilLimitNanos())", "untilLimitNanos()")),
+    STOP_TIME_NOT_RESERVED(
+            Runs.HOLDERS,
+            "a client does not add its stop time to the server's session timeout",
+            edit("session/ZkSession", "config.timeoutMillis() + config.stopMillis()", "config.timeoutMillis()")),
+    CLOSED_WHILE_STOPPING(
+            Runs.HOLDERS,
+            "a client that reconnects closes its old session within the stop time",
+            edit("session/ServerSession", "lostDelayedLocks || isStopping()", "lostDelayedLocks")),
+    PREDECESSOR_ALREADY_GONE(
+            "a waiter keeps waiting if its predecessor is deleted before the watch is set",
+            edit("lock/ZooKeeperProtocol", "watched = null;\n                list();", "")),
     RELEASED_ONCE(
             "a release whose response was lost is assumed to have succeeded",
             edit("recipe/NodeRemoval", "maybeDone = true;\n                    sendDelete();", "end(true);")),

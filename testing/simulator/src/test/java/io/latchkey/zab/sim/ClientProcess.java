@@ -6,6 +6,7 @@ import io.latchkey.client.internal.net.Network;
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.session.NetworkLoop;
+import io.latchkey.zab.core.Zxid;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -47,6 +48,7 @@ final class ClientProcess implements Network {
     private boolean ended;
     private int unanswered;
     private int eventsPerLoss; // 0 to never drop the connection
+    private int stopMs;
     private long session;
     private long turns;
 
@@ -117,12 +119,17 @@ final class ClientProcess implements Network {
                 .clock(() -> clock.nowUs() * 1_000);
     }
 
+    /** Sets how long the application continues to work after a loss. Must be called before it connects. */
+    void reserveStopTime(int ms) {
+        stopMs = ms;
+    }
+
     void connect(int sessionTimeoutMs, Consumer<LockClient> then) {
         connect(options(sessionTimeoutMs), then);
     }
 
     void connect(ClientOptions.Builder options, Consumer<LockClient> then) {
-        arrive(() -> await(LockClient.connectAsync(options.build()), (opened, error) -> {
+        arrive(() -> await(LockClient.connectAsync(options.build(), Duration.ofMillis(stopMs)), (opened, error) -> {
             if (opened == null) {
                 throw new SimFailure("Liveness", "no session within an hour: " + error);
             }
@@ -162,13 +169,17 @@ final class ClientProcess implements Network {
             throw e;
         }
         reportDeadline();
+        long settledZxid = socket == null ? Zxid.NONE : socket.takeSettledZxid();
+        if (client != null && settledZxid != Zxid.NONE) {
+            sim.locks().wakeUps().onSettled(client, session, settledZxid);
+        }
     }
 
     private void reportDeadline() {
-        ServerSession open = client == null ? null : Deadlines.sessionOf(client);
+        ServerSession open = client == null ? null : Internals.sessionOf(client);
         long remainingMs = open == null ? 0 : open.remainingNanos() / 1_000_000;
         if (open != null && remainingMs > 0) {
-            sim.leases().onDeadline(open.id(), sim.clock().nowMs() + remainingMs);
+            sim.leases().onDeadline(open.id(), sim.clock().nowMs() + remainingMs + stopMs);
         }
     }
 

@@ -4,6 +4,7 @@ import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.protocol.FieldReader;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
+import io.latchkey.zab.core.Zxid;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
     private long sessionId;
     private long seenZxid;
     private long attachedTurn;
+    private long responseZxid = Zxid.NONE; // of the response that arrived in this turn
 
     ClientSocket(ClientProcess process, SimNode server) {
         this.process = process;
@@ -33,6 +35,13 @@ final class ClientSocket implements Connection, SimConnection.Client {
 
     SimNode server() {
         return connection.server();
+    }
+
+    /** Returns the zxid of the response in the turn that has just ended, unless a request is still in flight. */
+    long takeSettledZxid() {
+        long zxid = outstanding.isEmpty() ? responseZxid : Zxid.NONE;
+        responseZxid = Zxid.NONE;
+        return zxid;
     }
 
     void sever() {
@@ -122,6 +131,8 @@ final class ClientSocket implements Connection, SimConnection.Client {
         int xid = in.readInt();
         if (xid >= 0) {
             onResponse(xid, in);
+        } else if (xid == Xid.PING) {
+            responseZxid = in.readLong();
         }
         reader.accept(frame);
         if (xid == Xid.EVENT || xid == Xid.PUSH) {
@@ -153,6 +164,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
         process.sim().clients().onResponse(op, seenZxid);
         process.lockCoverage().onResponse(op, process.turn(), sessionId);
         seenZxid = Math.max(seenZxid, op.zxid);
+        responseZxid = op.zxid;
     }
 
     @Override

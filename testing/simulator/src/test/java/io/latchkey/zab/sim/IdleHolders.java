@@ -2,21 +2,26 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.DLock;
+import io.latchkey.client.LossReason;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Applications that acquire one lock and then send only pings, so that no write repairs a lost renewal. Two hold a lock,
- * and one waits. They occasionally lose their connection and resume their session.
+ * and one waits. They occasionally lose their connection and resume their session. In some seeds, they reserve a
+ * stop time, as {@code latchkey lock} does for its command.
  */
 final class IdleHolders implements Workload {
     private static final int APPLICATIONS = 3;
     private static final int FIRST_READER = 60_000;
     private static final int CHECK_MS = 200;
+    private static final int STOP_TIME_EVERY = 4; // seeds
+    private static final int STOP_MS = 1_000;
 
     private final Simulation sim;
     private final SimRandom random;
     private final List<ClientProcess> processes = new ArrayList<>();
+    private final int stopMs;
     private boolean faulty = true;
     private boolean working = true;
     private int holding;
@@ -24,12 +29,14 @@ final class IdleHolders implements Workload {
     IdleHolders(Simulation sim) {
         this.sim = sim;
         random = SimRandom.of(sim.setup().seed(), SimRandom.Of.WORKLOADS, 3);
+        stopMs = sim.setup().seed() % STOP_TIME_EVERY == 2 ? STOP_MS : 0;
     }
 
     @Override
     public void start() {
         for (int i = 0; i < APPLICATIONS; i++) {
             ClientProcess process = new ClientProcess(sim, random, FIRST_READER + i);
+            process.reserveStopTime(stopMs);
             processes.add(process);
             String name = "idle" + i / 2;
             process.connect(random.between(700, 4_000), client -> acquireLater(process, client.lock(name)));
@@ -60,7 +67,12 @@ final class IdleHolders implements Workload {
                 SimHold hold = SimHold.of(lease, process.session(), false);
                 holding++;
                 sim.locks().onGranted(hold);
-                process.whenever(hold.lost(), reason -> end(hold));
+                process.whenever(hold.lost(), reason -> {
+                    if (reason == LossReason.SESSION_EXPIRED) {
+                        sim.locks().onStopping(hold, stopMs);
+                    }
+                    end(hold);
+                });
                 keep(process, lock, hold);
             });
         });
@@ -104,7 +116,7 @@ final class IdleHolders implements Workload {
 
     @Override
     public String checker() {
-        return "LockWakeUp";
+        return WakeUps.CHECKER;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.latchkey.zab.sim;
 
 import static io.latchkey.zab.sim.Scenario.holds;
 
+import io.latchkey.zab.core.Phase;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +70,31 @@ class LeaseRenewalTest {
             scenario.network().stall(follower.index(), leader.index());
             scenario.until(session::isSettled);
         }
+    }
+
+    /** Such a leader serves for longer than others, because a follower that loads a snapshot may be silent. */
+    static final class PartitionedWhileSynchronizing implements Consumer<Scenario> {
+        @Override
+        public void accept(Scenario scenario) {
+            SimNode leader = scenario.leader();
+            SimNode follower = scenario.followers().get(0);
+            ScriptedSession session = open(scenario, leader, 3_000);
+            scenario.network().reset(follower.index(), leader.index());
+            scenario.until(() -> follower.zab().phase() == Phase.SYNCHRONIZATION);
+            for (SimNode other : scenario.followers()) {
+                scenario.network().stall(other.index(), leader.index());
+                scenario.network().stall(leader.index(), other.index());
+            }
+            session.ping();
+            scenario.until(() -> scenario.sim().rareStates().times(RareState.PARTITIONED_WHILE_SYNCHRONIZING) > 0);
+            new Verdict(scenario.sim().clock())
+                    .that(!session.isSettled(), LeaseDeadlines.CHECKER, "a partitioned leader responded to a ping");
+        }
+    }
+
+    @Test
+    void leader_that_is_partitioned_while_it_synchronizes_a_follower_renews_nothing() {
+        holds(PartitionedWhileSynchronizing.class, ServerMutations.SYNC_UNCONFIRMED, LeaseDeadlines.CHECKER);
     }
 
     @Test

@@ -30,17 +30,20 @@ final class LockHistory {
     private final LockQueues queues = new LockQueues();
     private final PermitHistory permits;
     private final MinHoldHistory minHolds;
+    private final WakeUps wakeUps;
     private final Set<SimHold> holds = new LinkedHashSet<>();
     private final Map<String, Tokens> tokens = new HashMap<>(); // granted last, by queue
     private final Set<String> forceReleased = new HashSet<>(); // entries that their owners did not delete
 
     private final Set<String> inCycle = new HashSet<>(); // entries that may be failed to break a deadlock
+    private final Map<Long, Long> stoppedMs = new HashMap<>(); // by session: the end of its stop time
 
     LockHistory(Simulation sim) {
         this.sim = sim;
         verdict = new Verdict(sim.clock());
         permits = new PermitHistory(verdict);
         minHolds = new MinHoldHistory(verdict);
+        wakeUps = new WakeUps(verdict, queues, permits);
     }
 
     LockQueues queues() {
@@ -51,6 +54,10 @@ final class LockHistory {
         return minHolds;
     }
 
+    WakeUps wakeUps() {
+        return wakeUps;
+    }
+
     PermitHistory permits() {
         return permits;
     }
@@ -58,6 +65,7 @@ final class LockHistory {
     // Committed transactions.
 
     void onCommitted(long zxid, TxnRecord txn) {
+        queues.setZxid(zxid);
         permits.onCommitted(zxid, txn.txn());
         checkVictim(txn.txn());
         minHolds.onCommitted(txn, sim.clock().nowMs());
@@ -146,8 +154,13 @@ final class LockHistory {
         }
     }
 
-    /** No lease may still be valid for its owner when its session ends. */
+    /** No lease may still be valid for its owner when its session ends, and no stop time may be in progress. */
     private void checkNotHeld(long session) {
+        verdict.that(
+                stoppedMs.getOrDefault(session, 0L) <= sim.clock().nowMs(),
+                "StopTime",
+                () -> "session " + Long.toHexString(session) + " has ended, but its holder may work until "
+                        + stoppedMs.get(session) + " ms; detected");
         for (SimHold hold : holds) {
             verdict.that(
                     hold.session() != session || !hold.isValid(),
@@ -266,6 +279,11 @@ final class LockHistory {
                 shared ? new Tokens(last.exclusive, Math.max(last.shared, token)) : new Tokens(token, last.shared));
     }
 
+    /** Called when a hold is lost with its session, and its owner needs this long to stop. */
+    void onStopping(SimHold hold, int stopMs) {
+        stoppedMs.put(hold.session(), sim.clock().nowMs() + stopMs);
+    }
+
     void onEnded(SimHold hold) {
         holds.remove(hold);
     }
@@ -304,13 +322,13 @@ final class LockHistory {
                     .anyMatch(wait -> wait.queue().equals(LockQueues.queue(first.path())));
             verdict.that(
                     !waits,
-                    "LockWakeUp",
+                    WakeUps.CHECKER,
                     () -> first + " is first in the queue, but its owner is still waiting: " + lockers + ", in "
                             + queues);
         }
         verdict.that(isEmpty(), "LockOrphans", () -> "orphaned entries remain: " + queues + ", " + permits);
         for (SimLocker locker : lockers) {
-            verdict.that(locker.isIdle(), "LockWakeUp", () -> "a request has no response: " + locker);
+            verdict.that(locker.isIdle(), WakeUps.CHECKER, () -> "a request has no response: " + locker);
         }
     }
 

@@ -43,7 +43,9 @@ final class LockQueues {
     private final Map<String, Entry> entries = new HashMap<>(); // by path
     private final Map<Long, Set<Entry>> bySession = new HashMap<>();
     private final List<String> victims = new ArrayList<>(); // paths of waits that may be failed
+    private final Map<String, Long> lastRemovals = new HashMap<>(); // zxid by queue
     private long lastOrder;
+    private long zxid;
 
     static boolean isShared(String path) {
         return path.contains(READER);
@@ -70,6 +72,11 @@ final class LockQueues {
         return entries.isEmpty();
     }
 
+    /** Sets the transaction that makes the following changes. */
+    void setZxid(long next) {
+        zxid = next;
+    }
+
     /** Appends an entry. A reader that replaces a writer is placed directly after that writer instead. */
     void add(String path, long session, long czxid, long nowMs) {
         Entry writer = isShared(path) ? entries.get(path.replace(READER, WRITER)) : null;
@@ -94,6 +101,7 @@ final class LockQueues {
 
     void remove(Entry entry) {
         entries.remove(entry.path);
+        lastRemovals.put(queue(entry.path), zxid);
         TreeMap<Long, Entry> queue = queues.get(queue(entry.path));
         if (queue != null) {
             queue.remove(entry.order);
@@ -127,6 +135,11 @@ final class LockQueues {
     /** Returns whether no earlier entry blocks this one. */
     boolean isFirst(Entry entry) {
         return blocker(entry) == null;
+    }
+
+    /** Returns whether the entry was certainly not blocked after the given transaction. */
+    boolean wasFirstAt(Entry entry, long pastZxid) {
+        return lastRemovals.getOrDefault(queue(entry.path), 0L) <= pastZxid && isFirst(entry);
     }
 
     @Nullable

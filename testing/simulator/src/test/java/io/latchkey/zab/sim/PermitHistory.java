@@ -17,6 +17,7 @@ final class PermitHistory {
     private final Map<String, Long> taken = new HashMap<>(); // session by path
     private final TreeMap<Long, Long> maxima = new TreeMap<>(Map.of(0L, (long) PermitMax.INITIAL)); // by zxid
     private final Map<String, Long> maximumReadAt = new HashMap<>(); // by entry: zxid of the maximum it read
+    private long releasedZxid;
 
     PermitHistory(Verdict verdict) {
         this.verdict = verdict;
@@ -55,9 +56,9 @@ final class PermitHistory {
         } else if (op instanceof Txn.SetData set && set.path().equals(PermitMax.PATH)) {
             maxima.put(zxid, Results.number(set.data()));
         } else if (op instanceof Txn.Delete delete) {
-            taken.remove(delete.path());
+            releasedZxid = taken.remove(delete.path()) == null ? releasedZxid : zxid;
         } else if (op instanceof Txn.CloseSession close) {
-            taken.values().removeIf(owner -> owner == close.id());
+            releasedZxid = taken.values().removeIf(owner -> owner == close.id()) ? zxid : releasedZxid;
         }
     }
 
@@ -72,6 +73,13 @@ final class PermitHistory {
     /** Records that this entry's owner saw enough free permits in the tree as of {@code zxid}. */
     void onMaximumRead(String entry, long zxid) {
         maximumReadAt.put(entry, zxid);
+    }
+
+    /** Returns whether the entry waits for permits, and any request could be satisfied after the given transaction. */
+    boolean wereAvailableAt(String entry, long zxid) {
+        return entry.startsWith(SEMAPHORE)
+                && Math.max(releasedZxid, maxima.lastKey()) <= zxid
+                && taken.size() + SimLocker.PERMITS_MAX <= maxima.lastEntry().getValue();
     }
 
     void onGranted(SimHold hold) {

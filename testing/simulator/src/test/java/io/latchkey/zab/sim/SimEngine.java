@@ -117,10 +117,10 @@ final class SimEngine implements ZabServer {
         return inbox.pending();
     }
 
-    /** See {@link Deadlines#ticksUntilExpiry}. */
+    /** See {@link Internals#ticksUntilExpiry}. */
     @Nullable
     Long ticksUntilExpiry(long session) {
-        return Deadlines.ticksUntilExpiry(primary, session);
+        return Internals.ticksUntilExpiry(primary, session);
     }
 
     // Turns.

@@ -28,6 +28,9 @@ final class SimLocker {
     /** Clients with this number or higher acquire locks as often as they can. */
     static final int BUSY = 100;
 
+    /** The largest number of permits in one request. */
+    static final int PERMITS_MAX = 2;
+
     /** The random stream for choices that apply to all lock clients. */
     static final long SHARED_STREAM = -1;
 
@@ -213,7 +216,7 @@ final class SimLocker {
 
     private void acquire(LockClient open) {
         if (random.oneIn(4)) {
-            int count = random.between(1, 2);
+            int count = random.between(1, PERMITS_MAX);
             AcquireOptions options = options(false);
             acquire(
                     new Wait(ROOT + "/s/locks", ++lastWait),

@@ -45,7 +45,7 @@ final class TwoSemaphores implements Workload {
 
     @Override
     public String checker() {
-        return "LockWakeUp";
+        return WakeUps.CHECKER;
     }
 
     @Override
