@@ -309,6 +309,11 @@ final class Operator {
         cluster.launch(lost);
         fleet.awaitLoss(start);
         fleet.awaitStale(start, UNAVAILABLE);
+        // A production server listens on more than loopback, and may restart before the operator arrives.
+        String config = " server-" + survivor + "/latchkey.yaml";
+        cluster.stop(survivor, random.nextBoolean());
+        cluster.run("sed -i 's/^http:$/&\\n  address: 0.0.0.0/'" + config + " && grep -F 0.0.0.0" + config);
+        cluster.launch(List.of(survivor));
         String onSurvivor =
                 " --api %s --token-file server-%d/disk/data/admin.key".formatted(cluster.url(survivor), survivor);
         cluster.until(
@@ -319,6 +324,7 @@ final class Operator {
             cluster.stop(id, false);
         }
         erase(List.of(survivor));
+        cluster.run("sed -i '/^  address:/d'" + config);
         cluster.run("sed -i \"s|^bootstrap: {|&backupFile: '$PWD/survivor.backup', |\" server-*/latchkey.yaml");
         cluster.start(SERVERS);
         cluster.run("latchkey get orders/pool.max-size | grep -x " + lastSize);
