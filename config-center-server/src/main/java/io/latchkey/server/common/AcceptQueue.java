@@ -1,30 +1,38 @@
 package io.latchkey.server.common;
 
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Hands the accepted connections of a TLS port to the event loops, a few per turn. When a server fails, all its clients
- * arrive at once. Starting every handshake would delay the heartbeats of peers and sessions by seconds, and few handshakes
- * would finish before their clients gave up. A waiting connection costs only its socket.
+ * Hands the accepted connections of a TLS port to the event loops, and bounds the handshakes in progress. When a server
+ * fails, all its clients arrive at once. Starting every handshake would delay the heartbeats of peers and sessions by
+ * seconds, and few handshakes would finish before their clients gave up. A waiting connection costs only its socket.
  *
- * <p>The pace depends only on the event loops, so silent clients cannot delay others. Confined to the acceptor thread,
- * except for {@link #size}.
+ * <p>Confined to the acceptor thread, except for {@link #size}.
  */
 final class AcceptQueue {
-    /** A client needs about ten turns, which must fit into its attempt of a second even before the code is compiled. */
-    static final int STARTS_PER_TURN = 2;
+    /** Fewer would waste CPU time on the fixed cost of each turn, and more would make each handshake slow. */
+    static final int HANDSHAKES_PER_LOOP = 16;
+
+    /**
+     * A handshake counts for at most this many turns of its event loop. A turn of an idle loop takes a millisecond, so
+     * silent and distant clients hardly delay the others.
+     */
+    static final int TURNS_MAX = 48;
 
     static final int WAITING_MAX = 4_096;
 
     /**
-     * Once the oldest connection has waited this long, the newest goes first. Clients abandon a slow handshake, so in FIFO
-     * order an overloaded server would work only for clients that are about to leave.
+     * If a handshake does not complete while the oldest connection has waited this long, the newest goes first. Clients
+     * abandon slow attempts, so in FIFO order an overloaded server would work only for those that have left. Until then,
+     * FIFO order keeps a short backlog from starving its oldest clients.
      */
     static final long FIFO_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -37,10 +45,11 @@ final class AcceptQueue {
     private final FileDescriptorBudget descriptors;
     private final LongSupplier nanoClock;
     private int startsLeft;
+    private boolean newestFirst;
     private volatile int size;
 
     AcceptQueue(int eventLoops, FileDescriptorBudget descriptors, LongSupplier nanoClock) {
-        this.startsLeft = STARTS_PER_TURN * eventLoops;
+        this.startsLeft = HANDSHAKES_PER_LOOP * eventLoops;
         this.descriptors = descriptors;
         this.nanoClock = nanoClock;
     }
@@ -64,7 +73,8 @@ final class AcceptQueue {
             if (oldestNanos > WAIT_NANOS_MAX) {
                 closeOldest();
             } else {
-                start(oldestNanos < FIFO_NANOS ? waiting.removeFirst() : waiting.removeLast(), acceptor);
+                newestFirst &= oldestNanos >= FIFO_NANOS;
+                start(newestFirst ? waiting.removeLast() : waiting.removeFirst(), acceptor);
             }
         }
         size = waiting.size();
@@ -74,13 +84,28 @@ final class AcceptQueue {
         descriptors.closed(); // The registration counts it again.
         if (next.register().getAsBoolean()) {
             startsLeft--;
-            Runnable turnEnded = () -> acceptor.execute(() -> {
+            Consumer<Boolean> ended = completed -> acceptor.execute(() -> {
+                newestFirst |= !completed;
                 startsLeft++;
                 startNext(acceptor);
             });
-            // Unlike a plain task, a timer lets the event loop serve its other connections first.
-            var unused = next.connection().eventLoop().schedule(turnEnded, 1, TimeUnit.MILLISECONDS);
+            afterHandshake(next.connection(), TURNS_MAX, ended);
         }
+    }
+
+    /** @param then receives whether the handshake has completed, on the connection's event loop */
+    private static void afterHandshake(Channel connection, int turnsLeft, Consumer<Boolean> then) {
+        Runnable check = () -> {
+            SslHandler tls = connection.pipeline().get(SslHandler.class);
+            boolean completed = tls != null && tls.handshakeFuture().isSuccess();
+            if (completed || turnsLeft == 1 || !connection.isOpen()) {
+                then.accept(completed);
+            } else {
+                afterHandshake(connection, turnsLeft - 1, then);
+            }
+        };
+        // Unlike a plain task, a timer lets the event loop serve its other connections first.
+        var unused = connection.eventLoop().schedule(check, 1, TimeUnit.MILLISECONDS);
     }
 
     private void closeOldest() {

@@ -1,13 +1,19 @@
 package io.latchkey.server.common;
 
-import static io.latchkey.server.common.AcceptQueue.STARTS_PER_TURN;
+import static io.latchkey.server.common.AcceptQueue.HANDSHAKES_PER_LOOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 
 class AcceptQueueTest {
@@ -21,6 +27,7 @@ class AcceptQueueTest {
         for (int i = 0; i < count; i++) {
             int number = accepted.size();
             accepted.add(new EmbeddedChannel());
+            accepted.get(number).freezeTime();
             queue.add(accepted.get(number), Runnable::run, () -> started.add(number));
         }
     }
@@ -38,54 +45,88 @@ class AcceptQueueTest {
                 .toList();
     }
 
+    private void completeHandshakeOf(int number) throws NoSuchAlgorithmException {
+        EmbeddedChannel connection = accepted.get(number);
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        connection.pipeline().addLast(new SslHandler(engine) {
+            @Override
+            public Future<Channel> handshakeFuture() {
+                return connection.eventLoop().newSucceededFuture(connection);
+            }
+        });
+        endTurnOf(number);
+    }
+
+    private void abandon(int number) {
+        // Unlike close(), this keeps the timers of an embedded channel.
+        var unused = accepted.get(number).pipeline().close();
+        endTurnOf(number);
+    }
+
     @Test
-    void burst_starts_in_arrival_order_as_the_event_loop_finishes_its_turns() {
-        accept(STARTS_PER_TURN + 3);
-        assertThat(started).hasSize(STARTS_PER_TURN);
-
+    void burst_starts_in_arrival_order_as_handshakes_end() throws Exception {
+        accept(HANDSHAKES_PER_LOOP + 3);
         endTurnOf(0);
-        endTurnOf(1);
+        assertThat(started).hasSize(HANDSHAKES_PER_LOOP);
 
-        assertThat(started).isSorted().hasSize(STARTS_PER_TURN + 2);
+        abandon(0);
+        completeHandshakeOf(1);
+
+        assertThat(started).isSorted().hasSize(HANDSHAKES_PER_LOOP + 2);
         assertThat(queue.size()).isEqualTo(1);
     }
 
     @Test
-    void newest_connection_starts_first_once_the_queue_is_slow() {
-        accept(STARTS_PER_TURN + 3);
-        nanos += AcceptQueue.FIFO_NANOS;
+    void silent_client_holds_its_place_for_a_bounded_number_of_turns() {
+        accept(HANDSHAKES_PER_LOOP + 1);
+        for (int turn = 1; turn < AcceptQueue.TURNS_MAX; turn++) {
+            endTurnOf(0);
+        }
+        assertThat(queue.size()).isEqualTo(1);
 
         endTurnOf(0);
 
-        assertThat(started).endsWith(STARTS_PER_TURN + 2);
+        assertThat(queue.size()).isZero();
         assertThat(closed()).isEmpty();
     }
 
     @Test
-    void connection_that_no_client_still_waits_for_is_closed() {
-        accept(STARTS_PER_TURN + 1);
+    void slow_queue_starts_its_newest_connections_only_after_a_client_has_given_up() throws Exception {
+        accept(HANDSHAKES_PER_LOOP + 5);
+        nanos += AcceptQueue.FIFO_NANOS;
+
+        completeHandshakeOf(0);
+        abandon(1);
+        completeHandshakeOf(2);
+
+        assertThat(started).endsWith(HANDSHAKES_PER_LOOP, HANDSHAKES_PER_LOOP + 4, HANDSHAKES_PER_LOOP + 3);
+    }
+
+    @Test
+    void connection_that_no_client_still_waits_for_is_closed() throws Exception {
+        accept(HANDSHAKES_PER_LOOP + 1);
         nanos += AcceptQueue.WAIT_NANOS_MAX + 1;
         accept(1);
 
-        endTurnOf(0);
+        completeHandshakeOf(0);
 
-        assertThat(closed()).containsExactly(STARTS_PER_TURN);
-        assertThat(started).endsWith(STARTS_PER_TURN + 1);
+        assertThat(closed()).containsExactly(HANDSHAKES_PER_LOOP);
+        assertThat(started).endsWith(HANDSHAKES_PER_LOOP + 1);
     }
 
     @Test
     void full_queue_closes_its_oldest_connection() {
-        accept(STARTS_PER_TURN + AcceptQueue.WAITING_MAX + 1);
+        accept(HANDSHAKES_PER_LOOP + AcceptQueue.WAITING_MAX + 1);
 
-        assertThat(closed()).containsExactly(STARTS_PER_TURN);
+        assertThat(closed()).containsExactly(HANDSHAKES_PER_LOOP);
     }
 
     @Test
     void waiting_connections_yield_their_file_descriptors_to_newer_ones() {
         descriptors = new FileDescriptorBudget(16, () -> 0); // Four are reserved.
         queue = new AcceptQueue(1, descriptors, () -> nanos);
-        accept(STARTS_PER_TURN + 13);
-        assertThat(closed()).containsExactly(STARTS_PER_TURN);
+        accept(HANDSHAKES_PER_LOOP + 13);
+        assertThat(closed()).containsExactly(HANDSHAKES_PER_LOOP);
         assertThat(descriptors.hasCapacity(false)).isFalse();
 
         queue.closeAll();
@@ -95,8 +136,8 @@ class AcceptQueueTest {
     }
 
     @Test
-    void rejected_connections_use_no_turn() {
-        for (int i = 0; i < 2 * STARTS_PER_TURN; i++) {
+    void rejected_connections_do_not_count_as_handshakes() {
+        for (int i = 0; i < 2 * HANDSHAKES_PER_LOOP; i++) {
             queue.add(new EmbeddedChannel(), Runnable::run, () -> false);
         }
 
