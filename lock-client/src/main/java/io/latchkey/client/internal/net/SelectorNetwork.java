@@ -16,9 +16,10 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -189,21 +190,27 @@ public final class SelectorNetwork implements Network {
         private static final int NEVER_MILLIS = 0;
 
         /** Compares times by their difference, since the clock may overflow. */
-        private static final Comparator<Timer> EARLIEST = (a, b) -> Long.signum(a.dueNanos - b.dueNanos);
+        private static final Comparator<Timer> EARLIEST =
+                (a, b) -> Long.signum(a.dueNanos != b.dueNanos ? a.dueNanos - b.dueNanos : a.number - b.number);
 
         private final MonotonicClock clock;
-        private final PriorityQueue<Timer> timers = new PriorityQueue<>(EARLIEST);
+        /** Most timers are cancelled, which would take linear time in a heap. */
+        private final NavigableSet<Timer> timers = new TreeSet<>(EARLIEST);
+
+        private long created;
 
         Timers(MonotonicClock clock) {
             this.clock = clock;
         }
 
         private static final class Timer {
+            final long number;
             final Runnable task;
             final long periodNanos;
             long dueNanos;
 
-            Timer(Runnable task, long dueNanos, long periodNanos) {
+            Timer(long number, Runnable task, long dueNanos, long periodNanos) {
+                this.number = number;
                 this.task = task;
                 this.dueNanos = dueNanos;
                 this.periodNanos = periodNanos;
@@ -213,7 +220,7 @@ public final class SelectorNetwork implements Network {
         /** Schedules a task and returns a task that cancels it. */
         Runnable add(long millis, boolean again, Runnable task) {
             long nanos = TimeUnit.MILLISECONDS.toNanos(Math.max(1, millis));
-            Timer timer = new Timer(task, clock.nanos() + nanos, again ? nanos : 0);
+            Timer timer = new Timer(created++, task, clock.nanos() + nanos, again ? nanos : 0);
             timers.add(timer);
             return () -> timers.remove(timer);
         }
@@ -221,12 +228,12 @@ public final class SelectorNetwork implements Network {
         /** Returns the next due task, or null. A periodic task is rescheduled from now, however late it is. */
         @Nullable
         Runnable pollDue() {
-            Timer next = timers.peek();
+            Timer next = timers.isEmpty() ? null : timers.first();
             long now = clock.nanos();
             if (next == null || next.dueNanos - now > 0) {
                 return null;
             }
-            timers.remove();
+            timers.remove(next);
             if (next.periodNanos > 0) {
                 next.dueNanos = now + next.periodNanos;
                 timers.add(next);
@@ -236,7 +243,7 @@ public final class SelectorNetwork implements Network {
 
         /** Returns the selector timeout: at least 1, or 0 to wait indefinitely. */
         long idleMillis() {
-            Timer next = timers.peek();
+            Timer next = timers.isEmpty() ? null : timers.first();
             return next == null
                     ? NEVER_MILLIS
                     : Math.max(1, TimeUnit.NANOSECONDS.toMillis(next.dueNanos - clock.nanos() + 999_999));
