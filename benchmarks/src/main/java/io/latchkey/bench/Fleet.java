@@ -14,12 +14,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 
 /** Runs thousands of clients on one event loop. A thread for each would spend the cores on context switches. */
 final class Fleet implements AutoCloseable {
     private static final int CONCURRENT_STARTS = 8;
     private static final long STOP_MS = 10_000;
+    private static final AtomicInteger LOCK_NUMBERS = new AtomicInteger();
 
     /** The kinds of clients. */
     enum Kind {
@@ -33,7 +35,6 @@ final class Fleet implements AutoCloseable {
     private final Deployment cluster;
     private final Kind kind;
     private final int timeoutMs;
-    private int named;
 
     Fleet(Deployment cluster, Kind kind, int timeoutMs) throws IOException {
         this.tls = CheapTlsContext.create();
@@ -75,7 +76,7 @@ final class Fleet implements AutoCloseable {
                     .sessionTimeout(Duration.ofMillis(timeoutMs))
                     .loop(loop)
                     .build();
-            String lock = ConfigSubscriber.NAMESPACE + "/" + named++;
+            String lock = ConfigSubscriber.NAMESPACE + "/" + LOCK_NUMBERS.getAndIncrement();
             return () -> new JavaFleetClient(options, lock);
         }
         List<InetSocketAddress> addresses = new ArrayList<>();

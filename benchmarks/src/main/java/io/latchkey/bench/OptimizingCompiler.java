@@ -15,21 +15,16 @@ final class OptimizingCompiler {
         Path directives = Files.createTempFile("latchkey-bench", ".json");
         try {
             Files.writeString(directives, "[{match: \"*.*\", c2: {Exclude: true}}]");
-            invoke(
-                    "compilerDirectivesAdd",
-                    new Object[] {new String[] {directives.toString()}},
-                    String[].class.getName());
+            ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "compilerDirectivesAdd",
+                            new Object[] {new String[] {directives.toString()}},
+                            new String[] {String[].class.getName()});
+        } catch (JMException e) {
+            throw new IOException("cannot add a compiler directive; this benchmark requires a HotSpot JVM", e);
         } finally {
             Files.delete(directives);
-        }
-    }
-
-    private static void invoke(String command, Object[] arguments, String... types) throws IOException {
-        try {
-            ManagementFactory.getPlatformMBeanServer()
-                    .invoke(new ObjectName("com.sun.management:type=DiagnosticCommand"), command, arguments, types);
-        } catch (JMException e) {
-            throw new IOException("cannot run " + command + "; this benchmark requires a HotSpot JVM", e);
         }
     }
 }

@@ -98,8 +98,9 @@ final class ReconnectCommand extends MeasuringCommand {
         for (int count : counts) {
             for (Fleet.Kind kind : zooKeeper ? List.of(Fleet.Kind.ZOOKEEPER) : kinds) {
                 try (Deployment cluster = start(launcher.in("run-" + runs++));
-                        Fleet fleet = new Fleet(cluster, kind, timeoutSeconds * 1_000)) {
-                    measure(cluster.servers(), fleet, kind, count);
+                        Fleet fleet = new Fleet(cluster, kind, timeoutSeconds * 1_000);
+                        Fleet others = new Fleet(cluster, kind, timeoutSeconds * 1_000)) {
+                    measure(cluster.servers(), fleet, others, kind, count);
                 }
             }
         }
@@ -115,7 +116,8 @@ final class ReconnectCommand extends MeasuringCommand {
                 : Deployment.securedLatchkey(launcher, "latchkey", tls);
     }
 
-    private void measure(BenchEnsemble servers, Fleet fleet, Fleet.Kind kind, int count)
+    /** @param others runs the bystanders, which must not wait for the thread of the reconnecting clients */
+    private void measure(BenchEnsemble servers, Fleet fleet, Fleet others, Fleet.Kind kind, int count)
             throws IOException, InterruptedException, ExecutionException {
         ServerProcess leader = servers.awaitLeader();
         List<ServerProcess> survivors = new ArrayList<>(servers.processes());
@@ -123,7 +125,7 @@ final class ReconnectCommand extends MeasuringCommand {
         long epoch = leader.zxid() >> Integer.SIZE;
         List<FleetClient> bystanders = new ArrayList<>();
         for (ServerProcess server : survivors) {
-            bystanders.addAll(fleet.start(BYSTANDERS_PER_SERVER, server, List.of()));
+            bystanders.addAll(others.start(BYSTANDERS_PER_SERVER, server, List.of()));
         }
         // Real clients do not wait for each other. Otherwise the generator's one thread would be the bottleneck.
         for (ServerProcess server : servers.processes()) {
