@@ -5,15 +5,13 @@ import io.latchkey.testing.rehearsal.application.Workload;
 import java.time.Clock;
 import java.time.Duration;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** The scheduled job of the lock guide, on instances whose clocks differ. Released clients have no minimum hold. */
+/** The scheduled job of the lock guide, on instances whose clocks differ. */
 @Component
-@ConditionalOnClass(name = "io.latchkey.client.LockOptions")
 class RehearsalJob {
     /** The second thread keeps the sample's own job, which waits for its lock, from delaying this one. */
     @Bean

@@ -3,7 +3,6 @@ package io.latchkey.testing.rehearsal;
 import io.latchkey.testing.rehearsal.application.PlainApplication;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -61,12 +60,7 @@ final class Application {
         Build build = deployment.build();
         ProcessBuilder builder = deployment.process(command(build));
         builder.environment().put("PYTHONPATH", build.sources() + "/integrations/python");
-        if (!build.isReleased()) {
-            builder.environment().put("LATCHKEY_TOKEN_FILE", TOKEN_FILE);
-        } else {
-            String token = Files.readString(deployment.directory.resolve(TOKEN_FILE));
-            builder.environment().put("LATCHKEY_TOKEN", token.strip());
-        }
+        builder.environment().put("LATCHKEY_TOKEN_FILE", TOKEN_FILE);
         Process started = builder.start();
         process = started;
         Thread reader = new Thread(() -> record(started), name);
@@ -92,7 +86,7 @@ final class Application {
                         dedicatedLock(),
                         "--latchkey.servers=" + deployment.connectString(),
                         "--rehearsal.clock-lag=" + (name.endsWith("1") ? "50ms" : "450ms"),
-                        "--latchkey.scope=", // The released sample has none, and must use the same locks.
+                        "--latchkey.scope=", // The other applications have none, and must use the same locks.
                         "--latchkey.tls.ca=ca.crt");
             case JAVA -> java(build, PlainApplication.class.getName(), dedicatedLock(), deployment.connectString());
             case PYTHON -> List.of("python3", "-B", module + "/src/main/python/application.py", dedicatedLock());

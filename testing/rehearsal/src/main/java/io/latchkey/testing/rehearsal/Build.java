@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 record Build(Path sources, Path archive, Distribution servers) {
     /** The commit from which the rehearsal upgrades. */
-    static final String RELEASED = "4378c3487";
+    static final String RELEASED = "4a5d4d47e";
 
     /** Nine processes share this machine, so they do without the optimizing compiler. */
     static final String JVM_OPTION = "-XX:TieredStopAtLevel=1";
@@ -26,11 +26,6 @@ record Build(Path sources, Path archive, Distribution servers) {
                 sources,
                 archive);
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
-    }
-
-    /** Returns whether this is {@link #RELEASED} or older, without token files, minimum holds and a lock history. */
-    boolean isReleased() {
-        return Files.notExists(sources.resolve("docs/run/rotation.md"));
     }
 
     /** Builds {@link #RELEASED} from the history of the clone, unless an earlier run has, and returns its sources. */

@@ -18,8 +18,7 @@ final class HistoryComparison {
     private static final long TOLERANCE = Duration.ofMillis(50).toNanos();
 
     /** After these operations, a hold or its outcome may be missing from a period that the history declares as a gap. */
-    private static final Set<Operation> WITH_GAP =
-            Set.of(Operation.UPGRADE, Operation.LOSE_TWO_DISKS, Operation.START_EMPTY);
+    private static final Set<Operation> WITH_GAP = Set.of(Operation.LOSE_TWO_DISKS, Operation.START_EMPTY);
 
     final CheckResult result = new CheckResult("lock history");
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A routine operation, or a mishap with its repair. {@link Operator} performs it. */
 enum Operation {
-    UPGRADE(Impact.UNANSWERED_PUBLISH),
+    UPGRADE(Impact.NONE),
     PUBLISH(Impact.NONE),
     ROLL_OUT(Impact.NONE),
     ROLL_BACK(Impact.NONE),
@@ -35,7 +35,7 @@ enum Operation {
     enum Impact {
         /** No call fails, and no lock is lost. */
         NONE,
-        /** As {@link #NONE}, except that a killed or released server does not answer a publish in flight. */
+        /** As {@link #NONE}, except that a killed server does not answer a publish in flight. */
         UNANSWERED_PUBLISH,
         /** Calls may fail briefly, but no lock is lost. */
         INTERRUPTION,
@@ -57,7 +57,7 @@ enum Operation {
         this.alert = alert;
     }
 
-    /** Returns every operation in a random order. The upgrade is first, because the release violates the invariants. */
+    /** Returns every operation in a random order. The upgrade is first, so that the others test this build. */
     static List<Operation> plan(Random random) {
         List<Operation> plan = new ArrayList<>(List.of(values()));
         Collections.shuffle(plan.subList(1, plan.size()), random);

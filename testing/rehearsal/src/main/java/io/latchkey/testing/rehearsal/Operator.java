@@ -114,11 +114,9 @@ final class Operator {
             }
             verify();
             monitoring.steady();
-            if (!latest.isReleased()) {
-                fleet.awaitJob(transcript.now()
-                        - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
-                compareHistory(start, operation);
-            }
+            fleet.awaitJob(
+                    transcript.now() - Duration.ofSeconds(Workload.TICK_SECONDS).toNanos());
+            compareHistory(start, operation);
             monitoring.finished();
         } finally {
             invariants.performed(operation, start, transcript.now(), Set.copyOf(deployed));

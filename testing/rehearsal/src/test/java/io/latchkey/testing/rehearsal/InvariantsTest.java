@@ -55,7 +55,8 @@ class InvariantsTest {
         String json = """
                 {"holds": [{"name": "job", "token": "%d", "startMs": %d, "endMs": %d, "outcome": "RELEASED"}]}""".formatted(token, startMs, endMs);
 
-        invariants.history.compare(Invariants.holds(List.of(held)), json, Instant.EPOCH, Operation.UPGRADE, Set.of());
+        invariants.history.compare(
+                Invariants.holds(List.of(held)), json, Instant.EPOCH, Operation.START_EMPTY, Set.of());
 
         assertThat(invariants.history.result.verdict()).isEqualTo(verdict);
     }

@@ -17,9 +17,9 @@ public final class PlainApplication {
     private PlainApplication() {}
 
     public static void main(String[] args) throws InterruptedException {
-        ClientOptions.Builder builder = ClientOptions.builder(args[1]).tls(Path.of(System.getenv("LATCHKEY_CA")));
-        String token = System.getenv("LATCHKEY_TOKEN"); // Released clients do not read the environment.
-        ClientOptions options = (token == null ? builder : builder.token(token)).build();
+        ClientOptions options = ClientOptions.builder(args[1])
+                .tls(Path.of(System.getenv("LATCHKEY_CA")))
+                .build();
         LockClient locks = LockClient.connect(options);
         ConfigClient config = ConfigClient.connect(options);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
