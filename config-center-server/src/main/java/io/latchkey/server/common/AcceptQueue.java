@@ -18,9 +18,6 @@ import java.util.function.LongSupplier;
  * <p>Confined to the acceptor thread, except for {@link #size}.
  */
 final class AcceptQueue {
-    /** Fewer would waste CPU time on the fixed cost of each turn, and more would make each handshake slow. */
-    static final int HANDSHAKES_PER_LOOP = 16;
-
     /**
      * A handshake counts for at most this many turns of its event loop. A turn of an idle loop takes a millisecond, so
      * silent and distant clients hardly delay the others.
@@ -48,8 +45,9 @@ final class AcceptQueue {
     private boolean newestFirst;
     private volatile int size;
 
-    AcceptQueue(int eventLoops, FileDescriptorBudget descriptors, LongSupplier nanoClock) {
-        this.startsLeft = HANDSHAKES_PER_LOOP * eventLoops;
+    /** @param handshakesMax the number of handshakes that may be in progress */
+    AcceptQueue(int handshakesMax, FileDescriptorBudget descriptors, LongSupplier nanoClock) {
+        this.startsLeft = handshakesMax;
         this.descriptors = descriptors;
         this.nanoClock = nanoClock;
     }

@@ -127,9 +127,15 @@ public final class AcceptedConnections {
         policies.put(port, new AdmissionPolicy(false, accepted -> true, onFull));
     }
 
-    /** Passes the new connections of a TLS port through an {@link AcceptQueue}. */
-    public void pace(int port) {
-        queues.computeIfAbsent(port, absent -> new AcceptQueue(eventLoops, descriptors, System::nanoTime));
+    /**
+     * Passes the new connections of a TLS port through an {@link AcceptQueue}.
+     *
+     * @param handshakesPerLoop the bound on handshakes in progress. A higher one spreads the fixed cost of an event loop's
+     *     turn over more of them, but makes each slower.
+     */
+    public void pace(int port, int handshakesPerLoop) {
+        queues.computeIfAbsent(
+                port, absent -> new AcceptQueue(handshakesPerLoop * eventLoops, descriptors, System::nanoTime));
     }
 
     /** Returns the number of connections that are waiting for their TLS handshake to start. */

@@ -48,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTP server for the API, event streams, the admin UI and health checks. Thread-safe. */
 public final class HttpApi {
+    /** A client whose lease is about to end abandons an attempt after half a second. */
+    private static final int HANDSHAKES_PER_LOOP = 16;
+
     private static final String OPEN_API = "openapi.yaml";
 
     private final HttpContext shared;
@@ -110,7 +113,7 @@ public final class HttpApi {
                 return true;
             }));
             if (tls) {
-                connections.pace(shared.port().boundPort());
+                connections.pace(shared.port().boundPort(), HANDSHAKES_PER_LOOP);
             }
             CompatConfig.Port adapterPort = config.compat().port();
             if (adapterPort != null) {
@@ -118,7 +121,7 @@ public final class HttpApi {
                         shared.adapterPort().boundPort(),
                         new ConnectionGate(adapterPort.setting(), true, config, server, hasDescriptors));
                 if (tls) {
-                    connections.pace(shared.adapterPort().boundPort());
+                    connections.pace(shared.adapterPort().boundPort(), HANDSHAKES_PER_LOOP);
                 }
             }
         }

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The client port, shared by the configured number of event loops. All public methods are thread-safe. */
 public final class ZkServer {
+    /** Clients wait for more than a second, so throughput matters more than the latency of a handshake. */
+    private static final int HANDSHAKES_PER_LOOP = 48;
+
     private static final String PORTS = "io.latchkey.client-ports";
 
     private final Vertx vertx;
@@ -220,7 +223,7 @@ public final class ZkServer {
         if (accepted != null) {
             accepted.guardHighVolume(listening, this::rejected);
             if (secure) {
-                accepted.pace(listening);
+                accepted.pace(listening, HANDSHAKES_PER_LOOP);
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.latchkey.server.common;
 
-import static io.latchkey.server.common.AcceptQueue.HANDSHAKES_PER_LOOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.Channel;
@@ -17,11 +16,13 @@ import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 
 class AcceptQueueTest {
+    private static final int HANDSHAKES_MAX = 4;
+
     private final List<EmbeddedChannel> accepted = new ArrayList<>();
     private final List<Integer> started = new ArrayList<>();
     private FileDescriptorBudget descriptors = new FileDescriptorBudget(0, () -> 0);
     private long nanos;
-    private AcceptQueue queue = new AcceptQueue(1, descriptors, () -> nanos);
+    private AcceptQueue queue = new AcceptQueue(HANDSHAKES_MAX, descriptors, () -> nanos);
 
     private void accept(int count) {
         for (int i = 0; i < count; i++) {
@@ -65,20 +66,20 @@ class AcceptQueueTest {
 
     @Test
     void burst_starts_in_arrival_order_as_handshakes_end() throws Exception {
-        accept(HANDSHAKES_PER_LOOP + 3);
+        accept(HANDSHAKES_MAX + 3);
         endTurnOf(0);
-        assertThat(started).hasSize(HANDSHAKES_PER_LOOP);
+        assertThat(started).hasSize(HANDSHAKES_MAX);
 
         abandon(0);
         completeHandshakeOf(1);
 
-        assertThat(started).isSorted().hasSize(HANDSHAKES_PER_LOOP + 2);
+        assertThat(started).isSorted().hasSize(HANDSHAKES_MAX + 2);
         assertThat(queue.size()).isEqualTo(1);
     }
 
     @Test
     void silent_client_holds_its_place_for_a_bounded_number_of_turns() {
-        accept(HANDSHAKES_PER_LOOP + 1);
+        accept(HANDSHAKES_MAX + 1);
         for (int turn = 1; turn < AcceptQueue.TURNS_MAX; turn++) {
             endTurnOf(0);
         }
@@ -92,41 +93,41 @@ class AcceptQueueTest {
 
     @Test
     void slow_queue_starts_its_newest_connections_only_after_a_client_has_given_up() throws Exception {
-        accept(HANDSHAKES_PER_LOOP + 5);
+        accept(HANDSHAKES_MAX + 5);
         nanos += AcceptQueue.FIFO_NANOS;
 
         completeHandshakeOf(0);
         abandon(1);
         completeHandshakeOf(2);
 
-        assertThat(started).endsWith(HANDSHAKES_PER_LOOP, HANDSHAKES_PER_LOOP + 4, HANDSHAKES_PER_LOOP + 3);
+        assertThat(started).endsWith(HANDSHAKES_MAX, HANDSHAKES_MAX + 4, HANDSHAKES_MAX + 3);
     }
 
     @Test
     void connection_that_no_client_still_waits_for_is_closed() throws Exception {
-        accept(HANDSHAKES_PER_LOOP + 1);
+        accept(HANDSHAKES_MAX + 1);
         nanos += AcceptQueue.WAIT_NANOS_MAX + 1;
         accept(1);
 
         completeHandshakeOf(0);
 
-        assertThat(closed()).containsExactly(HANDSHAKES_PER_LOOP);
-        assertThat(started).endsWith(HANDSHAKES_PER_LOOP + 1);
+        assertThat(closed()).containsExactly(HANDSHAKES_MAX);
+        assertThat(started).endsWith(HANDSHAKES_MAX + 1);
     }
 
     @Test
     void full_queue_closes_its_oldest_connection() {
-        accept(HANDSHAKES_PER_LOOP + AcceptQueue.WAITING_MAX + 1);
+        accept(HANDSHAKES_MAX + AcceptQueue.WAITING_MAX + 1);
 
-        assertThat(closed()).containsExactly(HANDSHAKES_PER_LOOP);
+        assertThat(closed()).containsExactly(HANDSHAKES_MAX);
     }
 
     @Test
     void waiting_connections_yield_their_file_descriptors_to_newer_ones() {
         descriptors = new FileDescriptorBudget(16, () -> 0); // Four are reserved.
-        queue = new AcceptQueue(1, descriptors, () -> nanos);
-        accept(HANDSHAKES_PER_LOOP + 13);
-        assertThat(closed()).containsExactly(HANDSHAKES_PER_LOOP);
+        queue = new AcceptQueue(HANDSHAKES_MAX, descriptors, () -> nanos);
+        accept(HANDSHAKES_MAX + 13);
+        assertThat(closed()).containsExactly(HANDSHAKES_MAX);
         assertThat(descriptors.hasCapacity(false)).isFalse();
 
         queue.closeAll();
@@ -137,7 +138,7 @@ class AcceptQueueTest {
 
     @Test
     void rejected_connections_do_not_count_as_handshakes() {
-        for (int i = 0; i < 2 * HANDSHAKES_PER_LOOP; i++) {
+        for (int i = 0; i < 2 * HANDSHAKES_MAX; i++) {
             queue.add(new EmbeddedChannel(), Runnable::run, () -> false);
         }
 
