@@ -45,7 +45,7 @@ class Context {
     /** Precedes lock and election names in requests. */
     this.scopePrefix = scope && scope + "/";
     this.logger = logger;
-    this.cluster = new Cluster(servers, options, (message) => this.log("warn", message));
+    this.cluster = new Cluster(servers, options, sessionTimeout, (message) => this.log("warn", message));
     this.sessionTimeout = Math.round(sessionTimeout);
     this.retryTimeout = milliseconds("retryTimeout", retryTimeout);
     this.owner = options.owner ?? `${process.pid}@${hostname()}`;

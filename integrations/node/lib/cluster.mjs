@@ -1,7 +1,7 @@
 // Retries, failover and authentication of requests.
 
 import { CLIENT_PORT, serverUrl } from "./arguments.mjs";
-import { linked, now, random, REQUEST_TIMEOUT, sleep } from "./concurrency.mjs";
+import { linked, now, random, REQUEST_TIMEOUT, sleep, within } from "./concurrency.mjs";
 import { Binding, loadTls, loadToken, TOKEN_CHECK_INTERVAL } from "./credentials.mjs";
 import { UnavailableError } from "./errors.mjs";
 import { Transport } from "./transport.mjs";
@@ -13,7 +13,7 @@ const NEVER = undefined;
 
 /** Sends requests to the servers of one cluster, with failover. */
 export class Cluster {
-  constructor(servers, options, warn) {
+  constructor(servers, options, sessionTimeout, warn) {
     const clientPorts = (process.env.LATCHKEY_SERVER || undefined)?.split("/")[0].split(",");
     const list =
       servers ||
@@ -22,7 +22,7 @@ export class Cluster {
       "http://localhost:8080";
     this.servers = (typeof list === "string" ? list.split(",") : [...list]).map(serverUrl);
     if (!this.servers.length) throw new TypeError("the list of servers must not be empty");
-    this.transport = new Transport(loadTls(options, warn));
+    this.transport = new Transport(loadTls(options, warn), sessionTimeout);
     this.tokens = loadToken(options, Boolean(this.transport.tlsOptions?.cert), warn);
   }
 
@@ -33,11 +33,9 @@ export class Cluster {
   async call(request, until, signal = NEVER, onFailure = (_error) => {}) {
     let last = "the timeout elapsed before a request was sent";
     for (let attempt = 1, sent; (sent = now()) < until - (attempt === 1 ? 0 : 50); attempt++) {
-      // One unresponsive connection must leave time for more attempts, even behind a single load balancer URL.
-      const left = until - sent;
-      const share = request.once ? left : Math.max(left / Math.max(3, this.servers.length), Math.min(left, 500));
+      const timeout = request.once ? Math.min(until - sent, REQUEST_TIMEOUT) : this.#share(until - sent);
       try {
-        return { response: await this.attempt(request, Math.min(share, REQUEST_TIMEOUT), signal), sent };
+        return { response: await this.attempt(request, timeout, signal), sent };
       } catch (e) {
         if (!(e instanceof UnavailableError) || (request.once && e.kind === "outcome-unknown")) throw e;
         // An attempt that the deadline cut short must not hide the cause of the earlier failures.
@@ -50,6 +48,52 @@ export class Cluster {
     }
     signal?.throwIfAborted();
     throw new UnavailableError("no server responded in time; last error: " + last);
+  }
+
+  /**
+   * Like `call`, but the first attempt continues during the retries. An overloaded server responds late, but sooner
+   * than any server accepts a new connection.
+   * @param {Request} request
+   */
+  async callHedged(request, until, signal, onFailure) {
+    const [server] = this.servers;
+    const sent = now();
+    const share = this.#share(until - sent);
+    const race = linked(signal);
+    let failure = new UnavailableError(`${server}: no response within ${Math.round(share)} ms`);
+    const first = this.attempt(request, until - sent, race.signal);
+    const settled = first.then(
+      () => race.controller.abort(),
+      (e) => (e instanceof UnavailableError ? (failure = e) : race.controller.abort()),
+    );
+    try {
+      await within(share, settled);
+      if (!race.signal.aborted) {
+        onFailure(failure);
+        this.#leave(server);
+        try {
+          return await this.call(request, until, race.signal, onFailure);
+        } catch (e) {
+          if (!race.signal.aborted) throw e;
+        }
+      }
+      const response = await first;
+      this.servers.push(...this.servers.splice(0, this.servers.indexOf(server)));
+      return { response, sent };
+    } finally {
+      race.controller.abort();
+      race.dispose();
+    }
+  }
+
+  /** One unresponsive connection must leave time for more attempts, even behind a single load balancer URL. */
+  #share(left) {
+    return Math.min(Math.max(left / Math.max(3, this.servers.length), Math.min(left, 500)), REQUEST_TIMEOUT);
+  }
+
+  #leave(server) {
+    this.transport.closeIdle(); // behind a load balancer, they can lead to the server that has failed
+    if (server === this.servers[0]) this.servers.push(this.servers.shift());
   }
 
   /**
@@ -73,11 +117,9 @@ export class Cluster {
       );
     } catch (e) {
       signal?.throwIfAborted();
-      // Behind a load balancer, idle connections can lead to the failed server.
-      if (e instanceof UnavailableError) this.transport.closeIdle();
-      if (e instanceof UnavailableError && server === this.servers[0] && !(expectTimeout && deadline.signal.aborted)) {
-        this.servers.push(this.servers.shift());
-      }
+      if (!(e instanceof UnavailableError)) throw e;
+      if (expectTimeout && deadline.signal.aborted) this.transport.closeIdle();
+      else this.#leave(server);
       throw e;
     } finally {
       clearTimeout(timer);

@@ -139,7 +139,7 @@ export class Lease {
       if (!this.valid()) return;
       const { token } = this; // a response that was in flight during the grant does not list the lock
       try {
-        const { response, sent } = await cluster.call(request, this.#expiry, signal, failed);
+        const { response, sent } = await cluster.callHedged(request, this.#expiry, signal, failed);
         if (token && !response.locks.some((lock) => BigInt(lock.token) === token)) {
           this.#lose("it was force-released");
         } else if (this.valid()) {

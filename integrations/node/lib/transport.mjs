@@ -12,7 +12,6 @@ import { LatchkeyError, UnavailableError, VersionConflictError } from "./errors.
 /** @import { LookupFunction } from "node:net" */
 /** @import { Binding } from "./credentials.mjs" */
 
-const IDLE_TIME_MAX = 1_000; // of a connection; short, because servers limit their connections
 const IDLE_CONNECTIONS_MAX = 8;
 
 function parseResponse(server, status, location, text) {
@@ -46,10 +45,12 @@ export class Transport {
   routes = new Map();
   #agents;
 
-  constructor({ secureContext, tlsOptions }) {
+  constructor({ secureContext, tlsOptions }, sessionTimeout) {
     this.secureContext = secureContext;
     this.tlsOptions = tlsOptions;
-    const pool = { keepAlive: true, timeout: IDLE_TIME_MAX, maxFreeSockets: IDLE_CONNECTIONS_MAX };
+    // A heartbeat must not need a TLS handshake, for which it would queue behind the clients of a failed server.
+    // Connections last little longer, because servers limit them.
+    const pool = { keepAlive: true, timeout: Math.ceil(sessionTimeout / 2), maxFreeSockets: IDLE_CONNECTIONS_MAX };
     this.#agents = { http: new http.Agent(pool), https: new https.Agent({ ...pool, maxCachedSessions: 0 }) };
   }
 

@@ -28,6 +28,23 @@ scenario("a lock survives one unanswered heartbeat", async ({ name, connect, pro
   assert.ok(heartbeats > 1);
 });
 
+scenario("a lock survives a slow server while no new connection is served", async ({ name, connect, proxy }) => {
+  const heartbeats = [];
+  const overloaded = (request, socket) => {
+    const path = request.match(/leases\/\S+\/keep-alive/)?.[0];
+    if (!path) return undefined;
+    heartbeats.push({ path, socket });
+    return SILENCE;
+  };
+  const urls = [await proxy(overloaded), await proxy(overloaded), await proxy(overloaded)];
+  const lease = await connect(urls, { sessionTimeout: 10_000 }).lock(name).acquire();
+  await until(() => heartbeats.length > 1);
+  const [first] = heartbeats;
+  first.socket.write(jsonResponse(200, await api("PUT", first.path)));
+  await until(() => heartbeats.slice(1).some(({ socket }) => socket === first.socket) || !lease.valid());
+  assert.ok(lease.valid());
+});
+
 scenario("a lease ends a sixth of the session timeout before the server expires it", async ({ name, connect }) => {
   const lease = await connect(API, { sessionTimeout: 12_000 }).lock(name).acquire();
   const firstDeadline = performance.now() + lease.remaining();

@@ -12,7 +12,20 @@ scenario("reads share a connection, and a write opens its own", async ({ name, c
   assert.equal(sockets.size, 1);
   await client.publish(name + "/key", "1");
   assert.equal(sockets.size, 2);
+  await client.close();
   await until(() => [...sockets].every((socket) => socket.destroyed));
+});
+
+scenario("a heartbeat needs no new connection", async ({ name, connect, proxy }) => {
+  const opened = new Set();
+  let heartbeat;
+  const url = await proxy((request, socket) => {
+    if (request.includes("/keep-alive")) heartbeat = socket;
+    else opened.add(socket);
+  });
+  await connect(url, { sessionTimeout: 10_000 }).lock(name).acquire();
+  await until(() => heartbeat);
+  assert.ok(opened.has(heartbeat));
 });
 
 scenario("an idle connection expires", async ({ name, connect }) => {
@@ -22,7 +35,7 @@ scenario("an idle connection expires", async ({ name, connect }) => {
   await once(server.listen(0, "127.0.0.1"), "listening");
   try {
     const start = performance.now();
-    const client = connect(`http://127.0.0.1:${server.address().port}`);
+    const client = connect(`http://127.0.0.1:${server.address().port}`, { sessionTimeout: 2_000 });
     const [[socket]] = await Promise.all([once(server, "connection"), client.read(name + "/key")]);
     await until(() => socket.destroyed);
     assert.ok(performance.now() - start > 900, "the client did not keep the connection for a second");

@@ -113,7 +113,7 @@ class Client:
         tls, has_certificate = _load_tls(ca_file, cert_file, key_file, key_password)
         client_port_tls = bool(ca_file or cert_file or os.environ.get("LATCHKEY_CERT"))
         tokens = _load_token(token, token_file, has_certificate)
-        self._cluster = _Cluster(urls, tokens, _Transport(tls, client_port_tls))
+        self._cluster = _Cluster(urls, tokens, _Transport(tls, client_port_tls, session_timeout))
         self._cipher = _load_cipher(cipher_key, cipher_key_file, ["cipher_key", "cipher_key_file"])
         self._cipher_error: Optional[Exception] = None
         if not self._cipher:

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import concurrent.futures
+import contextlib
 import itertools
 import random
+import threading
 import time
 from typing import Any, Callable, List, Optional, Tuple
 
 from .arguments import _CLIENT_PORT
-from .concurrency import _REQUEST_TIMEOUT, _Cancelled, _Deadline, _never, _sleep
+from .concurrency import _REQUEST_TIMEOUT, _Cancelled, _Deadline, _never, _sleep, _submit
 from .credentials import _Binding, _TokenSource
 from .errors import CancelledError, LatchkeyError, UnavailableError
 from .transport import _Request, _Transport
@@ -36,10 +39,9 @@ class _Cluster:
             left = until - sent
             if left <= (0 if attempt == 1 else 0.05):
                 break
-            # One unresponsive connection must leave time for more attempts, even behind a single load balancer URL.
-            share = max(left / max(3, len(self.servers)), min(left, 0.5)) if request.idempotent else left
+            timeout = self._share(left) if request.idempotent else min(left, _REQUEST_TIMEOUT)
             try:
-                return self.attempt(request, min(share, _REQUEST_TIMEOUT), cancelled), sent
+                return self.attempt(request, timeout, cancelled), sent
             except UnavailableError as e:
                 if not request.idempotent and e.kind == "outcome-unknown":
                     raise
@@ -50,6 +52,47 @@ class _Cluster:
             if attempt % len(self.servers) == 0:
                 _sleep(min(sent + random.uniform(0.05, 0.5), until) - time.monotonic(), cancelled)
         raise UnavailableError("no server responded in time; last error: " + last)
+
+    def call_hedged(
+        self, request: _Request, until: float, cancelled: _Cancelled, on_failure: Callable[[LatchkeyError], Any]
+    ) -> Tuple[Any, float]:
+        """Like `call`, but the first attempt continues during the retries.
+
+        An overloaded server responds late, but sooner than any server accepts a new connection.
+        """
+        server, sent, returned = self.servers[0], time.monotonic(), threading.Event()
+
+        def first_attempt() -> Any:
+            return self.attempt(request, until - sent, lambda: returned.is_set() or cancelled())
+
+        try:
+            first = _submit("request", first_attempt)
+        except RuntimeError:  # Python 3.12 cannot start threads during interpreter shutdown
+            return self.call(request, until, cancelled, on_failure)
+
+        def answered() -> bool:
+            return first.done() and not isinstance(first.exception(), UnavailableError)
+
+        try:
+            share = self._share(until - sent)
+            concurrent.futures.wait([first], share)
+            if not answered():
+                failure = first.exception() if first.done() else f"{server}: no response within {share:.1f} s"
+                on_failure(UnavailableError(str(failure)))
+                self._leave(server)
+                with contextlib.suppress(CancelledError):
+                    return self.call(request, until, lambda: answered() or cancelled(), on_failure)
+            response = first.result()
+        finally:
+            returned.set()
+        servers = self.servers
+        if server in servers:
+            self.servers = servers[servers.index(server) :] + servers[: servers.index(server)]
+        return response, sent
+
+    def _share(self, left: float) -> float:
+        """One unresponsive connection must leave time for more attempts, even behind a single load balancer URL."""
+        return min(max(left / max(3, len(self.servers)), min(left, 0.5)), _REQUEST_TIMEOUT)
 
     def attempt(self, request: _Request, timeout: float, cancelled: _Cancelled, expect_timeout: bool = False) -> Any:
         """Sends a request to the current server. After a failure, the next request uses another server."""
@@ -62,11 +105,17 @@ class _Cluster:
                 server = url
             return self._authenticated(server, request, deadline)
         except UnavailableError as e:
-            self.transport.close_idle()  # behind a load balancer, they can lead to the server that has failed
-            servers = self.servers
-            if server == servers[0] and not (expect_timeout and isinstance(e.__cause__, TimeoutError)):
-                self.servers = servers[1:] + servers[:1]
+            if expect_timeout and isinstance(e.__cause__, TimeoutError):
+                self.transport.close_idle()
+            else:
+                self._leave(server)
             raise
+
+    def _leave(self, server: str) -> None:
+        self.transport.close_idle()  # behind a load balancer, they can lead to the server that has failed
+        servers = self.servers
+        if server == servers[0]:
+            self.servers = servers[1:] + servers[:1]
 
     def has_newer_token(self, token: Optional[str]) -> bool:
         return token != self.tokens.current or bool(self.tokens.candidates())

@@ -148,6 +148,7 @@ class Lease:
 
     def _keep_alive(self) -> None:
         request = _Request("PUT", f"leases/{self._session}/keep-alive", binding=self._binding)
+        cluster = self._client._cluster
         presented = self._binding.token
         pause = self._expiry - self._validity + self._ttl / 3 - time.monotonic()
         while self._await_heartbeat(pause, presented):
@@ -155,7 +156,7 @@ class Lease:
             token = self.token  # a response that was in flight during the grant does not list the lock
             pause = self._ttl / 10
             try:
-                response, sent = self._client._cluster.call(request, self._expiry, self._ended.is_set, self._failed)
+                response, sent = cluster.call_hedged(request, self._expiry, self._ended.is_set, self._failed)
                 if token and not any(int(lock["token"]) == token for lock in response["locks"]):
                     self._lose("it was force-released")
                 elif self.valid():

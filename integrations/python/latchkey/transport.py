@@ -23,7 +23,6 @@ from .concurrency import _CANCEL_LATENCY, _Deadline, _T, _start, _submit
 from .credentials import _Binding
 from .errors import LatchkeyError, UnavailableError, VersionConflictError
 
-_IDLE_TIME_MAX = 1.0  # of a connection; short, because servers limit their connections
 _IDLE_CONNECTIONS_MAX = 8
 
 
@@ -161,7 +160,7 @@ class _Pool:
         if len(self._idle) >= _IDLE_CONNECTIONS_MAX:
             connection.close()
             return
-        self._idle[connection] = _Idle(transport, server, time.monotonic() + _IDLE_TIME_MAX)
+        self._idle[connection] = _Idle(transport, server, time.monotonic() + transport.idle_time)
         if self._expiring.acquire(blocking=False):
             try:
                 _start("idle connections", self._expire)
@@ -206,7 +205,10 @@ class _Request(NamedTuple):
 class _Transport:
     """Sends a request to one server, once."""
 
-    def __init__(self, tls: ssl.SSLContext, client_port_tls: bool) -> None:
+    def __init__(self, tls: ssl.SSLContext, client_port_tls: bool, session_timeout: float) -> None:
+        # A heartbeat must not need a TLS handshake, for which it would queue behind the clients of a failed server.
+        # Connections last little longer, because servers limit them.
+        self.idle_time = session_timeout / 2
         self._tls = tls
         self._client_port_tls = tls if client_port_tls else None
 

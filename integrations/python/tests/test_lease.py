@@ -1,6 +1,7 @@
 """Tests the acquisition, renewal and loss of leases."""
 
 import queue
+import threading
 import time
 
 import latchkey
@@ -34,6 +35,24 @@ class LeaseTest(Base):
         lease = self.connect(self.proxy(drop_the_first_heartbeat).url, session_timeout=10).lock(self.name).acquire()
         until(lambda: len(heartbeats) > 1 or not lease.valid())
         self.assertGreater(len(heartbeats), 1)
+
+    def test_lock_survives_a_slow_server_while_no_new_connection_is_served(self):
+        retried = threading.Event()
+        heartbeats = []  # the proxy's thread for the connection of each
+
+        def overloaded(request):
+            if b"/keep-alive" in request:
+                heartbeats.append(threading.current_thread())
+                if heartbeats[-1] is not heartbeats[0]:
+                    retried.set()
+                    return SILENCE
+                retried.wait(LONG)
+
+        urls = [self.proxy(overloaded).url for _ in range(3)]
+        lease = self.connect(urls, session_timeout=10).lock(self.name).acquire()
+        until(lambda: (heartbeats and heartbeats.count(heartbeats[0]) > 1) or not lease.valid())
+        self.assertTrue(lease.valid())
+        self.assertTrue(retried.is_set())
 
     def test_a_lease_ends_a_sixth_of_the_session_timeout_before_the_server_expires_it(self):
         lease = self.connect(session_timeout=12).lock(self.name).acquire()
