@@ -94,8 +94,7 @@ final class AcceptQueue {
     /** @param then receives whether the handshake has completed, on the connection's event loop */
     private static void afterHandshake(Channel connection, int turnsLeft, Consumer<Boolean> then) {
         Runnable check = () -> {
-            SslHandler tls = connection.pipeline().get(SslHandler.class);
-            boolean completed = tls != null && tls.handshakeFuture().isSuccess();
+            boolean completed = hasCompletedHandshake(connection);
             if (completed || turnsLeft == 1 || !connection.isOpen()) {
                 then.accept(completed);
             } else {
@@ -104,6 +103,11 @@ final class AcceptQueue {
         };
         // Unlike a plain task, a timer lets the event loop serve its other connections first.
         var unused = connection.eventLoop().schedule(check, 1, TimeUnit.MILLISECONDS);
+    }
+
+    static boolean hasCompletedHandshake(Channel connection) {
+        SslHandler tls = connection.pipeline().get(SslHandler.class);
+        return tls != null && tls.handshakeFuture().isSuccess();
     }
 
     private void closeOldest() {

@@ -1,21 +1,24 @@
-package io.latchkey.server;
+package io.latchkey.server.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.internal.session.SslContextFactory;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.server.common.AcceptedConnections;
+import io.latchkey.server.EmbeddedNodes;
 import io.latchkey.server.security.tls.TestCertificate;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
+import io.netty.channel.Channel;
 import io.vertx.core.internal.VertxInternal;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -56,11 +59,32 @@ class ConnectionBurstTest {
                 SSLSocket secure = (SSLSocket) tls.createSocket(last, "127.0.0.1", port, true);
                 assertThat(secure.getSession().getPeerCertificates()).containsExactly(certificate.x509());
                 Waiting.until("no connection waits", () -> accepted.queued() == 0);
+                assertQueueSeesTheEndOfAHandshake(accepted, port, tls);
             }
         } finally {
             for (Socket socket : sockets) {
                 socket.close();
             }
+        }
+    }
+
+    /** Otherwise, each connection would keep its place for the maximum number of turns, which no client could notice. */
+    private static void assertQueueSeesTheEndOfAHandshake(AcceptedConnections accepted, int port, SSLSocketFactory tls)
+            throws Exception {
+        try (Socket socket = new Socket()) {
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            CompletableFuture<Channel> admitted = new CompletableFuture<>();
+            accepted.guard(
+                    port,
+                    channel -> socket.getLocalSocketAddress().equals(channel.remoteAddress())
+                            && admitted.complete(channel));
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            Waiting.until("the connection is admitted", admitted::isDone);
+            assertThat(AcceptQueue.hasCompletedHandshake(admitted.get())).isFalse();
+
+            ((SSLSocket) tls.createSocket(socket, "127.0.0.1", port, true)).startHandshake();
+
+            Waiting.until("the handshake is complete", () -> AcceptQueue.hasCompletedHandshake(admitted.join()));
         }
     }
 }
