@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a session alive with the requests and timing of a real client, which would need threads or a process of its own.
- * It has one connection and one timer, and is confined to the network's thread.
+ * It has one timer, and is confined to the network's thread.
  */
 abstract class EmulatedClient implements FleetClient {
     private static final long START_SECONDS = 60;
@@ -36,6 +36,8 @@ abstract class EmulatedClient implements FleetClient {
     private volatile long renewedNanos = System.nanoTime();
     private volatile boolean lost;
     private @Nullable Connection connection;
+    private @Nullable Connection overdue;
+    private int failuresBeforeOverdue;
     private Runnable cancelTimer = () -> {};
     private int failures;
     private int attempt;
@@ -78,7 +80,7 @@ abstract class EmulatedClient implements FleetClient {
                                 return;
                             }
                             connection = opened;
-                            opened.listen(this::onBytes, reason -> moveOn());
+                            listenTo(opened);
                             then.accept(opened);
                         },
                         reason -> {
@@ -88,15 +90,60 @@ abstract class EmulatedClient implements FleetClient {
                         });
     }
 
+    private void listenTo(Connection opened) {
+        opened.listen(
+                bytes -> {
+                    if (opened.equals(overdue)) {
+                        returnToOverdue();
+                    }
+                    onBytes(bytes);
+                },
+                reason -> {
+                    if (opened.equals(connection)) {
+                        moveOn();
+                    }
+                });
+    }
+
+    /** Leaves the current server, but returns if it responds before another one has renewed the session. */
+    final void hedge() {
+        overdue = connection;
+        failuresBeforeOverdue = failures;
+        connection = null;
+        moveOn();
+    }
+
+    private void returnToOverdue() {
+        disconnect();
+        connection = overdue;
+        overdue = null;
+        failures = failuresBeforeOverdue;
+        onReturned();
+    }
+
+    /** Called before the response of the server that {@link #hedge} has left. */
+    void onReturned() {}
+
+    private void closeOverdue() {
+        if (overdue != null) {
+            overdue.close();
+            overdue = null;
+        }
+    }
+
     /** Leaves the current server. */
     final void moveOn() {
-        attempt++;
+        disconnect();
         failures++;
+        onDisconnected();
+    }
+
+    private void disconnect() {
+        attempt++;
         if (connection != null) {
             connection.close();
             connection = null;
         }
-        onDisconnected();
     }
 
     /** Returns the number of times that the client has left a server. */
@@ -111,11 +158,13 @@ abstract class EmulatedClient implements FleetClient {
     }
 
     final void onRenewed(long sentNanos) {
+        closeOverdue();
         renewedNanos = sentNanos;
         started.complete(this);
     }
 
     final void onSessionLost() {
+        closeOverdue();
         lost = true;
     }
 

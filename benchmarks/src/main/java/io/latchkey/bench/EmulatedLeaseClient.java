@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Renews an HTTP lease like the Python and Node.js clients: after a third of its TTL, with a third of the remaining time
- * for each attempt, until five sixths have passed.
+ * for each attempt, until five sixths have passed. The first attempt continues during the others.
  */
 final class EmulatedLeaseClient extends EmulatedClient {
     private static final Pattern HEAD =
@@ -22,6 +22,7 @@ final class EmulatedLeaseClient extends EmulatedClient {
     private @Nullable String lease;
     private boolean idle;
     private long sentNanos;
+    private long firstSentNanos;
     private int failuresBefore;
 
     EmulatedLeaseClient(Settings settings) {
@@ -38,8 +39,20 @@ final class EmulatedLeaseClient extends EmulatedClient {
             send("POST /api/v1/leases", "{\"ttlMs\":" + settings.timeoutMs() + "}", ATTEMPT_MS_MAX);
         } else {
             long shareMs = Math.max(leftMs / 3, Math.min(leftMs, ATTEMPT_MS_MIN));
-            send("PUT /api/v1/leases/" + lease + "/keep-alive", "", Math.min(shareMs, ATTEMPT_MS_MAX));
+            long timeoutMs = Math.min(shareMs, ATTEMPT_MS_MAX);
+            boolean first = failures() == failuresBefore;
+            send("PUT /api/v1/leases/" + lease + "/keep-alive", "", timeoutMs);
+            if (first) {
+                firstSentNanos = sentNanos;
+                setTimer(timeoutMs, this::hedge);
+            }
         }
+    }
+
+    @Override
+    void onReturned() {
+        input.setLength(0);
+        sentNanos = firstSentNanos;
     }
 
     private void startOver() {
