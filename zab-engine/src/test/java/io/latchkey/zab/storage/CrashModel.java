@@ -186,7 +186,6 @@ final class CrashModel {
             history.apply(install);
         }
         power = new PowerCut(dir.resolve("journal"));
-        power.forced();
         deleteOthers();
     }
 

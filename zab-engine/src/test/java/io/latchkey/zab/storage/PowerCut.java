@@ -17,8 +17,10 @@ final class PowerCut {
     private @Nullable Path file;
     private byte[] durable = {};
 
-    PowerCut(Path journal) {
+    /** @param journal a journal that has just been recovered, and is therefore durable */
+    PowerCut(Path journal) throws IOException {
         this.journal = journal;
+        forced();
     }
 
     /** Returns whether the journal has rolled to another segment since the last force. */
