@@ -202,7 +202,7 @@ final class TestSummary {
             System.out.println("  ... " + omitted + " lines omitted ...");
         }
         printIndented(message.stream().skip(omitted > 0 ? MESSAGE_LINES_MAX / 2 + omitted : 0));
-        printIndented(failure.trace().lines().filter(line -> line.startsWith("\tat io.latchkey.")).limit(2));
+        printIndented(failure.trace().lines().filter(line -> line.startsWith("\tat io.latchkey.")).limit(4));
         if (Files.exists(failure.log())) {
             List<String> log = lines(failure.log());
             System.out.println("  End of " + failure.log() + ":");

@@ -63,6 +63,9 @@ class WebhookNetworkTest {
     private List<String> addresses = List.of("127.0.0.1");
     private int port;
 
+    /** Outlives Vert.x, whose close can hang if a pending connection fails at the same moment. */
+    private ServerSocket unresponsive;
+
     @BeforeAll
     static void createCertificate(@TempDir Path dir) throws Exception {
         certificate = TestCertificate.create(dir, "receiver", "dns:" + NAME + ",ip:::1");
@@ -72,6 +75,9 @@ class WebhookNetworkTest {
     @AfterEach
     void close() throws Exception {
         await(vertx.close());
+        if (unresponsive != null) {
+            unresponsive.close();
+        }
     }
 
     private static <T> T await(Future<T> future) throws Exception {
@@ -198,11 +204,10 @@ class WebhookNetworkTest {
         assumeAddress("::1");
         listen("127.0.0.1", true);
         addresses = List.of("::1", "127.0.0.1");
-        try (ServerSocket unresponsive = new ServerSocket()) {
-            unresponsive.bind(new InetSocketAddress("::1", port));
+        unresponsive = new ServerSocket();
+        unresponsive.bind(new InetSocketAddress("::1", port));
 
-            assertThat(send("https://" + NAME, null, 0)).isEmpty();
-        }
+        assertThat(send("https://" + NAME, null, 0)).isEmpty();
         assertThat(received).hasSize(1);
     }
 
