@@ -253,6 +253,7 @@ class MetricsTest {
         promtool(tool + " check metrics", text);
         promtool(tool + " check rules ../distribution/monitoring/alerts.yaml", "");
         promtool(tool + " test rules src/test/monitoring/alerts-test.yaml", "");
+        promtool(tool + " test rules src/test/monitoring/alerts-days-test.yaml", "");
     }
 
     private static void promtool(String command, String input) throws Exception {

@@ -38,9 +38,11 @@ public final class FakeOidcProvider implements AutoCloseable {
     public static final String CLIENT = "https://config.example/";
     public static final String SECRET = "a+b%2Fc:d~sixteen";
 
+    /** Shared, because generating an RSA key takes seconds without the optimizing compiler. */
+    private static final RSAKey KEY = generateKey();
+
     private final HttpServer server;
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-    private final RSAKey key;
     private final Map<String, String> lastAuthorizationRequest = new ConcurrentHashMap<>();
     /** The discovery document. */
     final JsonObject discovery = new JsonObject();
@@ -56,8 +58,15 @@ public final class FakeOidcProvider implements AutoCloseable {
     boolean clientInForm;
     int keysDelayMs;
 
-    public FakeOidcProvider() throws IOException, JOSEException {
-        key = new RSAKeyGenerator(2048).keyID("one").generate();
+    private static RSAKey generateKey() {
+        try {
+            return new RSAKeyGenerator(2048).keyID("one").generate();
+        } catch (JOSEException e) {
+            throw new IllegalStateException("cannot generate the signing key", e);
+        }
+    }
+
+    public FakeOidcProvider() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         discovery
                 .put("issuer", address())
@@ -96,7 +105,7 @@ public final class FakeOidcProvider implements AutoCloseable {
 
     private void keys(HttpExchange exchange) {
         Callable<Void> delayedResponse = () -> {
-            respond(exchange, 200, new JsonObject(new JWKSet(key.toPublicJWK()).toString()));
+            respond(exchange, 200, new JsonObject(new JWKSet(KEY.toPublicJWK()).toString()));
             return null;
         };
         var unused = scheduler.schedule(delayedResponse, keysDelayMs, TimeUnit.MILLISECONDS);
@@ -161,9 +170,9 @@ public final class FakeOidcProvider implements AutoCloseable {
                 .claim("nonce", nonce);
         extraClaims.forEach(claims::claim);
         SignedJWT token = new SignedJWT(
-                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(key.getKeyID()).build(), claims.build());
+                new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(KEY.getKeyID()).build(), claims.build());
         try {
-            token.sign(new RSASSASigner(key));
+            token.sign(new RSASSASigner(KEY));
             return token.serialize();
         } catch (JOSEException e) {
             throw new IOException(e);
