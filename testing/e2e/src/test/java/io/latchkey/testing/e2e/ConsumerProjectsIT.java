@@ -89,6 +89,7 @@ class ConsumerProjectsIT {
     }
 
     @Test
+    @Tag("long")
     void oldest_spring_boot_passes_its_tests() throws Exception {
         assertPackagesNoServerLibrary(build("spring-boot", OLDEST_BOOT, CURRENT_JDK));
     }

@@ -271,13 +271,28 @@ class LockedCombinationsTest {
     }
 
     @TestFactory
+    List<DynamicTest> method_runs_under_its_lock_with_every_pair_of_settings() {
+        return combinations(5);
+    }
+
+    @Tag("long")
+    @TestFactory
     List<DynamicTest> method_runs_under_its_lock_in_every_proxy_and_advice_combination() {
+        return combinations(1);
+    }
+
+    /** Selects one in {@code stride} combinations, along diagonals, so that a stride of five covers every pair. */
+    private static List<DynamicTest> combinations(int stride) {
         LockClient client = locks.server.lockClient("shared");
         List<DynamicTest> tests = new ArrayList<>();
         for (Proxies proxies : Proxies.values()) {
             for (Injection injection : Injection.values()) {
                 for (OtherAdvice advice : OtherAdvice.values()) {
                     for (Scheduler scheduler : Scheduler.values()) {
+                        int diagonal = proxies.ordinal() + injection.ordinal() + advice.ordinal() + scheduler.ordinal();
+                        if (diagonal % stride != 0) {
+                            continue;
+                        }
                         String name = proxies + "-" + injection + "-" + advice + "-" + scheduler;
                         tests.add(DynamicTest.dynamicTest(
                                 name, () -> check(name, client, proxies, injection, advice, scheduler)));
