@@ -110,11 +110,14 @@ final class RolloutObserver {
                 namespace.warnings.add(new Namespace.Warning(number, run.server.clock.wallMs()));
             }
             case "superseded", "aborted", "cancelled" -> {
+                // One round can start a schedule, and then the successor that supersedes it.
+                boolean started = !rollout.isScheduled() || state.equals("superseded");
                 Invariant.OUTCOMES.check(
-                        isObsolete(number, rollout)
-                                || (rollout.isScheduled() ? mayFail(rollout) : hasDueSuccessor(rollout)),
+                        isObsolete(number, rollout) || (started ? hasDueSuccessor(rollout) : mayFail(rollout)),
                         () -> what + " without a reason");
-                if (rollout.isScheduled()) {
+                if (started) {
+                    checkStart(rollout, what);
+                } else {
                     namespace.failed.put(number, namespace.rollouts.get(number));
                     namespace.cancelled.add(number);
                 }
