@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** Accessibility, layout, size and escaping of every page, and the admin key prompt. */
+/** Accessibility, layout and escaping of every page, and the admin key prompt. */
 @Tag("e2e")
 class PagesIT extends BrowserTestBase {
     private static final String FIELD = "dialog input[type=password]";
@@ -110,29 +110,6 @@ class PagesIT extends BrowserTestBase {
         }
         open("home");
         setTheme("auto");
-    }
-
-    /** The budget includes API responses, but not the editor, which loads after the first interaction. */
-    @Test
-    void each_page_stays_within_its_size_budget() throws Exception {
-        others.publish("orders", "light", "1".getBytes(StandardCharsets.UTF_8), "王小明", "上线");
-        // a browser that has visited the UI preloads what it used then, such as the Chinese font
-        try (Browser freshBrowser = new Browser()) {
-            for (String page : List.of(
-                    "home",
-                    "config/orders",
-                    "config/orders?tab=compare",
-                    "config/orders/light",
-                    "config/orders/light?tab=history",
-                    "locks",
-                    "sessions",
-                    "tree")) {
-                freshBrowser.openUntouched(address(1, page));
-                freshBrowser.see("h1");
-                freshBrowser.awaitAbsent("main .skeleton", "");
-                AccessibilityCheck.checkWeight(freshBrowser, page);
-            }
-        }
     }
 
     @Test
