@@ -115,9 +115,10 @@ final class RolloutObserver {
                 Invariant.OUTCOMES.check(
                         isObsolete(number, rollout) || (started ? hasDueSuccessor(rollout) : mayFail(rollout)),
                         () -> what + " without a reason");
-                if (started) {
+                if (started && rollout.isScheduled()) {
                     checkStart(rollout, what);
-                } else {
+                    checkDelivery(rollout, what);
+                } else if (!started) {
                     namespace.failed.put(number, namespace.rollouts.get(number));
                     namespace.cancelled.add(number);
                 }
