@@ -215,6 +215,7 @@ class ManagedServersTest {
     }
 
     @Test
+    @Tag("long")
     void zookeeper_serves_curator_and_emulated_clients_over_tls() throws Exception {
         try (Deployment cluster = Deployment.zooKeeperWithTls(
                         launcher, Certificates.create(launcher.dir(), false), BenchEnsemble.Timing.ZOOKEEPER_DEFAULT);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code bin/release} with a stub instead of Maven, for speed. {@code bin/release-rehearsal} uses Maven. */
-@Tag("e2e")
+@Tag("long")
 class ReleaseTest {
 
     private static final List<String> COMMITTED = List.of(

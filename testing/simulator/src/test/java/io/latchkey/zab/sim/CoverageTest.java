@@ -12,7 +12,7 @@ class CoverageTest {
     private static final int SEEDS = 100;
 
     @Test
-    @Tag("e2e")
+    @Tag("long")
     void runs_reach_most_legal_coverage_cells_and_no_unreachable_one() {
         Coverage coverage = new Coverage(true);
         RareStates states = new RareStates();
