@@ -82,9 +82,12 @@ class ConnectionBurstTest {
             Waiting.until("the connection is admitted", admitted::isDone);
             assertThat(AcceptQueue.hasCompletedHandshake(admitted.get())).isFalse();
 
-            ((SSLSocket) tls.createSocket(socket, "127.0.0.1", port, true)).startHandshake();
+            // JDK 17 closes an unreachable SSLSocket, and a closed channel has no handler to report its handshake.
+            try (SSLSocket secure = (SSLSocket) tls.createSocket(socket, "127.0.0.1", port, true)) {
+                secure.startHandshake();
 
-            Waiting.until("the handshake is complete", () -> AcceptQueue.hasCompletedHandshake(admitted.join()));
+                Waiting.until("the handshake is complete", () -> AcceptQueue.hasCompletedHandshake(admitted.join()));
+            }
         }
     }
 }
