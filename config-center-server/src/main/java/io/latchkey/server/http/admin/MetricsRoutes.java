@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class MetricsRoutes {
     private static final int NAMESPACES_MAX = 1_000;
 
+    /** Each name occurs eight times in a scrape, which is never rejected for lack of memory. */
+    private static final int NAMESPACE_CHARACTERS_MAX = 100_000;
+
     private final ReentrantLock lock = new ReentrantLock();
     private final HttpLoopContext loop;
     private final BiConsumer<MetricsReport, DataTree> treeMetrics;
@@ -238,16 +241,24 @@ public final class MetricsRoutes {
         accounts.forEach(each -> accountRejectionsSeries.add(Map.of("account", each.name()), each.rejections()));
     }
 
-    /** Writes per-namespace metrics, limited to the largest namespaces if there are very many. */
+    /** Writes per-namespace metrics, limited to the largest namespaces if there are very many or their names are long. */
     private static void writeNamespaces(
             MetricsReport text, DataTree tree, AuthenticatedCaller caller, NamespaceQuota quota) {
-        SortedMap<String, NamespaceUse> uses = new TreeMap<>();
-        tree.namespaceUses().entrySet().stream()
+        List<Map.Entry<String, NamespaceUse>> largest = tree.namespaceUses().entrySet().stream()
                 .filter(entry ->
                         entry.getValue().nodes() > 0 && caller.canReadAnyUnder(Resource.namespace(entry.getKey())))
                 .sorted(Comparator.comparingLong(entry -> -entry.getValue().memoryBytes()))
                 .limit(NAMESPACES_MAX)
-                .forEach(entry -> uses.put(entry.getKey(), entry.getValue()));
+                .toList();
+        SortedMap<String, NamespaceUse> uses = new TreeMap<>();
+        int characters = 0;
+        for (Map.Entry<String, NamespaceUse> entry : largest) {
+            characters += entry.getKey().length();
+            if (characters > NAMESPACE_CHARACTERS_MAX) {
+                break;
+            }
+            uses.put(entry.getKey(), entry.getValue());
+        }
         MetricsReport.Series keysSeries =
                 text.gauges("latchkey_namespace_keys", "Number of keys and key prefixes in a namespace.");
         uses.forEach((name, use) -> keysSeries.add(namespaceLabels(name), use.nodes() - 1));

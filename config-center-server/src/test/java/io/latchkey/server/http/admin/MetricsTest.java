@@ -109,6 +109,19 @@ class MetricsTest {
         return metrics.get();
     }
 
+    @Test
+    void long_names_limit_a_scrape_to_the_largest_namespaces() {
+        for (int i = 0; i < 60; i++) {
+            server.namespace(i + "n".repeat(3_500));
+        }
+        server.publish("orders", "large", "v".repeat(100_000));
+
+        String text = server.get("/metrics").body();
+
+        assertThat(text.length()).isLessThan(1_000_000);
+        assertThat(text).contains("latchkey_namespace_memory_ratio{config_namespace=\"orders\"");
+    }
+
     private void enter(String lock) {
         server.submit(new Request.Create(lock + "/lock-", null, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
     }

@@ -98,6 +98,7 @@ class MemoryHarnessIT {
         "followNamespace, CROWD, 0, 10",
         "pollSubscription, CROWD, 0, 10",
         "adminUi, STALLED, 0, 10",
+        "createNamespace, VOLUME, 3500, 10",
         "SET_WATCHES2, VOLUME, 3500, 10"
     })
     @Tag("long")
