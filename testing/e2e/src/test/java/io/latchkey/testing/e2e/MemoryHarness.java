@@ -20,6 +20,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -35,6 +36,8 @@ final class MemoryHarness implements AutoCloseable {
     private static final int WIDE_VALUE_BYTES = 480_000;
     private static final int LEASE_MS = 300_000;
     private static final long RESIDENT_SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Pattern ACCOUNT =
+            Pattern.compile("latchkey_memory_account_bytes\\{account=\"(\\w+)\"} (\\S+)");
 
     /** The memory limit in the Kubernetes manifest, and the heap that the JVM takes of it. */
     record Container(int limitMib, int heapMib) {
@@ -235,13 +238,18 @@ final class MemoryHarness implements AutoCloseable {
         List<String> charged = new ArrayList<>();
         Waiting.until("the buffers are released", () -> charged + " after " + history, () -> {
             charged.clear();
-            for (Object each : untilServed("GET", "/api/v1/memory", null).json().getJsonArray("accounts")) {
-                JsonObject account = (JsonObject) each;
-                long allowed = account.getString("account").equals("httpClients")
-                        ? 1 << 16
-                        : buffers.contains(account.getString("account")) ? 0 : Long.MAX_VALUE;
-                if (account.getLong("bytes") < 0 || account.getLong("bytes") > allowed) {
-                    charged.add(account.encode());
+            // Unlike /metrics, /api/v1/memory charges its own response if that is large.
+            List<MatchResult> accounts = ACCOUNT.matcher(
+                            untilServed("GET", "/metrics", null).body())
+                    .results()
+                    .toList();
+            assertThat(accounts).extracting(account -> account.group(1)).containsAll(buffers);
+            for (MatchResult account : accounts) {
+                String name = account.group(1);
+                long bytes = Long.parseLong(account.group(2));
+                long allowed = name.equals("httpClients") ? 1 << 16 : buffers.contains(name) ? 0 : Long.MAX_VALUE;
+                if (bytes < 0 || bytes > allowed) {
+                    charged.add(account.group());
                 }
             }
             return charged.isEmpty();
