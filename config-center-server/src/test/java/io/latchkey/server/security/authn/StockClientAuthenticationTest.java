@@ -78,21 +78,21 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
     }
 
     private static void withSaslClient(int targetPort, String name, String password, Work work) throws Exception {
-        Configuration.setConfiguration(jaas(name, password));
+        Configuration previous = replaceJaas(name, password);
         try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + targetPort, SESSION_MS, event -> {}, saslConfig())) {
             work.with(client);
         } finally {
-            Configuration.setConfiguration(null);
+            Configuration.setConfiguration(previous);
         }
     }
 
     /** Asserts that the application gets AuthFailed, so that it does not retry indefinitely. */
     private static void assertSaslFails(int targetPort, String name, String password) throws Exception {
-        Configuration.setConfiguration(jaas(name, password));
+        Configuration previous = replaceJaas(name, password);
         try {
             expectAuthFailed(targetPort, saslConfig(), client -> {});
         } finally {
-            Configuration.setConfiguration(null);
+            Configuration.setConfiguration(previous);
         }
     }
 
@@ -202,6 +202,16 @@ class StockClientAuthenticationTest extends AuthenticatedServerTestBase {
         config.setProperty(ZKClientConfig.LOGIN_CONTEXT_NAME_KEY, "SignedIn");
         config.setProperty("zookeeper.fips-mode", "false");
         return config;
+    }
+
+    /**
+     * Returns the JVM's previous configuration. While there is none, a client in a concurrent test loads the default,
+     * and can overwrite ours with it.
+     */
+    private static Configuration replaceJaas(String name, String password) {
+        Configuration previous = Configuration.getConfiguration();
+        Configuration.setConfiguration(jaas(name, password));
+        return previous;
     }
 
     private static Configuration jaas(String name, String password) {
