@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * iteration are flushed together.
  */
 final class ServerConnection {
-    /** The reason passed to {@link Listener#onBroken} after the response to {@link #sendClose}. */
-    static final String SESSION_CLOSED = "the session is closed";
-
     private static final int SET_WATCHES_BYTES_MAX = 64 * 1024;
 
     private static final WatchEvent.EventType[] KINDS = WatchEvent.EventType.values();
@@ -335,7 +332,7 @@ final class ServerConnection {
     private void onReply(int xid, long zxid, int error, FieldReader in) {
         PendingRequest<?> pending = inFlight.peek();
         if (pending == null && closing) {
-            broken(SESSION_CLOSED);
+            broken("the session is closed");
             return;
         }
         if (pending == null || pending.xid() != xid) {

@@ -28,6 +28,10 @@ import org.slf4j.helpers.NOPLogger;
  * still accept it. The old session is closed on the server before a new one is opened, so that none of its ephemerals
  * remain. The exception is a session whose locks have a lock-delay or are within their stop time, which is left to
  * expire.
+ *
+ * <p>Closing the old session requires resuming it, which renews it. The close is therefore sent together with the
+ * connect request, and is repeated only if a server turns the connection away, as it does without a quorum. After any
+ * other failure, the session is left to expire.
  */
 public final class ZkSession {
     static final String NO_RESPONSE = "no server has responded yet";
@@ -404,6 +408,9 @@ public final class ZkSession {
                             ? SessionLink.State.CLOSING_EXPIRED_SESSION
                             : SessionLink.State.RESUMING_SESSION);
             opened.sendHandshake(link.seen(), wanted.grantedMillis, wanted.id(), wanted.password, featuresFor(wanted));
+            if (sessionToClose != null) {
+                opened.sendClose(sessionToClose);
+            }
         }
     }
 
@@ -433,7 +440,7 @@ public final class ZkSession {
         switch (link.state()) {
             case OPENING_SESSION -> onOpenResponse(from, reply);
             case RESUMING_SESSION -> onResumeResponse(from, reply, Objects.requireNonNull(serverSession));
-            case CLOSING_EXPIRED_SESSION -> closeOldSession(from, reply, Objects.requireNonNull(sessionToClose));
+            case CLOSING_EXPIRED_SESSION -> onExpiredSessionResponse(reply);
             default -> throw new IllegalStateException("a connect response in state " + link.state());
         }
     }
@@ -492,14 +499,11 @@ public final class ZkSession {
         }
     }
 
-    /** Closes a locally expired session on the server. */
-    private void closeOldSession(ServerConnection on, HandshakeReply reply, ServerSession old) {
+    /** Handles the connect response for a locally expired session. The response to its close ends the connection. */
+    private void onExpiredSessionResponse(HandshakeReply reply) {
+        sessionToClose = null;
         if (reply.isRejected()) {
-            sessionToClose = null;
-            on.confirmSessionLoss();
             broken("the previous session has been closed");
-        } else {
-            on.sendClose(old);
         }
     }
 
@@ -643,9 +647,6 @@ public final class ZkSession {
         log.debug("connection lost: {}", lastError);
         List<PendingRequest<?>> unsent = new ArrayList<>(open == null ? List.of() : open.takeResendable());
         List<PendingRequest<?>> lost = link.discard();
-        if (reason.equals(ServerConnection.SESSION_CLOSED)) {
-            sessionToClose = null;
-        }
         ServerSession current = serverSession;
         if (state == ConnectionState.CONNECTED && current != null) {
             log.info("session {} is suspended: {}", current, lastError);
@@ -748,6 +749,7 @@ public final class ZkSession {
         long partNanos = timeoutNanos / TIMEOUT_DIVISOR;
         ServerConnection open = link.connection();
         if (open != null && open.silentNanos(now) > partNanos) {
+            sessionToClose = null; // The server may have renewed it.
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && link.state() == SessionLink.State.ESTABLISHED && open.idleNanos(now) > partNanos) {
             open.sendPing();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.internal.net.Network;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.FieldWriter;
+import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.ProtocolExtension;
 import io.latchkey.protocol.Xid;
 import java.net.InetAddress;
@@ -136,6 +137,16 @@ final class ScriptedNetwork implements Network {
         long awaitRequest() {
             int before = requests;
             return advanceUntil(() -> requests > before);
+        }
+
+        /** Returns the session that the last write, a connect request, resumes, or 0 for a new one. */
+        long requestedSession() {
+            return ByteBuffer.wrap(lastRequest).getLong(3 * Integer.BYTES + Long.BYTES);
+        }
+
+        boolean lastWriteEndsWithClose() {
+            return ByteBuffer.wrap(lastRequest).getInt(lastRequest.length - Integer.BYTES)
+                    == OpCode.CLOSE_SESSION.type();
         }
 
         void acceptSession() {

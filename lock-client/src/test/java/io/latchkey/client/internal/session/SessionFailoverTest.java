@@ -64,4 +64,47 @@ class SessionFailoverTest {
         assertThat(before.alive()).isFalse();
         assertThat(network.newLinkCount()).isEqualTo(1);
     }
+
+    @Test
+    void lost_session_is_closed_without_waiting_for_a_response() {
+        assertThat(loseSession().lastWriteEndsWithClose()).isTrue();
+    }
+
+    @Test
+    void lost_session_is_not_renewed_again_after_an_attempt_without_a_response() {
+        loseSession().freeze();
+
+        assertThat(network.awaitNewLink().requestedSession()).isZero();
+    }
+
+    @Test
+    void lost_session_is_not_renewed_again_after_its_close_has_failed() {
+        Link closing = loseSession();
+        closing.acceptHandshake();
+        closing.disconnect();
+
+        assertThat(network.awaitNewLink().requestedSession()).isZero();
+    }
+
+    @Test
+    void lost_session_is_still_closed_after_a_long_time_without_a_quorum() {
+        Link closing = loseSession();
+        while (network.nowMillis() < 10 * ScriptedNetwork.TIMEOUT_MS) {
+            closing.disconnect();
+            closing = network.awaitNewLink();
+        }
+
+        assertThat(closing.requestedSession()).isEqualTo(before.id());
+    }
+
+    /** Returns the first connection after the session's deadline. */
+    private Link loseSession() {
+        Link link = first;
+        while (session.serverSession() != null) {
+            link.disconnect();
+            link = network.awaitNewLink();
+        }
+        assertThat(link.requestedSession()).isEqualTo(before.id());
+        return link;
+    }
 }
