@@ -41,6 +41,12 @@ public final class ProtocolExtension {
     /** Push flag: nothing follows until the cluster has the keys that the client holds. The frame may name some. */
     public static final int DATA_LOST = 32;
 
+    /** Push flag: the frame has the fragment format, which a subscription requests by sending a cursor. */
+    public static final int FRAGMENT = 64;
+
+    /** Push flag, with {@link #FRAGMENT}: the client must confirm this frame with a ping whose xid is {@link Xid#PUSH}. */
+    public static final int RECEIPT = 128;
+
     /** The maximum number of held keys that a subscription names. */
     public static final int HELD_KEYS_MAX = 1_000;
 

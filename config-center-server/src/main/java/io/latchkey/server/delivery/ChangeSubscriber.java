@@ -29,6 +29,11 @@ public interface ChangeSubscriber {
         return false;
     }
 
+    /** Returns whether the client needs a {@link #send} at this tree even if no published change is visible to it. */
+    default boolean needsUpdate(DataTree tree) {
+        return false;
+    }
+
     /** Sends changes, which must follow the previous ones without a gap. */
     void send(ChangeSet changes);
 

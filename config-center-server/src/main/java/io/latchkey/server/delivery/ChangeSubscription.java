@@ -64,25 +64,20 @@ public final class ChangeSubscription {
             return;
         }
         List<KeyChange> seen = reader.filterVisible(changes.changes(), changes.tree());
-        if (seen.isEmpty()) {
-            skip(changes); // The next heartbeat advances the zxid.
-            return;
-        }
-        ChangeSet part = changes.filteredTo(seen);
         if (live) {
-            live = trySend(part);
+            live = tryDeliver(changes, seen);
         } else if (replay != null) {
-            replay.hold(part);
+            replay.hold(changes, seen);
         }
     }
 
-    /** Deferred if the client is still catching up. */
-    private void skip(ChangeSet changes) {
-        if (live) {
-            reader.skip(changes);
-        } else if (replay != null) {
-            replay.skip(changes);
+    /** Like {@link #trySend}, but skips a transaction that does not affect the client. */
+    private boolean tryDeliver(ChangeSet changes, List<KeyChange> seen) {
+        if (seen.isEmpty() && !reader.needsUpdate(changes.tree())) {
+            reader.skip(changes); // The next heartbeat advances the zxid.
+            return true;
         }
+        return trySend(changes.filteredTo(seen));
     }
 
     /** Sends the changes, or returns false if the client's buffer is full. {@link #onDrain} resumes later. */
@@ -241,33 +236,23 @@ public final class ChangeSubscription {
         }
     }
 
+    private record Deferred(ChangeSet changes, List<KeyChange> seen) {}
+
     /** One catch-up from a tree, with the changes committed while it runs. */
     private final class Replay {
         private final DataTree tree;
-        private final List<ChangeSet> since = new ArrayList<>();
-        /** The changes that do not affect the client. */
-        private final List<ChangeSet> skipped = new ArrayList<>();
-
+        private final List<Deferred> since = new ArrayList<>();
         private long sinceBytes;
 
         Replay(DataTree tree) {
             this.tree = tree;
         }
 
-        void hold(ChangeSet changes) {
-            for (KeyChange change : changes.changes()) {
-                byte[] value = change.value();
-                sinceBytes += CHANGE_BYTES + (value == null ? 0 : value.length);
-            }
+        void hold(ChangeSet changes, List<KeyChange> seen) {
+            sinceBytes += (long) CHANGE_BYTES * Math.max(1, changes.changes().size())
+                    + seen.stream().mapToLong(KeyChange::valueBytes).sum();
             if (!exceedsBufferLimit()) {
-                since.add(changes);
-            }
-        }
-
-        void skip(ChangeSet changes) {
-            sinceBytes += (long) CHANGE_BYTES * changes.changes().size();
-            if (!exceedsBufferLimit()) {
-                skipped.add(changes);
+                since.add(new Deferred(changes, seen));
             }
         }
 
@@ -286,9 +271,8 @@ public final class ChangeSubscription {
                 if (exceedsBufferLimit()) {
                     replay();
                 } else {
-                    live = since.stream().allMatch(ChangeSubscription.this::trySend);
+                    live = since.stream().allMatch(each -> tryDeliver(each.changes(), each.seen()));
                     if (live) {
-                        skipped.forEach(reader::skip);
                         reader.caughtUp(sentZxid);
                     }
                 }
@@ -298,8 +282,8 @@ public final class ChangeSubscription {
         /** Sends the missed changes, one transaction at a time. Returns false if the client's buffer fills first. */
         private boolean sendMissed(List<KeyChange> all) {
             List<KeyChange> missed = reader.filterVisible(all, tree);
-            if (missed.isEmpty() && !all.isEmpty()) {
-                reader.skip(new ChangeSet(all, tree, tree.zxid(), true));
+            if (missed.isEmpty() && (!all.isEmpty() || reader.needsUpdate(tree))) {
+                return tryDeliver(new ChangeSet(all, tree, tree.zxid(), true), missed);
             }
             int at = 0;
             boolean hasCapacity = true;

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The subscribers of this and all other servers, with their delivery acknowledgments. Thread-safe. */
 public final class DeliveryTable {
@@ -333,6 +334,20 @@ public final class DeliveryTable {
                 || others.values().stream()
                         .map(known -> known.get(subscriber.id()))
                         .anyMatch(entry -> entry != null && entry.receipt().presence() == SubscriberPresence.CONNECTED);
+    }
+
+    /** Returns this subscription as it was when it acknowledged exactly this zxid, or null if no server lists that. */
+    public @Nullable ConfigSubscriber acknowledgedAs(ConfigSubscriber subscriber, long zxid) {
+        LocalSubscriber local = own.get(subscriber.id());
+        if (local != null && local.receipt().zxid() == zxid) {
+            return local.subscriber();
+        }
+        return others.values().stream()
+                .map(known -> known.get(subscriber.id()))
+                .filter(entry -> entry != null && entry.receipt().zxid() == zxid)
+                .map(SubscriberEntry::subscriber)
+                .findAny()
+                .orElse(null);
     }
 
     /** Returns how often a peer was lost or has started over, which makes its clients appear disconnected. */

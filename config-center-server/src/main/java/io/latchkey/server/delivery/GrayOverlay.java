@@ -8,13 +8,11 @@ import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.Revision;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Tracks one client's gray values: those it should have and those it has been sent. Confined to one thread. */
 public final class GrayOverlay {
@@ -22,8 +20,6 @@ public final class GrayOverlay {
     private final ConfigSubscriber subscriber;
     /** The keys for which the client has a gray value, with the zxid of each. */
     private final Map<String, Long> sent = new HashMap<>();
-    /** Whether {@link #sent} is complete. A reconnecting client may hold earlier gray values. */
-    private boolean complete;
 
     public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber subscriber) {
         this.releases = releases;
@@ -57,41 +53,25 @@ public final class GrayOverlay {
         return values;
     }
 
-    /** Returns whether the client has missed gray release changes, so that its gray values are unknown. */
-    public boolean hasMissed(long zxid, DataTree tree) {
-        return !complete && GrayReleaseStore.changedAt(tree, subscriber.namespace()) > zxid;
-    }
-
-    /**
-     * Returns the changes to send to the client.
-     *
-     * @param published the changes published to all clients
-     * @return the same list if no gray release is involved
-     */
-    public List<KeyChange> applyTo(List<KeyChange> published, DataTree tree) {
-        complete = true;
+    /** Returns the changes that replace the gray values that were sent with those of this tree. */
+    public List<KeyChange> unsent(DataTree tree) {
         Map<String, KeyChange> now = values(tree);
         if (now.isEmpty() && sent.isEmpty()) {
-            return published;
+            return List.of();
         }
-        Map<String, KeyChange> toDeliver = new LinkedHashMap<>();
-        for (KeyChange change : published) {
-            if (!now.containsKey(change.key().key())) {
-                toDeliver.put(change.key().key(), change);
-            }
-        }
+        List<KeyChange> changes = new ArrayList<>();
         now.forEach((key, value) -> {
             if (!Long.valueOf(value.revision().zxid()).equals(sent.get(key))) {
-                toDeliver.put(key, value);
+                changes.add(value);
             }
         });
         ConfigTree config = new ConfigTree(tree);
         for (String key : sent.keySet()) {
-            if (!now.containsKey(key) && !toDeliver.containsKey(key)) {
-                toDeliver.put(key, published(config, new ConfigKey(subscriber.namespace(), key)));
+            if (!now.containsKey(key)) {
+                changes.add(published(config, new ConfigKey(subscriber.namespace(), key)));
             }
         }
-        return new ArrayList<>(toDeliver.values());
+        return changes;
     }
 
     /** Returns the published value, for a client that had a gray value. */
@@ -104,31 +84,9 @@ public final class GrayOverlay {
                         key, new Revision(entry.newest().version(), ChangeType.PUT, "", "", 0, now, 0), entry.value());
     }
 
-    /** Resets the state for a full snapshot with these gray values. */
-    public void reset(Map<String, KeyChange> values) {
-        complete = true;
+    /** Records that the client has exactly these gray values. */
+    public void markSent(Map<String, KeyChange> values) {
         sent.clear();
-        sent(values.values());
-    }
-
-    /**
-     * Records that the changes were sent.
-     *
-     * @return whether any of them is or replaces a gray value
-     */
-    public boolean sent(Collection<KeyChange> changes) {
-        boolean gray = false;
-        for (KeyChange change : changes) {
-            boolean had = sent.remove(change.key().key()) != null;
-            if (isGray(change)) {
-                sent.put(change.key().key(), change.revision().zxid());
-            }
-            gray |= had || isGray(change);
-        }
-        return gray;
-    }
-
-    private static boolean isGray(@Nullable KeyChange change) {
-        return change != null && change.revision().version() < 0;
+        values.forEach((key, value) -> sent.put(key, value.revision().zxid()));
     }
 }

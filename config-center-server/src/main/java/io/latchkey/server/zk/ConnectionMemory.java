@@ -95,7 +95,7 @@ final class ConnectionMemory {
     /** Closes the connection if it holds memory that others need and has made no progress for too long. */
     void closeIfStalled(int intervalMs) {
         MemoryLedger ledger = loopMemory.ledger;
-        boolean sending = replies.holdsScarceMemory();
+        boolean sending = replies.holdsScarceMemory() || connection.processor.pushesHoldScarceMemory();
         boolean partial = frames.incompleteBytes() > BufferCharge.SMALL_BYTES && requests.isEmpty();
         boolean pressure = ledger.requests.isUnderPressure();
         boolean holding = sending || (partial && (receiving || pressure));

@@ -4,6 +4,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.protocol.Xid;
 import io.latchkey.server.audit.AuditEventRecorder;
+import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.config.validation.ClientWriteValidator;
 import io.latchkey.server.monitoring.TraceMask;
 import io.latchkey.server.security.authn.PasswordChecker;
@@ -71,6 +72,10 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     private int extension;
     private boolean readOnly;
     private boolean firstRequest = true;
+    private int timeoutMs;
+    private boolean pushed;
+    /** Null until the first paced push. */
+    private @Nullable PushStream pushes;
 
     RequestProcessor(
             ZkConnection connection,
@@ -96,6 +101,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     void begin(Session session, int extension) {
         this.extension = extension;
         sessionId = session.id();
+        timeoutMs = session.timeoutMs();
         attachment = session.attachment();
         auth.begin(sessionId, readOnly);
     }
@@ -180,6 +186,11 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
         }
         int xid = frame.int32();
         int type = frame.int32();
+        if (xid == Xid.PUSH && type == OpCode.PING.type() && pushes != null) {
+            pushes.onReceipt();
+            connection.resumeLater();
+            return;
+        }
         stats.received(xid, type);
         loop.traffic.received(Integer.BYTES + bytes);
         connection.trace(type == OpCode.PING.type() ? TraceMask.PINGS : TraceMask.REQUESTS, xid, type);
@@ -306,6 +317,9 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
     void respond(int xid, ClientRequest.Ordered request, Committed committed, long sinceNanos) {
         Result result = committed.result();
         auditIfDenied(request, result);
+        if (pushes != null) {
+            pushes.beforeResponse(committed.zxid());
+        }
         if (request.op() == OpCode.RECONFIG && result instanceof Result.Updated r) {
             byte[] text = loop.server.reconfigurations.membership.zooKeeperText(committed.tree());
             long zxid =
@@ -389,10 +403,12 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public boolean isFull() {
-        if (!replies.isWritable()) {
+        if (!replies.isWritable() || (pushes != null && pushes.isFull())) {
             return true;
         }
-        boolean full = loop.memory.ledger.responses.isFull() && loop.memory.ledger.sendBuffers.isFull();
+        MemoryLedger ledger = loop.memory.ledger;
+        // Paced pushes wait without filling the send buffers.
+        boolean full = ledger.responses.isOverdrawn() || (ledger.responses.isFull() && ledger.sendBuffers.isFull());
         if (full) {
             loop.memory.await(connection);
         }
@@ -401,13 +417,54 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     @Override
     public void push(int id, int flags, long zxid, byte[] keys) {
+        pushed = true;
         replies.event(zxid, PUSH_BYTES + keys.length, keys, out -> out.push(zxid, id, flags, keys));
         loop.scheduleTurnEnd(connection);
     }
 
     @Override
+    public void pushPaced(int id, int flags, long zxid, List<byte[]> segments, String cursor) {
+        pushed = true;
+        if (pushes == null) {
+            pushes = new PushStream(replies, loop.memory, new PushWindow(connection::nanos, timeoutMs));
+        }
+        pushes.add(id, flags, zxid, segments, cursor);
+        loop.scheduleTurnEnd(connection);
+    }
+
+    boolean hasPushed() {
+        return pushed;
+    }
+
+    @Override
+    public boolean hasQueuedPushes() {
+        return pushes != null && !pushes.isEmpty();
+    }
+
+    boolean pushesHoldScarceMemory() {
+        return pushes != null && pushes.holdsScarceMemory();
+    }
+
+    @Override
+    public void discardPushes(int id) {
+        if (pushes != null) {
+            pushes.discard(id);
+        }
+    }
+
+    @Override
+    public void shrinkSendBuffer() {
+        replies.shrinkSendBuffer();
+    }
+
+    @Override
     public void flush() {
         connection.endTurn();
+    }
+
+    @Override
+    public void fail(Throwable cause) {
+        connection.fail(cause);
     }
 
     /** Stops all pushes before the connection closes. */
@@ -418,6 +475,11 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
 
     /** Called when the client's buffer has drained. */
     void onDrain() {
-        local.subscriptions().onDrain();
+        if (pushes != null) {
+            pushes.proceed();
+        }
+        if (!hasQueuedPushes()) {
+            local.subscriptions().onDrain();
+        }
     }
 }

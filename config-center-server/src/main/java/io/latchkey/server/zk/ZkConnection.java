@@ -184,7 +184,17 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
     }
 
     boolean canProcessInput() {
-        return phase.readsFrames() && (!isOpen() || processor.order.canAccept()) && replies.isWritable();
+        return phase.readsFrames() && (!isOpen() || processor.order.canAccept()) && mayRespond();
+    }
+
+    /** Pushes can keep the socket full for longer than a session lasts, so one response may wait behind them. */
+    private boolean mayRespond() {
+        return replies.isWritable() || (processor.hasPushed() && replies.isAllWritten());
+    }
+
+    /** Returns the time of the event loop's monotonic clock. */
+    long nanos() {
+        return channel.eventLoop().ticker().nanoTime();
     }
 
     /** Handles one frame. Returns false if no complete frame is available. */
@@ -396,7 +406,7 @@ final class ZkConnection extends ChannelInboundHandlerAdapter {
         fail(cause);
     }
 
-    private void fail(Throwable cause) {
+    void fail(Throwable cause) {
         if (cause.getCause() instanceof SSLException failure) {
             String reason = TlsErrorFormatter.describe(failure);
             loop.warn("tls-record", "TLS failed on the connection of " + addressAndPort() + ": " + reason);

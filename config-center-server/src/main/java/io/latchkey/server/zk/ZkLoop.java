@@ -135,8 +135,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         view = v;
         feeds = new SubscriptionDispatcher(
                 vertx, server.changes, v, new SubscriptionDispatcher.Host() {}); // See turnEnded().
-        subscriptions =
-                new LoopSubscriptions(vertx, v, feeds, server.deliveries, server.memory.watches, readAuditCache);
+        subscriptions = new LoopSubscriptions(
+                vertx, v, feeds, server.keys, server.deliveries, server.memory.watches, readAuditCache);
         PasswordChecker signIns = server.signIn.passwords();
         TokenUsageTracker usage = signIns == null ? new TokenUsageTracker() : signIns.tokens();
         credentials = CredentialBindings.attach(vertx, v, usage, WallClock::nowMs);

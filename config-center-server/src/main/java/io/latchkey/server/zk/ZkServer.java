@@ -6,6 +6,7 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.WallClock;
 import io.latchkey.server.config.KeyChangeIndex;
+import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.monitoring.ServerReport;
@@ -65,6 +66,8 @@ public final class ZkServer {
     final TraceMask trace = new TraceMask();
     /** Used by clients that have missed configuration changes. */
     final KeyChangeIndex changes = new KeyChangeIndex();
+    /** Used by clients that load all values. */
+    final KeyIndex keys = new KeyIndex();
 
     final DeliveryTable deliveries;
     final DigestLog digests = new DigestLog();

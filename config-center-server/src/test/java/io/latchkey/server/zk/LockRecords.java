@@ -97,6 +97,15 @@ final class LockRecords {
         });
     }
 
+    /** As sent by a client that names its held keys but has no cursor. */
+    static Record followInNewSession(int id, String path, long held, String application) {
+        return new Written(out -> {
+            follow(id, path, held, application).serialize(out, "follow");
+            out.writeBool(true, "reload");
+            out.writeInt(0, "heldKeys");
+        });
+    }
+
     static Record unfollow(int id) {
         return new Written(out -> out.writeInt(id, "id"));
     }

@@ -23,12 +23,14 @@ import io.latchkey.zab.tree.Submission;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.proto.CreateRequest;
@@ -40,6 +42,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A subscriber receives the current values and then every change, in commit order. */
 class PushTest {
@@ -278,6 +284,43 @@ class PushTest {
         change(new GrayWrite.Abort("shop", 1));
         try (RawClient client = subscriber()) {
             assertThat(subscribe(client, "/config/shop", held).keys()).hasToString("[a@1=1]");
+        }
+    }
+
+    private long loadAndAcknowledge() throws IOException {
+        try (RawClient client = subscriber()) {
+            long held = subscribe(client, "/config/shop", -1).zxid();
+            client.call(OpCode.TAKEN, LockRecords.taken(1, held));
+            return held;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void client_without_a_cursor_resumes_in_a_new_session_only_from_a_zxid_that_it_acknowledged_here(
+            boolean acknowledged) throws Exception {
+        create("/config/shop/a", "1");
+        long held = loadAndAcknowledge() - (acknowledged ? 0 : 1);
+        create("/config/shop/b", "1");
+        try (RawClient client = subscriber()) {
+            client.call(OpCode.FOLLOW, LockRecords.followInNewSession(1, "/config/shop", held, "shop"));
+            assertThat(push(client).keys()).hasToString(acknowledged ? "[b@1=1]" : "[a@1=1, b@1=1]");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // Has a second loopback address.
+    void canary_without_a_cursor_loses_its_gray_values_when_it_returns_from_another_address() throws Exception {
+        create("/config/shop/a", "1");
+        List<GrayRelease.Item> items = Stream.of("a", "new")
+                .map(key -> new GrayRelease.Item(new ConfigKey("shop", key), new byte[] {'2'}, GrayRelease.Item.ANY))
+                .toList();
+        change(new GrayWrite.Start(
+                "shop", new GrayTargeting(Map.of(), List.of("127.0.0.1"), GrayTargeting.ALL), 0, items, 0));
+        long held = loadAndAcknowledge();
+        try (RawClient client = new RawClient(node.port(), InetAddress.getByName("127.0.0.2"))) {
+            client.connectExtended(0, 0, new byte[16], FOLLOWING, 0);
+            assertThat(subscribe(client, "/config/shop", held).keys()).hasToString("[new@0=null, a@1=1]");
         }
     }
 

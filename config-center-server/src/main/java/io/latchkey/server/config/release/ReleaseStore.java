@@ -4,6 +4,7 @@ import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,14 +78,27 @@ public final class ReleaseStore {
         return release == null ? 0 : release.stat().ctime();
     }
 
+    /** Returns the time of the latest release up to a transaction, in epoch milliseconds, or 0 if none is retained. */
+    public long newestMsAt(long zxid) {
+        ZNode release = node(newest());
+        if (release != null && release.czxid() > zxid) {
+            release = node(latest(each -> each.czxid() <= zxid));
+        }
+        return release == null ? 0 : release.ctime();
+    }
+
     /** Returns the latest release at or before the time, or 0 if none is retained. */
     int at(long timeMs) {
+        return latest(release -> release.ctime() <= timeMs);
+    }
+
+    private int latest(Predicate<ZNode> isEarlyEnough) {
         int from = oldest();
         int to = newest() + 1;
         while (from < to) {
             int middle = (from + to) >>> 1;
             ZNode release = node(middle);
-            if (release != null && release.stat().ctime() <= timeMs) {
+            if (release != null && isEarlyEnough.test(release)) {
                 from = middle + 1;
             } else {
                 to = middle;

@@ -6,6 +6,7 @@ import io.latchkey.server.delivery.ChangeSubscriber;
 import io.latchkey.server.delivery.ChangeSubscription;
 import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.HttpSubscribers;
+import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiRequest;
@@ -15,7 +16,6 @@ import io.latchkey.server.http.support.ProblemException;
 import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.zab.tree.DataTree;
-import io.latchkey.zab.tree.RestoreMarker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -67,7 +67,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
             return;
         }
         DataTree tree = loop.view().tree();
-        if (zxid <= tree.zxid() && !RestoreMarker.invalidatesCache(tree, zxid) && !needsSnapshot(zxid, tree)) {
+        if (!needsSnapshot(zxid, tree)) {
             advance(zxid);
         }
         waiting = waitMs > 0 && cursor.complete();
@@ -133,10 +133,12 @@ final class SubscriptionPoll implements ChangeSubscriber {
         if (!complete) { // Servers of earlier releases can continue from a cursor without keys.
             request.respond(response(now, next));
         } else if (before == null || (keys.names().isEmpty() && !changes.isEmpty())) {
-            respondInBackground(tree -> response(tree, next.with(view.heldAt(now, loop.keys()))));
+            respondInBackground(tree -> response(tree, next.with(view.heldAt(now, next.zxid(), loop.keys()))));
         } else {
-            long origin = before.origin() == 0 ? view.origin(now) : before.origin();
-            request.respond(response(now, next.with(new SubscriptionCursor.Held(origin, keys))));
+            // A cursor that has not advanced may not have been checked against this tree.
+            SubscriptionCursor.Held held =
+                    zxid == cursor.zxid() ? before : SubscriptionCursor.Held.at(now, request.namespace(), zxid, keys);
+            request.respond(response(now, next.with(held)));
         }
     }
 
@@ -198,12 +200,7 @@ final class SubscriptionPoll implements ChangeSubscriber {
 
     @Override
     public boolean needsSnapshot(long from, DataTree tree) {
-        return view.scope(tree) != cursor.scope() || hasOtherOrigin(tree);
-    }
-
-    private boolean hasOtherOrigin(DataTree tree) {
-        SubscriptionCursor.Held held = cursor.held();
-        return held != null && held.origin() != 0 && held.origin() != view.origin(tree);
+        return !cursor.canResume(tree, request.namespace(), view.scope(tree));
     }
 
     @Override

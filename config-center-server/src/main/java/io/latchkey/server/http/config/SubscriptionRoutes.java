@@ -7,6 +7,7 @@ import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.HttpSubscribers;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriberIdentity;
+import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiRequest;

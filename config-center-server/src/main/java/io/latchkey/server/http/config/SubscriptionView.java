@@ -9,6 +9,7 @@ import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
+import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.http.support.ApiJson;
 import io.latchkey.server.http.support.AuthenticatedCaller;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -54,19 +54,9 @@ final class SubscriptionView {
         return ByteBuffer.wrap(Sha256.of(text)).getLong();
     }
 
-    /**
-     * Returns a hash that changes when the subscriber's values can change without a release. It also changes whenever
-     * one of its gray releases is rewritten, which is how a rollout requests a new acknowledgment.
-     */
+    /** See {@link SubscriptionCursor#scopeOf}. */
     long scope(DataTree tree) {
-        StringBuilder text = new StringBuilder(subscriber.namespace() + "/" + subscriber.prefix());
-        new TreeMap<>(overlay.values(tree))
-                .forEach((key, change) -> text.append('\0')
-                        .append(key)
-                        .append('\0')
-                        .append(change.revision().version())
-                        .append('\0')
-                        .append(change.revision().zxid()));
+        StringBuilder text = new StringBuilder();
         if (!caller.isAllowed(Action.READ, Resource.namespace(subscriber.namespace()))) {
             caller.policy().rolesOf(caller.identity()).stream()
                     .flatMap(role -> role.rules().stream())
@@ -74,23 +64,19 @@ final class SubscriptionView {
                     .sorted()
                     .forEach(rule -> text.append('\n').append(rule));
         }
-        return hash(text.toString());
+        return SubscriptionCursor.scopeOf(subscriber, overlay.values(tree), text.toString());
     }
 
-    /** See {@link SubscriptionCursor.Held#origin}. */
-    long origin(DataTree tree) {
-        ZNode history = tree.node(ConfigKey.historyPath(subscriber.namespace()));
-        return history == null ? 0 : history.ctime();
-    }
-
-    /** Returns what a subscriber holds that is current at this tree. Must not run on an event loop. */
-    SubscriptionCursor.Held heldAt(DataTree tree, KeyIndex index) {
+    /** Returns what a subscriber holds that is current up to the zxid. Must not run on an event loop. */
+    SubscriptionCursor.Held heldAt(DataTree tree, long zxid, KeyIndex index) {
         ZNode namespace = new ConfigTree(tree).namespaceNode(subscriber.namespace());
         List<String> keys = namespace == null
                 ? List.of()
                 : index.page(namespace, "", Integer.MAX_VALUE).keys();
-        return new SubscriptionCursor.Held(
-                origin(tree),
+        return SubscriptionCursor.Held.at(
+                tree,
+                subscriber.namespace(),
+                zxid,
                 HeldKeys.of(keys.stream().filter(this::includes).toList()).sample());
     }
 
@@ -144,7 +130,7 @@ final class SubscriptionView {
      */
     JsonObject snapshot(ConfigReader reader, DataTree tree, KeyIndex index, SubscriptionCursor from) {
         long scope = scope(tree);
-        boolean first = from.afterKey().isEmpty() || from.scope() != scope || from.zxid() > tree.zxid();
+        boolean first = from.afterKey().isEmpty() || !from.canResume(tree, subscriber.namespace(), scope);
         String after = first ? "" : from.afterKey();
         ConfigTree config = new ConfigTree(tree);
         ZNode namespace = config.namespaceNode(subscriber.namespace());
@@ -173,7 +159,8 @@ final class SubscriptionView {
         }
         SubscriptionCursor next =
                 new SubscriptionCursor(first ? tree.zxid() : from.zxid(), scope, first && last.isEmpty(), last, null);
-        JsonObject response = response(reader, next.complete() ? next.with(heldAt(tree, index)) : next, first, page);
+        JsonObject response =
+                response(reader, next.complete() ? next.with(heldAt(tree, tree.zxid(), index)) : next, first, page);
         return first ? response.put("namespaceExists", namespace != null) : response;
     }
 }

@@ -10,6 +10,7 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Stat;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,21 @@ public final class ReplyCodec {
         out.int32(id);
         out.int32(flags);
         out.raw(keys);
+        out.end(start);
+    }
+
+    /**
+     * Pushes a range of the encoded count and entries.
+     *
+     * @param cursor null unless the range is the last
+     */
+    public void pushFragment(long zxid, int id, int flags, int offset, byte[] range, @Nullable String cursor) {
+        int start = begin(Xid.PUSH, zxid);
+        out.int32(id);
+        out.int32(flags | ProtocolExtension.FRAGMENT);
+        out.int32(offset);
+        out.buffer(range);
+        out.buffer(cursor == null ? null : cursor.getBytes(StandardCharsets.UTF_8));
         out.end(start);
     }
 

@@ -112,8 +112,10 @@ public final class RequestCodec {
         }
         boolean namesKeys = in.remaining() > 0;
         boolean reload = namesKeys && in.bool();
+        List<String> heldKeys = namesKeys ? heldKeys(in) : null;
+        String cursor = in.remaining() > 0 ? in.text() : null;
         return new ClientRequest.Subscribe(
-                id, path, held, client, application, instance, labels, reload, namesKeys ? heldKeys(in) : null);
+                id, path, held, client, application, instance, labels, reload, heldKeys, cursor);
     }
 
     private static List<String> heldKeys(JuteReader in) {

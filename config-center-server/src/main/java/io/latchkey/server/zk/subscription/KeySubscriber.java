@@ -13,17 +13,21 @@ import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.delivery.SubscriptionCharge;
+import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.Visibility;
 import io.latchkey.server.zk.codec.ClientRequest;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.ZNode;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +35,7 @@ import org.jspecify.annotations.Nullable;
  * snapshot is read from one tree and sent in parts, at the client's pace. Confined to the event loop.
  */
 final class KeySubscriber implements ChangeSubscriber {
-    /** The size of the values sent in one part. */
-    private static final int PART_BYTES = 128 << 10;
-
     private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The number of znodes examined per event loop task. */
-    private static final int PART_NODES = 2_000;
 
     private final SubscribingConnection connection;
     private final LoopSubscriptions loop;
@@ -51,28 +49,43 @@ final class KeySubscriber implements ChangeSubscriber {
     private final SubscriptionAccess access;
     /** Whether the client confirms the deletion of the keys that a snapshot omits. */
     private final boolean confirmsDeletions;
+    /** Whether the client supports cursors and fragments. */
+    private final boolean paced;
 
-    private boolean reload;
+    /** Null once the server knows which values the client has. */
+    private @Nullable ResumePoint resumePoint;
+    /** The key after which the next snapshot continues an interrupted one, or empty. */
+    private String afterKey = "";
+    /** The {@link SubscriptionCursor#scope} of the values that were sent. */
+    private long scope;
+
+    /** Whether this subscription has started a snapshot from the first key. */
+    private boolean reloaded;
+
     private boolean joined;
     private boolean left;
     private @Nullable Withheld withheld;
     private @Nullable SnapshotTransfer restart;
+    /** The zxid at which that snapshot began, possibly on an earlier connection. */
+    private long snapshotZxid;
+    /** Whether the next part of that snapshot makes the client discard its values. */
+    private boolean replacing;
 
     /** The last pushed zxid, and when this event loop saw it committed. */
     private long pushedZxid;
 
     private long pushedNanos;
     /** Whether the client is waiting for more before it exposes the last push. */
-    private boolean incomplete;
+    private boolean incomplete = true;
     /** The time of the oldest unacknowledged push. */
     private long pendingSinceNanos;
 
     private boolean ackPending;
     /**
      * Whether zxids do not describe the client's state until it has acknowledged everything, because it is
-     * receiving gray values or a full snapshot.
+     * receiving gray values or a full snapshot, or may have received them on an earlier connection.
      */
-    private boolean resyncing;
+    private boolean resyncing = true;
 
     /** The time from the last push to its acknowledgment, or 0 until that arrives. */
     private long tookMicros;
@@ -85,7 +98,6 @@ final class KeySubscriber implements ChangeSubscriber {
             LoopSubscriptions loop,
             ConfigSubscriber subscriber,
             ClientRequest.Subscribe request,
-            long held,
             SubscriptionCharge charge) {
         this.charge = charge;
         this.connection = connection;
@@ -93,28 +105,30 @@ final class KeySubscriber implements ChangeSubscriber {
         this.subscriber = subscriber;
         this.subscribedPath = request.path();
         confirmsDeletions = request.heldKeys() != null;
-        reload = request.reload();
+        paced = request.cursor() != null;
+        resumePoint = new ResumePoint(request, subscriber, loop.deliveries);
         access = new SubscriptionAccess(subscriber, request, connection.readFilter(), loop.view.tree());
         overlay = new GrayOverlay(loop.grayReleases, subscriber);
-        feed = new ChangeSubscription(loop.dispatcher, subscriber.namespace(), this, held);
+        feed = new ChangeSubscription(loop.dispatcher, subscriber.namespace(), this, resumePoint.zxid());
     }
 
     /** Handles a delivery acknowledgment. */
     void acknowledge(ClientRequest.AckDelivery r) {
         taken = r;
-        boolean all = withheld == null && r.zxid() >= pushedZxid;
-        if (all
-                && pushedZxid > 0
-                && tookMicros == 0) { // The client repeats the acknowledgment when its rejected values change.
+        boolean all = coversAllPushes(r);
+        if (all && tookMicros == 0) { // The client repeats the acknowledgment when its rejected values change.
             tookMicros = Math.max(1, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - pushedNanos));
         }
         boolean late = all && ackPending && System.nanoTime() - pendingSinceNanos > LATE_NANOS;
         ackPending &= !all;
         resyncing &= !all;
-        long zxid = all ? Math.max(r.zxid(), skippedZxid) : resyncing ? 0 : r.zxid();
-        // After a loss of data, a client can report a zxid that the cluster has yet to reach.
-        long known = Math.max(pushedZxid, loop.view.tree().zxid());
-        loop.deliveries.acknowledge(subscriber, Math.min(zxid, known), tookMicros, reported(), late);
+        long zxid = all ? Math.max(pushedZxid, skippedZxid) : resyncing ? 0 : Math.min(r.zxid(), pushedZxid);
+        loop.deliveries.acknowledge(subscriber, zxid, tookMicros, reported(), late);
+    }
+
+    /** A higher zxid refers to values from before a loss of data. */
+    private boolean coversAllPushes(ClientRequest.AckDelivery r) {
+        return !incomplete && r.zxid() == pushedZxid;
     }
 
     /** Returns the entries for the delivery status. */
@@ -136,10 +150,6 @@ final class KeySubscriber implements ChangeSubscriber {
     /** Delivery does not wait for a client to acknowledge changes that it may not see. */
     @Override
     public void skip(ChangeSet changes) {
-        if (incomplete) {
-            pushed(false, true, changes.tree().zxid(), new EncodedKeys().encoded());
-            return;
-        }
         boolean gray = changes.changes().isEmpty(); // Other clients' gray values may have changed.
         boolean followed = gray
                 || changes.changes().stream()
@@ -149,21 +159,15 @@ final class KeySubscriber implements ChangeSubscriber {
         }
     }
 
-    /**
-     * Gray releases may have changed for other clients. A client that missed nothing is still notified, because
-     * only then does it know that its values are current.
-     */
+    /** Gray releases may have changed for other clients. */
     @Override
     public void caughtUp(long zxid) {
-        if (pushedZxid == 0) {
-            pushed(false, true, zxid, new EncodedKeys().encoded());
-        }
         skipped(zxid);
     }
 
     private void skipped(long zxid) {
         skippedZxid = Math.max(skippedZxid, zxid);
-        if (taken != null && taken.zxid() >= pushedZxid) {
+        if (taken != null && coversAllPushes(taken)) {
             loop.deliveries.acknowledge(subscriber, skippedZxid, 0, taken.refused(), false);
         }
     }
@@ -178,12 +182,11 @@ final class KeySubscriber implements ChangeSubscriber {
 
     void begin() {
         ZNode root = loop.view.tree().node(subscribedPath);
-        boolean resumes = confirmsDeletions && !reload && feed.position() >= 0;
         loop.dispatcher.add(feed);
-        if (resumes && root != null) {
+        if (confirmsDeletions && !reloaded && root != null) {
             // A change of an ACL has no zxid, so the client may have missed one.
             loop.inBackground(() -> SubscriptionAccess.usesAcls(root)).onComplete(usesAcls -> {
-                if (!left && (usesAcls.failed() || usesAcls.result())) {
+                if (!left && !reloaded && (usesAcls.failed() || usesAcls.result())) {
                     resync();
                     flush();
                 }
@@ -200,6 +203,7 @@ final class KeySubscriber implements ChangeSubscriber {
         setWithheld(null);
         left = true;
         restart = null;
+        connection.discardPushes(subscriber.feed());
         loop.dispatcher.remove(feed);
         loop.deliveries.unregister(subscriber, byItself);
         loop.onSubscriberLeft(charge);
@@ -221,28 +225,92 @@ final class KeySubscriber implements ChangeSubscriber {
 
     @Override
     public List<KeyChange> filterVisible(List<KeyChange> changes, DataTree tree) {
-        List<KeyChange> own = overlay.applyTo(changes, tree);
-        List<KeyChange> seen = own.stream()
-                .filter(change -> subscriber.subscribesTo(change.key().key()) && access.mayRead(change.key(), tree))
+        Map<String, KeyChange> gray = overlay.values(tree);
+        List<KeyChange> seen = changes.stream()
+                .filter(change -> receivesPublished(change.key(), gray, tree))
                 .toList();
-        return seen.size() == own.size() ? own : seen;
+        return seen.size() == changes.size() ? changes : seen;
     }
 
+    private boolean receivesPublished(ConfigKey key, Map<String, KeyChange> gray, DataTree tree) {
+        return subscriber.subscribesTo(key.key()) && !gray.containsKey(key.key()) && access.mayRead(key, tree);
+    }
+
+    /** Checks the client's cursor once. From then on, this subscription tracks what the client has. */
     @Override
     public boolean needsSnapshot(long zxid, DataTree tree) {
-        return reload || access.mayDifferFrom(zxid) || overlay.hasMissed(zxid, tree);
+        if (resumePoint == null) {
+            return false;
+        }
+        SubscriptionCursor cursor = resumePoint.cursor(tree, subscriber, loop.grayReleases, access);
+        resumePoint = null;
+        adopt(overlay.values(tree));
+        if (!cursor.canResume(tree, subscriber.namespace(), scope)) {
+            return true;
+        }
+        afterKey = cursor.afterKey();
+        return !afterKey.isEmpty();
     }
 
+    private void adopt(Map<String, KeyChange> gray) {
+        overlay.markSent(gray);
+        scope = SubscriptionCursor.scopeOf(subscriber, gray, access.permissions());
+    }
+
+    /** A client that missed nothing is still notified, because only then does it know that its values are current. */
+    @Override
+    public boolean needsUpdate(DataTree tree) {
+        return incomplete || !overlay.unsent(tree).isEmpty();
+    }
+
+    /** Every push brings the gray values up to its tree, so that a catch-up can stop after any push. */
     @Override
     public void send(ChangeSet changes) {
-        audit(changes.tree());
-        if (overlay.sent(changes.changes())) {
-            beginResync();
+        DataTree tree = changes.tree();
+        List<KeyChange> gray = overlay.unsent(tree);
+        if (!changes.changes().isEmpty() || !gray.isEmpty()) {
+            audit(tree);
         }
-        pushed(false, changes.isComplete(), changes.tree().zxid(), changes.encode(EncodedKeys.ENCODED));
+        EncodedKeys keys = gray.isEmpty() ? changes.encode(EncodedKeys.ENCODED) : new EncodedKeys();
+        if (!gray.isEmpty()) {
+            adopt(overlay.values(tree));
+            beginResync();
+            Map<ConfigKey, KeyChange> all = new LinkedHashMap<>();
+            changes.changes().forEach(change -> all.put(change.key(), change));
+            readable(gray, tree).forEach(change -> all.putIfAbsent(change.key(), change));
+            all.values().forEach(keys::add);
+        }
+        boolean last = changes.isComplete();
+        pushed(false, last, tree.zxid(), keys, cursor(tree, last ? tree.zxid() : changes.zxid(), last, ""));
     }
 
-    private void pushed(boolean first, boolean last, long zxid, byte[] keys) {
+    private List<KeyChange> readable(Collection<KeyChange> changes, DataTree tree) {
+        return changes.stream()
+                .filter(change -> access.mayRead(change.key(), tree))
+                .toList();
+    }
+
+    private String cursor(DataTree tree, long zxid, boolean complete, String lastKey) {
+        return paced
+                ? new SubscriptionCursor(
+                                zxid,
+                                scope,
+                                complete,
+                                lastKey,
+                                SubscriptionCursor.Held.at(tree, subscriber.namespace(), zxid, HeldKeys.NONE))
+                        .encode()
+                : "";
+    }
+
+    private void push(int flags, long zxid, EncodedKeys keys, String cursor) {
+        if (paced) {
+            connection.pushPaced(subscriber.feed(), flags, zxid, keys.segments(), cursor);
+        } else {
+            connection.push(subscriber.feed(), flags, zxid, keys.joined());
+        }
+    }
+
+    private void pushed(boolean first, boolean last, long zxid, EncodedKeys keys, String cursor) {
         pushedZxid = zxid;
         pushedNanos = System.nanoTime();
         incomplete = !last;
@@ -257,7 +325,7 @@ final class KeySubscriber implements ChangeSubscriber {
                     | (feed.isReplaced() ? ProtocolExtension.REPLACED : 0)
                     | (confirmsDeletions ? ProtocolExtension.CHECKED : 0);
         }
-        connection.push(subscriber.feed(), flags, zxid, keys);
+        push(flags, zxid, keys, cursor);
     }
 
     @Override
@@ -302,6 +370,11 @@ final class KeySubscriber implements ChangeSubscriber {
 
     @Override
     public void sendSnapshot(DataTree tree) {
+        String after = afterKey;
+        afterKey = "";
+        resumePoint = null;
+        reloaded |= after.isEmpty();
+        incomplete = true;
         beginResync();
         Withheld reason = access.check(tree);
         if (reason == null && !confirmsDeletions && feed.isLost(tree)) {
@@ -315,11 +388,45 @@ final class KeySubscriber implements ChangeSubscriber {
             setWithheld(null);
             loop.deliveries.acknowledge(subscriber, 0, 0, reported(), false);
         }
-        reload = false;
         audit(tree);
-        SnapshotTransfer begun = new SnapshotTransfer(tree);
+        startTransfer(tree, after);
+    }
+
+    /** The snapshot includes gray deletions, so that the client can reject them. */
+    private void startTransfer(DataTree tree, String after) {
+        Map<String, KeyChange> gray = overlay.values(tree);
+        adopt(gray);
+        boolean additive = isAdditive(tree);
+        List<KeyChange> leading = new ArrayList<>(after.isEmpty() ? readable(gray.values(), tree) : List.of());
+        if (additive) {
+            leading.addAll(filterVisible(absentKeys(tree), tree));
+        }
+        replacing = after.isEmpty() && !additive;
+        snapshotZxid = after.isEmpty() ? tree.zxid() : feed.position();
+        SnapshotTransfer begun =
+                new SnapshotTransfer(tree, subscriber, leading, key -> receivesPublished(key, gray, tree), after);
         restart = begun;
-        proceed(begun);
+        Future<List<String>> keys = loop.keysUnder(tree.node(subscribedPath));
+        boolean deferred = !keys.isComplete();
+        keys.onSuccess(sorted -> {
+                    begun.start(sorted);
+                    proceed(begun);
+                    if (deferred && !left) {
+                        flush();
+                    }
+                })
+                .onFailure(connection::fail);
+    }
+
+    /** Returns deletions of the keys that were deleted, or that exist only in gray releases. */
+    private List<KeyChange> absentKeys(DataTree tree) {
+        ConfigTree config = new ConfigTree(tree);
+        Stream<KeyChange> grayOnly = loop.grayReleases.of(tree, subscriber.namespace()).stream()
+                .flatMap(release -> release.items().stream())
+                .map(item -> GrayOverlay.published(config, item.key()))
+                .filter(KeyChange::isDeletion);
+        return Stream.concat(config.deleted(subscriber.namespace()).stream(), grayOnly)
+                .toList();
     }
 
     private void setWithheld(@Nullable Withheld reason) {
@@ -340,7 +447,7 @@ final class KeySubscriber implements ChangeSubscriber {
                 reason.lostKeys().forEach(key -> lost.add(key, 0, 0, null));
             }
             int flag = reason.isDataLost() ? ProtocolExtension.DATA_LOST : ProtocolExtension.DENIED;
-            connection.push(subscriber.feed(), flag, tree.zxid(), lost.encoded());
+            push(flag, tree.zxid(), lost, "");
         }
     }
 
@@ -357,88 +464,20 @@ final class KeySubscriber implements ChangeSubscriber {
                 && GrayReleaseStore.changedAt(tree, subscriber.namespace()) <= held;
     }
 
+    /** A continued snapshot mixes two trees, so it is complete only after a catch-up from the first. */
     private void proceed(SnapshotTransfer mine) {
-        while (restart == mine && !isFull()) {
-            boolean first = mine.first && !mine.additive;
-            byte[] part = mine.next();
-            boolean last = mine.todo.isEmpty() && mine.deletions.isEmpty();
-            pushed(first, last, mine.tree.zxid(), part);
-            if (last) {
+        DataTree tree = mine.tree();
+        while (restart == mine && mine.isStarted() && !connection.hasQueuedPushes() && !isFull()) {
+            EncodedKeys part = mine.nextPart();
+            boolean done = mine.isDone();
+            boolean last = done && snapshotZxid == tree.zxid();
+            String after = done ? "" : mine.lastKey();
+            boolean resumable = done || !after.isEmpty();
+            pushed(replacing, last, tree.zxid(), part, resumable ? cursor(tree, snapshotZxid, last, after) : "");
+            replacing = false;
+            if (done) {
                 restart = null;
-                feed.onSnapshotSent(mine.tree.zxid());
-            }
-        }
-    }
-
-    private record TraversalEntry(String path, ZNode node) {}
-
-    /** A traversal of all keys in one tree. It includes gray deletions, so that the client can reject them. */
-    private final class SnapshotTransfer {
-        private final DataTree tree;
-        private final ConfigTree config;
-        private final Deque<TraversalEntry> todo = new ArrayDeque<>();
-        private final Map<String, KeyChange> gray;
-        private final boolean additive;
-        private final Deque<KeyChange> deletions = new ArrayDeque<>();
-        private boolean first = true;
-
-        SnapshotTransfer(DataTree tree) {
-            this.tree = tree;
-            this.config = new ConfigTree(tree);
-            this.gray = overlay.values(tree);
-            overlay.reset(gray);
-            this.additive = isAdditive(tree);
-            if (additive) {
-                config.deleted(subscriber.namespace()).stream()
-                        .filter(change -> subscriber.subscribesTo(change.key().key())
-                                && !gray.containsKey(change.key().key())
-                                && access.mayRead(change.key(), tree))
-                        .forEach(deletions::add);
-            }
-            String namespace = ConfigKey.namespacePath(subscriber.namespace());
-            String root = subscriber.prefix().isEmpty() ? namespace : namespace + "/" + subscriber.prefix();
-            ZNode node = tree.node(root);
-            if (node != null) {
-                todo.add(new TraversalEntry(root, node));
-            }
-        }
-
-        byte[] next() {
-            EncodedKeys part = new EncodedKeys();
-            if (first) {
-                first = false;
-                gray.values().stream()
-                        .filter(change -> access.mayRead(change.key(), tree))
-                        .forEach(part::add);
-            }
-            while (!deletions.isEmpty() && part.size() < PART_BYTES) {
-                part.add(deletions.remove());
-            }
-            int nodes = 0;
-            while (!todo.isEmpty() && part.size() < PART_BYTES && nodes++ < PART_NODES) {
-                TraversalEntry place = todo.removeLast();
-                add(place, part);
-                for (String name : place.node().childNames()) {
-                    ZNode child = place.node().child(name);
-                    if (child != null) {
-                        todo.add(new TraversalEntry(place.path() + "/" + name, child));
-                    }
-                }
-            }
-            return part.encoded();
-        }
-
-        private void add(TraversalEntry place, EncodedKeys part) {
-            ConfigKey key = ConfigKey.fromPath(place.path());
-            byte[] value = place.node().data();
-            boolean isGray = key != null && gray.containsKey(key.key());
-            if (key != null && value != null && !isGray && access.mayRead(place.path(), place.node())) {
-                int version = config.version(key);
-                part.add(
-                        key.key(),
-                        version == 0 ? place.node().stat().version() : version,
-                        place.node().stat().mzxid(),
-                        value);
+                feed.onSnapshotSent(snapshotZxid);
             }
         }
     }

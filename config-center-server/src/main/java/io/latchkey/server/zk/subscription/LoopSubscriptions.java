@@ -1,19 +1,29 @@
 package io.latchkey.server.zk.subscription;
 
 import io.latchkey.server.common.MemoryAccount;
+import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.KeyIndex;
 import io.latchkey.server.delivery.DeliveryTable;
 import io.latchkey.server.delivery.GrayReleaseStore;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import io.latchkey.server.delivery.SubscriptionDispatcher;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.zk.authz.ReadAuditCache;
+import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The state that the subscriptions of one event loop share. Confined to the event loop. */
 public final class LoopSubscriptions {
     private static final int DEPARTURES_PER_TIDY = 2_000;
+
+    /** Larger subtrees are sorted on a worker thread. */
+    private static final int INLINE_NODES_MAX = 2_000;
 
     private final Vertx vertx;
     final LocalTreeView view;
@@ -22,6 +32,7 @@ public final class LoopSubscriptions {
     final MemoryAccount memory;
     final ReadAuditCache readAuditCache;
     final GrayReleaseStore grayReleases = new GrayReleaseStore();
+    private final KeyIndex keys;
     private long departures;
 
     /** @param memory the account to which subscriptions are charged */
@@ -29,12 +40,14 @@ public final class LoopSubscriptions {
             Vertx vertx,
             LocalTreeView view,
             SubscriptionDispatcher dispatcher,
+            KeyIndex keys,
             DeliveryTable deliveries,
             MemoryAccount memory,
             ReadAuditCache readAuditCache) {
         this.vertx = vertx;
         this.view = view;
         this.dispatcher = dispatcher;
+        this.keys = keys;
         this.deliveries = deliveries;
         this.memory = memory;
         this.readAuditCache = readAuditCache;
@@ -43,6 +56,27 @@ public final class LoopSubscriptions {
     /** Runs work on a worker thread, and completes on this event loop. */
     <T> Future<T> inBackground(Callable<T> work) {
         return vertx.executeBlocking(work, false);
+    }
+
+    /** Lists the keys under a znode, sorted and relative to it. */
+    Future<List<String>> keysUnder(@Nullable ZNode root) {
+        if (root == null) {
+            return Future.succeededFuture(List.of());
+        }
+        Supplier<List<String>> sorted =
+                () -> keys.page(root, "", Integer.MAX_VALUE).keys();
+        return isSmall(root) ? Future.succeededFuture(sorted.get()) : inBackground(sorted::get);
+    }
+
+    private static boolean isSmall(ZNode root) {
+        List<ZNode> found = new ArrayList<>(List.of(root));
+        for (int i = 0; i < found.size(); i++) {
+            if (found.size() + found.get(i).childCount() > INLINE_NODES_MAX) {
+                return false;
+            }
+            ConfigTree.children(found.get(i)).forEach(found::add);
+        }
+        return true;
     }
 
     /** Bounds the delivery table's records of departed subscribers when clients subscribe and leave rapidly. */

@@ -4,6 +4,7 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.zk.authz.ClientReadFilter;
 import io.latchkey.server.zk.codec.ReplyCodec;
 import io.latchkey.zab.tree.Caller;
+import java.util.List;
 
 /** A connection that subscribes to configuration. */
 public interface SubscribingConnection {
@@ -26,6 +27,21 @@ public interface SubscribingConnection {
     /** Sends keys and values to a subscription; see {@link ReplyCodec#push}. */
     void push(int id, int flags, long zxid, byte[] keys);
 
+    /** Like {@link #push}, but in fragments and at the pace of the client's receipts. */
+    void pushPaced(int id, int flags, long zxid, List<byte[]> segments, String cursor);
+
+    /** Returns whether paced pushes are waiting. If so, the connection calls {@link SubscriptionHandler#onDrain} later. */
+    boolean hasQueuedPushes();
+
+    /** Discards the waiting pushes of a subscription that has ended. */
+    void discardPushes(int id);
+
+    /** Trades throughput for a shorter wait of heartbeats behind pushes that are not paced. */
+    void shrinkSendBuffer();
+
     /** Ends the connection's turn, which writes the pushes to the socket. */
     void flush();
+
+    /** Logs an unexpected error and closes the connection, so that the client retries. */
+    void fail(Throwable cause);
 }

@@ -6,6 +6,7 @@ import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.HeldKeys;
+import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
@@ -97,7 +98,15 @@ final class SubscriptionAccess {
         return rulesZxid > zxid || visibility() == Visibility.NOTHING;
     }
 
-    boolean mayRead(String znode, @Nullable ZNode node) {
+    /** Returns a text that changes with the keys that the client's roles allow; see {@link SubscriptionCursor#scopeOf}. */
+    String permissions() {
+        return visibility() == Visibility.ALL
+                ? ""
+                : "\n" + visibility() + " " + rulesZxid + " "
+                        + ClientPortAuthorizer.identity(filter.caller()).id();
+    }
+
+    private boolean mayRead(String znode, @Nullable ZNode node) {
         return filter.seesAll(znode) && filter.allows(node, Acl.READ);
     }
 

@@ -47,7 +47,13 @@ public final class SubscriptionHandler {
                 connection.respond(xid, ErrorCode.THROTTLED);
                 return;
             }
-            KeySubscriber follower = new KeySubscriber(connection, loop, subscriber, r, r.held(), charge);
+            if (r.cursor() == null
+                    && !subscribers.containsKey(r.id())
+                    && loop.deliveries.acknowledgedAs(subscriber, 0) != null) {
+                // A client that sends no receipts lost its last connection during a load, possibly because of the load.
+                connection.shrinkSendBuffer();
+            }
+            KeySubscriber follower = new KeySubscriber(connection, loop, subscriber, r, charge);
             KeySubscriber before = subscribers.put(r.id(), follower);
             if (before != null) {
                 before.leave(false);

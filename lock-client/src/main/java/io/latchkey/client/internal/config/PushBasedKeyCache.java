@@ -10,8 +10,10 @@ import io.latchkey.client.internal.session.ZkSession;
 import io.latchkey.protocol.ProtocolExtension;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
@@ -21,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills the copy from server pushes: first all values, then each change. After a reconnect it sends its position
- * and receives only what it missed. A full set that omits held keys is discarded and requested again with their
- * names, so that the server sends it only if they were deleted. Confined to the event loop.
+ * Fills the copy from server pushes: first all values, then each change. After a reconnect it sends its cursor and
+ * receives only what it missed, even in the middle of a transfer. A full set that omits held keys is discarded and
+ * requested again with their names, so that the server sends it only if they were deleted. Confined to the event loop.
  */
 final class PushBasedKeyCache {
     private static final Logger LOG = LoggerFactory.getLogger(PushBasedKeyCache.class);
@@ -41,7 +43,11 @@ final class PushBasedKeyCache {
     private final Supplier<List<SubscribeRequest.RejectedValue>> rejected;
     private final Runnable onPushUnsupported;
     private final LongConsumer onComplete;
-    private final List<LocalKeyTable.Update> parts = new ArrayList<>();
+    /** The latest update of each key since the copy was last complete. */
+    private Map<String, LocalKeyTable.Update> parts = new LinkedHashMap<>();
+    /** The server's description of the copy together with {@link #parts}, or empty. */
+    private String cursor = "";
+
     private boolean restarting;
     private long heldZxid = -1;
     /** The session that received {@link #heldZxid}. Another one may belong to a cluster that reuses the zxids. */
@@ -102,20 +108,23 @@ final class PushBasedKeyCache {
         ackInFlight = false;
         subscribed = current;
         confirmed.clear();
-        request(current, List.of());
+        request(current, restarting ? named : List.of());
     }
 
     /** Starts or replaces the subscription. */
     private void request(ServerSession current, List<String> held) {
         attempt++;
-        parts.clear();
-        restarting = false;
-        named = List.of();
+        if (cursor.isEmpty()) {
+            discardParts();
+        }
+        named = restarting ? held : List.of();
         SubscribeRequest.SubscriberIdentity identity =
                 new SubscribeRequest.SubscriberIdentity(client, core.application(), core.owner(), core.labels());
         List<String> keys = held.stream().map(this::fullName).toList();
+        // Earlier servers cannot determine which gray values a returning client has.
+        boolean reload = heldIn != current || !store.grayVersions.isEmpty();
         ZkRequest<Boolean> request =
-                SubscribeRequest.subscribe(id, prefix.path(), heldZxid, identity, heldIn != current, keys);
+                SubscribeRequest.subscribe(id, prefix.path(), heldZxid, identity, reload, keys, cursor);
         session.submit(request, current, outcome -> {
             if (subscribed != current || isLost(outcome.code())) {
                 return;
@@ -150,9 +159,14 @@ final class PushBasedKeyCache {
     /** Ignores all pushes until the next full set. */
     private void discard() {
         heldZxid = -1;
+        discardParts();
+        confirmed.clear();
+    }
+
+    private void discardParts() {
+        cursor = "";
         restarting = false;
         parts.clear();
-        confirmed.clear();
     }
 
     private static boolean isLost(ResultCode code) {
@@ -161,7 +175,7 @@ final class PushBasedKeyCache {
 
     /** Discards the position, because another source now fills the copy. */
     void resetPosition() {
-        heldZxid = -1;
+        discard();
     }
 
     /** Handles a lost connection. */
@@ -243,6 +257,9 @@ final class PushBasedKeyCache {
         if (current == null) {
             return;
         }
+        if (pushed.cursor() == null && !cursor.isEmpty()) {
+            discardParts(); // An earlier server resumes from the last complete copy.
+        }
         if (pushed.has(ProtocolExtension.DENIED)) {
             discard();
             staleness.denied();
@@ -270,27 +287,35 @@ final class PushBasedKeyCache {
         }
         for (PushedKeys.PushedKey key : pushed.keys()) {
             byte[] value = key.value();
-            parts.add(new LocalKeyTable.Update(
-                    name(key.name()),
-                    value == null ? null : StoredValue.of(value, key.version(), key.zxid()),
-                    key.zxid(),
-                    key.version()));
+            String name = name(key.name());
+            parts.remove(name); // Listeners receive the changes in commit order.
+            parts.put(
+                    name,
+                    new LocalKeyTable.Update(
+                            name,
+                            value == null ? null : StoredValue.of(value, key.version(), key.zxid()),
+                            key.zxid(),
+                            key.version()));
         }
+        cursor = Objects.requireNonNullElse(pushed.cursor(), "");
         if (pushed.has(ProtocolExtension.LAST)) {
             complete(current, pushed.zxid());
         }
     }
 
     private void complete(ServerSession current, long zxid) {
-        List<LocalKeyTable.Update> all = new ArrayList<>(parts);
-        parts.clear();
+        List<LocalKeyTable.Update> all = new ArrayList<>(parts.values());
+        parts = new LinkedHashMap<>(); // Clearing would take time in proportion to the first load.
         if (restarting) {
             restarting = false;
             Set<String> met = new HashSet<>();
             all.forEach(update -> met.add(update.key()));
+            String received = cursor;
+            cursor = ""; // It is valid only if the set is applied.
             if (!confirmOmissions(current, met)) {
                 return;
             }
+            cursor = received;
             for (String key : store.knownKeys()) {
                 if (!met.contains(key)) {
                     all.add(new LocalKeyTable.Update(key, null, -1));

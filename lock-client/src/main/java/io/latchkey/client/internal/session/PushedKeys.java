@@ -12,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the subscription id
  * @param flags the push flags of {@link ProtocolExtension}
+ * @param cursor where a subscription resumes after this batch, or empty if it cannot; null from an earlier server
  */
-public record PushedKeys(int id, int flags, long zxid, List<PushedKey> keys) {
+public record PushedKeys(
+        int id,
+        int flags,
+        long zxid,
+        List<PushedKey> keys,
+        @Nullable String cursor) {
     private static final int KEY_BYTES_MIN = 20;
 
     /**
@@ -24,9 +30,7 @@ public record PushedKeys(int id, int flags, long zxid, List<PushedKey> keys) {
      */
     public record PushedKey(String name, int version, long zxid, byte @Nullable [] value) {}
 
-    static PushedKeys read(FieldReader in, long zxid) {
-        int id = in.readInt();
-        int flags = in.readInt();
+    static PushedKeys read(int id, int flags, long zxid, FieldReader in, @Nullable String cursor) {
         int count = in.readInt();
         if (count < 0 || count > in.remaining() / KEY_BYTES_MIN) {
             throw new MalformedFrameException(count + " keys in " + in.remaining() + " bytes");
@@ -35,7 +39,7 @@ public record PushedKeys(int id, int flags, long zxid, List<PushedKey> keys) {
         for (int i = 0; i < count; i++) {
             keys.add(new PushedKey(in.readString(), in.readInt(), in.readLong(), in.readBuffer()));
         }
-        return new PushedKeys(id, flags, zxid, keys);
+        return new PushedKeys(id, flags, zxid, keys, cursor);
     }
 
     public boolean has(int flag) {

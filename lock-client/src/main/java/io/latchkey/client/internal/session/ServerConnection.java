@@ -67,6 +67,7 @@ final class ServerConnection {
     private final Chroot chroot;
     private final Listener listener;
     private final FrameSplitter splitter = new FrameSplitter(this::onFrame);
+    private final PushAssembler pushes = new PushAssembler(this::sendReceipt);
     private final FieldWriter out = new FieldWriter();
     private final Deque<PendingRequest<?>> inFlight = new ArrayDeque<>();
     private final SessionWatches watches;
@@ -281,7 +282,7 @@ final class ServerConnection {
         switch (xid) {
             case Xid.EVENT -> onEvent(in, zxid);
             case Xid.ENTRY -> listener.onStatus(EntryStatus.read(in, chroot));
-            case Xid.PUSH -> listener.onPushed(PushedKeys.read(in, zxid));
+            case Xid.PUSH -> onPush(in, zxid);
             case Xid.PING -> onPong();
             case Xid.SIGN_IN -> checkAuthResult(error);
             case Xid.SET_WATCHES -> checkWatchesSet(error);
@@ -307,6 +308,21 @@ final class ServerConnection {
                 inFlight.clear();
             }
             broken("the server is shutting down");
+        }
+    }
+
+    private void onPush(FieldReader in, long zxid) {
+        PushedKeys pushed = pushes.read(in, zxid);
+        if (pushed != null) {
+            listener.onPushed(pushed);
+        }
+    }
+
+    /** A receipt has no response. */
+    private void sendReceipt() {
+        if (!closing) {
+            out.endFrame(header(Xid.PUSH, OpCode.PING));
+            flushLater();
         }
     }
 

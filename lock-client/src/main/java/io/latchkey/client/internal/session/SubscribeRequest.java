@@ -27,11 +27,18 @@ public final class SubscribeRequest {
      * Subscribes to the keys under a path.
      *
      * @param held the zxid up to which the client has everything, or -1 if it has nothing
-     * @param reload whether the server must send all values, whatever the zxid
+     * @param reload whether the server must send all values unless it can verify where they came from
      * @param heldKeys keys of the namespace that the server may omit only if they were deleted
+     * @param cursor the cursor of the last push, or empty. It takes precedence over the zxid
      */
     public static ZkRequest<Boolean> subscribe(
-            int id, String path, long held, SubscriberIdentity identity, boolean reload, List<String> heldKeys) {
+            int id,
+            String path,
+            long held,
+            SubscriberIdentity identity,
+            boolean reload,
+            List<String> heldKeys,
+            String cursor) {
         return of(OpCode.FOLLOW, (out, chroot) -> {
             out.writeInt(id);
             out.writeString(chroot.toServer(path));
@@ -48,6 +55,7 @@ public final class SubscribeRequest {
             out.writeBool(reload);
             out.writeInt(heldKeys.size());
             heldKeys.forEach(out::writeString);
+            out.writeString(cursor);
         });
     }
 

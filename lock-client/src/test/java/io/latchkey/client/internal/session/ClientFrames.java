@@ -39,7 +39,8 @@ public final class ClientFrames {
                     -1,
                     new SubscribeRequest.SubscriberIdentity(2, "shop", "shop-1", Map.of("zone", "a")),
                     false,
-                    List.of("owner")),
+                    List.of("owner"),
+                    ""),
             SubscribeRequest.acknowledge(1, 2, List.of(new SubscribeRequest.RejectedValue("owner", 3, "why"))));
     private static final List<ZkRequest.ResponseReader<?>> READERS = readers();
 
@@ -48,7 +49,7 @@ public final class ClientFrames {
     private static List<ZkRequest.ResponseReader<?>> readers() {
         List<ZkRequest.ResponseReader<?>> readers = new ArrayList<>();
         readers.add((in, chroot) -> HandshakeReply.read(in));
-        readers.add((in, chroot) -> PushedKeys.read(in, 1));
+        readers.add((in, chroot) -> new PushAssembler(() -> {}).read(in, 1));
         REQUESTS.forEach(request -> readers.add(request::read));
         return readers;
     }
