@@ -55,7 +55,8 @@ import java.util.stream.Stream;
  *   <li>LeaseDeadline: no client's deadline is later than the earliest time at which any leader may expire its session
  *   <li>SessionsEnd: a leader that can propose expires an idle session soon after its timeout
  *   <li>DataLimit: data is rejected only at the limit and never exceeds it; sessions and locks may use the reserve
- *   <li>Releases: a subscriber sees only whole, committed releases, in order, and finally the last one
+ *   <li>Releases: a view has exactly the values published to it at its position, in order, and finally the last
+ *   <li>DeliveryStatus: no server reports values as applied before the application has read them
  *   <li>Deadlocks: the servers end every deadlock with a victim, and fail only waits that allow it and were in a cycle
  *   <li>InboxCapacity: an idle server has released the inbox capacity of all submissions and syncs
  *   <li>MutualExclusion: when a lock is granted, no conflicting lease is valid by its owner's clock, unless its entry
@@ -142,6 +143,7 @@ final class Checkers {
     void onApplied(SimNode node, long digest) {
         sim.clock().note(digest);
         deliveries.onApplied(node.index(), digest);
+        sim.published().onApplied(node.tree());
     }
 
     /** Accepts a quorum of the proposal's own configuration, or of one that followed while it was in flight. */

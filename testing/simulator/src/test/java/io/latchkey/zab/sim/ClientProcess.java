@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ final class ClientProcess implements Network {
     private @Nullable LockClient client; // the one that was opened last
     private @Nullable ClientSocket socket;
     private @Nullable Throwable failure;
+    private Supplier<String> addresses = () -> SimConnection.LOOPBACK;
+    private @Nullable SlowLink link;
+    private Runnable afterEachTurn = () -> {};
     private boolean running;
     private boolean ended;
     private int unanswered;
@@ -138,7 +142,24 @@ final class ClientProcess implements Network {
         }));
     }
 
+    /** Sets the source of the address of each connection. */
+    void setAddresses(Supplier<String> source) {
+        addresses = source;
+    }
+
+    void setLink(@Nullable SlowLink slow) {
+        link = slow;
+    }
+
+    void route(SimConnection connection) {
+        connection.route(addresses.get(), link);
+    }
+
     // Turns.
+
+    void afterEachTurn(Runnable check) {
+        afterEachTurn = check;
+    }
 
     /** Runs an action now, or when the process resumes, followed immediately by the tasks that it schedules. */
     void arrive(Runnable action) {
@@ -161,6 +182,7 @@ final class ClientProcess implements Network {
         while (!tasks.isEmpty()) {
             tasks.remove().run();
         }
+        checked(afterEachTurn);
         running = false;
         Verdict.checkLog();
         if (failure instanceof RuntimeException e) {

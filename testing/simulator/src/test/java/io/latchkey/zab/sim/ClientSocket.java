@@ -31,6 +31,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
     ClientSocket(ClientProcess process, SimNode server) {
         this.process = process;
         connection = new SimConnection(process.sim(), this, server, process.simRandom(), process.readSpeed());
+        process.route(connection);
     }
 
     SimNode server() {
@@ -138,6 +139,11 @@ final class ClientSocket implements Connection, SimConnection.Client {
         if (xid == Xid.EVENT || xid == Xid.PUSH) {
             process.onEvent();
         }
+    }
+
+    @Override
+    public void onPartialFrame() {
+        reader.accept(new byte[0]);
     }
 
     private void onConnectResponse(FieldReader in, byte[] frame) {

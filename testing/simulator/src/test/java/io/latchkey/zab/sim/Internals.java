@@ -1,6 +1,8 @@
 package io.latchkey.zab.sim;
 
+import io.latchkey.client.ConfigView;
 import io.latchkey.client.LockClient;
+import io.latchkey.client.internal.config.DefaultConfigView;
 import io.latchkey.client.internal.lock.LockFactory;
 import io.latchkey.client.internal.session.ServerSession;
 import io.latchkey.client.internal.session.SharedClientState;
@@ -25,6 +27,10 @@ final class Internals {
     private static final Field QUEUES = field(LockFactory.class.getName(), "queues");
     private static final Field WAITING = field(LOCK_PACKAGE + ".LockQueues", "waiting");
     private static final Field ENTRY_NAME = field(LOCK_PACKAGE + ".LockAttempt", "entryName");
+    private static final Field CACHE = field(DefaultConfigView.class.getName(), "cache");
+    private static final Field PUSHED = field(CACHE.getType().getName(), "pushed");
+    private static final Field POSITION = field(PUSHED.getType().getName(), "position");
+    private static final Field POSITION_OFFSET = field(PUSHED.getType().getName(), "positionOffset");
 
     private Internals() {}
 
@@ -54,6 +60,12 @@ final class Internals {
             }
         }
         return false;
+    }
+
+    /** Returns the zxid up to which a view is complete, or 0 before its first load. */
+    static long positionOf(ConfigView view) {
+        Object cache = read(PUSHED, read(CACHE, view));
+        return (Long) read(POSITION, cache) - (Long) read(POSITION_OFFSET, cache);
     }
 
     private static Field field(String className, String name) {

@@ -96,6 +96,7 @@ enum RareState {
     FOLLOWER_IDLE("a follower reports that it is idle, so that its commits are delayed"),
     DATA_LIMIT_REACHED("a write is rejected at the data limit"),
     ELECTION_WON("a client wins an election"),
+    CANARY_MOVED("a subscriber returns from an address with other gray values"),
     RELEASE_PUSHED("a subscriber receives a configuration release"),
     DEADLOCK_BROKEN("the leader fails a wait to break a deadlock"),
     CALM_FOR_A_QUORUM("a quorum recovers while the other servers stay down");

@@ -2,31 +2,25 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigRelease;
-import io.latchkey.client.ConfigView;
-import io.latchkey.client.LockClient;
-import io.latchkey.zab.core.Zxid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes releases of several keys while other applications subscribe to them. A subscriber must see only whole,
- * committed releases, in order, and must end up with the last one.
+ * Publishes releases of several keys while other applications subscribe to them. Most runs have gray releases. Some
+ * have large values and a slow link, which stays slow after the faults end.
  */
 final class ReleaseWorkload implements Workload {
-    private static final String CHECKER = "Releases";
-    private static final String NAMESPACE = "orders";
-    private static final List<String> KEYS = List.of("a", "b", "c");
-    private static final int CHECK_INTERVAL_MS = 50;
+    private static final String NAMESPACE = PublishedValues.NAMESPACE;
+    private static final int LARGE_KEYS = 6;
+    private static final int LARGE_BYTES_MAX = 30_000;
     private static final int FIRST_READER = 40_000;
 
     private final Simulation sim;
     private final SimRandom random;
-    private final Verdict verdict;
+    private final DeliveryChecks status;
+    private final boolean slow;
     private final List<ClientProcess> processes = new ArrayList<>();
-    private final List<Subscriber> subscribers = new ArrayList<>();
+    private final List<SimSubscriber> subscribers = new ArrayList<>();
     private boolean working = true;
     private boolean faulty = true;
     private int lastRelease;
@@ -34,7 +28,8 @@ final class ReleaseWorkload implements Workload {
     ReleaseWorkload(Simulation sim) {
         this.sim = sim;
         random = SimRandom.of(sim.setup().seed(), SimRandom.Of.WORKLOADS, 1);
-        verdict = new Verdict(sim.clock());
+        status = new DeliveryChecks(sim, subscribers);
+        slow = random.oneIn(3) && !sim.limits().hasDataLimit();
     }
 
     @Override
@@ -44,11 +39,20 @@ final class ReleaseWorkload implements Workload {
             process.connect(
                     random.between(1_500, 4_000), client -> publishLater(process, ConfigClient.sharing(client)));
         }
-        for (int i = random.between(1, 3); i > 0; i--) {
-            Subscriber subscriber = new Subscriber(newProcess());
+        int count = random.between(1, 3);
+        SlowLink link = slow ? new SlowLink(sim.clock(), count * random.between(25, 60)) : null;
+        for (int i = 0; i < count; i++) {
+            ClientProcess process = newProcess();
+            process.setLink(link);
+            SimSubscriber subscriber = new SimSubscriber(process, "subscriber " + i);
             subscribers.add(subscriber);
-            subscriber.process.connect(random.between(1_500, 4_000), subscriber::subscribe);
+            sim.clock().after(random.below(3_000), () -> subscriber.start(random.between(1_500, 4_000)));
+            injectFaultLater(process);
         }
+        if (!random.oneIn(4)) {
+            changeGrayLater(new GrayOperator(sim, random), random.between(200, 4_000));
+        }
+        status.start();
     }
 
     private ClientProcess newProcess() {
@@ -70,19 +74,37 @@ final class ReleaseWorkload implements Workload {
             if (random.oneIn(2)) {
                 release = random.oneIn(4) ? release.remove(NAMESPACE + "/c") : release.put(NAMESPACE + "/c", value);
             }
+            if (slow && (lastRelease <= LARGE_KEYS || random.oneIn(15))) {
+                release = release.put(
+                        NAMESPACE + "/large" + lastRelease % LARGE_KEYS,
+                        value + ".".repeat(random.below(LARGE_BYTES_MAX)));
+            }
             process.await(release.publish(), (zxid, failure) -> publishLater(process, client));
         });
     }
 
-    private Map<String, String> committedAt(long zxid) {
-        Map<String, String> values = new TreeMap<>();
-        for (String key : KEYS) {
-            String value = sim.keyVersions().valueAt("/config/" + NAMESPACE + "/" + key, zxid);
-            if (value != null) {
-                values.put(key, value);
+    private void changeGrayLater(GrayOperator operator, int intervalMsMax) {
+        sim.clock().after(random.between(1, intervalMsMax), () -> {
+            if (working && sim.mayRequest()) {
+                operator.change();
+                changeGrayLater(operator, intervalMsMax);
             }
-        }
-        return values;
+        });
+    }
+
+    private void injectFaultLater(ClientProcess process) {
+        process.later(random.between(1, 3_000), () -> {
+            if (!faulty) {
+                return;
+            }
+            injectFaultLater(process);
+            if (random.oneIn(3)) {
+                process.process().pause();
+                sim.clock().after(random.between(100, 6_000), process.process()::resume);
+            } else {
+                process.disconnect();
+            }
+        });
     }
 
     @Override
@@ -102,80 +124,17 @@ final class ReleaseWorkload implements Workload {
     @Override
     public boolean isIdle() {
         return processes.stream().allMatch(ClientProcess::isIdle)
-                && subscribers.stream().allMatch(Subscriber::isCurrent);
+                && subscribers.stream().allMatch(SimSubscriber::isCurrent)
+                && status.hasConverged();
     }
 
     @Override
     public String checker() {
-        return CHECKER;
+        return SimSubscriber.CHECKER;
     }
 
     @Override
     public String toString() {
-        return "the last release is " + committedAt(Long.MAX_VALUE) + ", and the subscribers have " + subscribers;
-    }
-
-    private final class Subscriber {
-        private final ClientProcess process;
-        private @Nullable ConfigView view;
-        private long lastZxid;
-
-        Subscriber(ClientProcess process) {
-            this.process = process;
-        }
-
-        void subscribe(LockClient client) {
-            ConfigView opened = ConfigClient.sharing(client).view(NAMESPACE);
-            view = opened;
-            opened.onChange(change -> process.checked(() -> check(opened)));
-            checkLater(opened);
-            injectFaultLater();
-        }
-
-        /** A view that has missed a release calls no listener. */
-        private void checkLater(ConfigView opened) {
-            process.later(CHECK_INTERVAL_MS, () -> {
-                check(opened);
-                checkLater(opened);
-            });
-        }
-
-        private void check(ConfigView opened) {
-            long zxid = opened.zxid();
-            sim.rareStates().sawIf(lastZxid > 0 && zxid > lastZxid, RareState.RELEASE_PUSHED);
-            Map<String, String> values = opened.snapshot();
-            verdict.that(
-                    values.equals(committedAt(zxid)),
-                    CHECKER,
-                    () -> "a view has " + values + " at " + Zxid.toString(zxid) + " instead of " + committedAt(zxid));
-            verdict.that(zxid >= lastZxid, CHECKER, () -> "a view went back to " + Zxid.toString(zxid));
-            lastZxid = zxid;
-        }
-
-        private void injectFaultLater() {
-            process.later(random.between(1, 3_000), () -> {
-                if (!faulty) {
-                    return;
-                }
-                injectFaultLater();
-                if (random.oneIn(3)) {
-                    process.process().pause();
-                    sim.clock().after(random.between(100, 6_000), process.process()::resume);
-                } else {
-                    process.disconnect();
-                }
-            });
-        }
-
-        boolean isCurrent() {
-            return view != null
-                    && view.state() == ConfigView.State.LIVE
-                    && view.snapshot().equals(committedAt(Long.MAX_VALUE));
-        }
-
-        @Override
-        public String toString() {
-            return view == null ? "no view" : view.state() + " " + view.snapshot();
-        }
+        return "no convergence: " + subscribers + ", and " + status;
     }
 }

@@ -278,9 +278,21 @@ enum ServerMutations implements SourceMutation {
             Runs.WITH_LOCKS,
             "a reconnecting subscriber does not receive the releases that it missed",
             server(
-                    "zk/subscription/SubscriptionHandler",
-                    "r.held(), charge)",
-                    "r.held() > 0 ? loop.view.tree().zxid() : r.held(), charge)"));
+                    "delivery/ChangeSubscription",
+                    "namespace, sentZxid, REPLAY_MAX)",
+                    "namespace, begun.tree.zxid(), REPLAY_MAX)")),
+    GRAY_SCOPE_IGNORED(
+            Runs.WITH_LOCKS,
+            "a subscriber resumes although its gray values have changed",
+            server("delivery/SubscriptionCursor", "&& scope == currentScope", "")),
+    EARLIER_ACK_ACCEPTED(
+            Runs.WITH_LOCKS,
+            "an acknowledgment counts for later pushes",
+            server("zk/subscription/KeySubscriber", "r.zxid() == pushedZxid", "r.zxid() > 0")),
+    CONTINUED_SNAPSHOT_EXPOSED(
+            Runs.WITH_LOCKS,
+            "a snapshot that continued on a later tree is exposed before its catch-up",
+            server("zk/subscription/KeySubscriber", "done && snapshotZxid == tree.zxid()", "done"));
 
     private final Runs runs;
     private final String description;

@@ -39,11 +39,17 @@ final class SimClientPort {
     private static final MemoryBudget BUDGET = new MemoryBudget(1 << 30);
 
     private final SimVertx vertx;
+    private final DeliveryTable deliveries;
     private final Set<SimConnection> connections = new LinkedHashSet<>();
     private @Nullable LocalTreeView httpView;
 
     SimClientPort(Simulation sim, SimNode node, SimRandom random) {
         vertx = new SimVertx(sim, node, random);
+        deliveries = new DeliveryTable(() -> node.wallClock().nowMs());
+    }
+
+    DeliveryTable deliveries() {
+        return deliveries;
     }
 
     SimVertx vertx() {
@@ -84,7 +90,7 @@ final class SimClientPort {
                 new ClientAuthPolicy(null, false),
                 node.engine(),
                 new ClusterMembers(sim.initialConfig()),
-                new DeliveryTable(node.wallClock()::nowMs),
+                deliveries,
                 new MemoryLedger(BUDGET),
                 new SessionIds(node.id(), new SplittableRandom(seed))));
         if (!sim.lockers().isEmpty()) {

@@ -33,6 +33,7 @@ final class SimClock {
     private final @Nullable Event[] first = new Event[WHEEL_MS];
     private final @Nullable Event[] last = new Event[WHEEL_MS];
     private final PriorityQueue<DistantEvent> later = new PriorityQueue<>();
+    private Runnable afterEachEvent = () -> {};
     private long nowMs;
     private long order;
     private long trace; // a hash of all events, to compare two runs
@@ -62,6 +63,10 @@ final class SimClock {
         }
     }
 
+    void afterEachEvent(Runnable check) {
+        afterEachEvent = check;
+    }
+
     /** Runs all events up to the given time. */
     void runUntil(long untilMs) {
         runDueEvents();
@@ -81,6 +86,7 @@ final class SimClock {
             first[currentSlot] = event.next;
             note(nowMs);
             event.action.run();
+            afterEachEvent.run();
         }
     }
 

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A TCP connection between a client and a server. Bytes arrive in order, and are lost when it breaks. */
 final class SimConnection {
+    static final String LOOPBACK = "127.0.0.1";
+
     private static final int DELAY_MS_MAX = 8;
 
     /** The client's end. */
@@ -18,6 +20,9 @@ final class SimConnection {
         /** @param frame a whole frame, including its length */
         void onFrame(SimConnection connection, byte[] frame);
 
+        /** Called when some bytes of a frame have arrived. */
+        default void onPartialFrame() {}
+
         void onConnectionLost(SimConnection connection);
     }
 
@@ -28,6 +33,8 @@ final class SimConnection {
     private final ReadSpeed readSpeed;
     private @Nullable SimClientPort port;
     private @Nullable SimChannel channel;
+    private String clientAddress = LOOPBACK;
+    private @Nullable SlowLink link;
     private boolean serverOpen = true;
     private boolean clientOpen = true;
     private boolean severed;
@@ -52,6 +59,20 @@ final class SimConnection {
 
     ReadSpeed readSpeed() {
         return readSpeed;
+    }
+
+    /** Must be called before anything is sent. */
+    void route(String from, @Nullable SlowLink over) {
+        clientAddress = from;
+        link = over;
+    }
+
+    String clientAddress() {
+        return clientAddress;
+    }
+
+    boolean reachesClient() {
+        return clientOpen && !severed;
     }
 
     /** Drops everything in transit and everything sent later, without notifying either end. */
@@ -100,6 +121,22 @@ final class SimConnection {
     // The server's end.
 
     void sendToClient(byte[] frames) {
+        if (link == null) {
+            deliver(frames);
+            return;
+        }
+        for (ByteBuffer all = ByteBuffer.wrap(frames); all.hasRemaining(); ) {
+            byte[] frame = new byte[Integer.BYTES + all.getInt(all.position())];
+            all.get(frame);
+            link.send(this, frame.length, () -> deliver(frame));
+        }
+    }
+
+    void sendPartialFrame() {
+        toClient(() -> client.arrive(client::onPartialFrame));
+    }
+
+    private void deliver(byte[] frames) {
         toClient(() -> {
             ByteBuffer all = ByteBuffer.wrap(frames);
             for (int start = 0; start < frames.length && clientOpen; ) {
@@ -117,19 +154,27 @@ final class SimConnection {
         }
         if (serverOpen) {
             serverOpen = false;
-            toClient(() -> client.arrive(() -> {
-                if (clientOpen) {
-                    clientOpen = false;
-                    client.onConnectionLost(this);
-                }
-            }));
+            if (link == null) {
+                deliverClose();
+            } else {
+                link.send(this, 0, this::deliverClose);
+            }
         }
+    }
+
+    private void deliverClose() {
+        toClient(() -> client.arrive(() -> {
+            if (clientOpen) {
+                clientOpen = false;
+                client.onConnectionLost(this);
+            }
+        }));
     }
 
     private void toClient(Runnable arrival) {
         toClientAtMs = nextArrival(toClientAtMs);
         sim.clock().after(toClientAtMs - sim.clock().nowMs(), () -> {
-            if (clientOpen && !severed) {
+            if (reachesClient()) {
                 arrival.run();
             }
         });

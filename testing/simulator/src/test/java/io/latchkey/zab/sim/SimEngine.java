@@ -180,6 +180,11 @@ final class SimEngine implements ZabServer {
         submit(delete, new ReplyTo(timeouts, entry));
     }
 
+    /** Submits a write as the HTTP API does, and ignores its result. */
+    void submitAsServer(Request request) {
+        submit(Submission.ofServer(request), new ReplyTo(timeouts, request));
+    }
+
     /** Changes the membership if that is possible now and leaves a quorum of intact disks. */
     void reconfigure(List<Member> members) {
         QuorumConfig next = node.isLeading() && zab.nextZxid() != Zxid.NONE ? zab.nextConfigTowards(members) : null;

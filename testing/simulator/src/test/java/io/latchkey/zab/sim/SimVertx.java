@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.DefaultChannelPromise;
+import io.netty.util.concurrent.Ticker;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -21,7 +22,6 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.core.spi.transport.Transport;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,7 @@ final class SimVertx {
         Listener listener = random.of(listeners);
         SimChannel channel = new SimChannel(listener.loop(), connection);
         SocketAddress address =
-                SocketAddress.inetSocketAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), ++lastPort));
+                SocketAddress.inetSocketAddress(new InetSocketAddress(connection.clientAddress(), ++lastPort));
         listener.loop().execute(() -> {
             ChannelHandlerContext context = channel.register();
             listener.handler().handle(implement(NetSocketInternal.class, (self, method, arguments) -> switch (method) {
@@ -191,6 +191,14 @@ final class SimVertx {
                 }
             });
             return result.future();
+        }
+
+        @Override
+        public Ticker ticker() {
+            return implement(Ticker.class, (self, method, arguments) -> switch (method) {
+                case "nanoTime" -> clock.nowMs() * 1_000_000;
+                default -> throw unsupported(method);
+            });
         }
 
         @Override

@@ -27,6 +27,7 @@ final class Simulation {
     private final List<SimClient> clientList = new ArrayList<>();
     private final LockHistory lockHistory;
     private final KeyVersions keyVersions;
+    private final PublishedValues published = new PublishedValues();
     private final List<SimLocker> lockers = new ArrayList<>();
     private final List<Workload> workloads;
     private final Limits limits;
@@ -155,6 +156,10 @@ final class Simulation {
 
     LeaseDeadlines leases() {
         return leases;
+    }
+
+    PublishedValues published() {
+        return published;
     }
 
     KeyVersions keyVersions() {
