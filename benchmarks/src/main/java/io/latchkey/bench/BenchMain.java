@@ -39,6 +39,7 @@ import picocli.CommandLine.ParameterException;
             NacosCommand.class,
             PublishCommand.class,
             PushCommand.class,
+            SlowLinkCommand.class,
             RecipesCommand.class,
             ReconnectCommand.class,
             RecoveryCommand.class,
