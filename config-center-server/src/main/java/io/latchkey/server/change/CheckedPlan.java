@@ -33,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * @param effects null if the plan is empty
  * @param missingApproval why the review rejects the change, or null if it does not
  * @param missingRollout why the rollout requirement rejects the change, or null if it does not
- * @param reset null unless the change replaces the namespace as a whole
  */
 record CheckedPlan(
         ConfigChange change,
@@ -41,8 +40,7 @@ record CheckedPlan(
         WritePlan plan,
         @Nullable ChangeEffects effects,
         @Nullable KeyedMessage missingApproval,
-        @Nullable String missingRollout,
-        @Nullable NamespaceReset reset) {
+        @Nullable String missingRollout) {
     private static final Preparer WITHOUT_RULES = new Preparer(List.of());
 
     /** @throws ConfigWriteException if the change is denied or impossible */
@@ -66,7 +64,7 @@ record CheckedPlan(
                 before,
                 by);
         if (plan.requests().isEmpty()) {
-            return new CheckedPlan(change, before, plan, null, null, null, reset);
+            return new CheckedPlan(change, before, plan, null, null, null);
         }
         ChangeEffects effects = effectsOf(plan, before.tree(), stores);
         String unclassified = effects.unclassifiedPath(namespace);
@@ -106,8 +104,7 @@ record CheckedPlan(
                 audit == null ? marked : marked.withRequests(List.of(audit)),
                 effects,
                 missing,
-                missingRollout,
-                reset);
+                missingRollout);
     }
 
     /** Plans the write against the tree that the earlier requests of its transaction leave. */

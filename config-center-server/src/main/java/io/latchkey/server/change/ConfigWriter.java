@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The only way in which the server submits a {@link ConfigWrite}. Each attempt runs the same stages against one tree:
  * authorize, plan, review, validate, submit. If a precondition of the plan no longer holds, the transaction fails and
- * all stages run again on the tree in which it failed. Because this server may lag, it catches up with everything
- * committed before the request arrived before it rejects a change. Confined to one event loop.
+ * all stages run again on the tree in which it failed. A rejection or an empty plan never reaches the leader, so the
+ * view must have synced since a client's request arrived. Confined to one event loop.
  */
 public record ConfigWriter(
         LocalTreeView view, PendingStores stores, ExpansionQueue expansions, LongSupplier wallClockMs) {
@@ -122,15 +122,7 @@ public record ConfigWriter(
                     requirePolicies(plan);
                     return validate(plan, validator).map(warnings -> new Accepted(plan, warnings));
                 })
-                .compose(
-                        accepted -> submit(accepted, round),
-                        failure -> round > 1 || !(failure instanceof ConfigWriteException)
-                                ? Future.failedFuture(failure)
-                                : view.sync()
-                                        .compose(tree ->
-                                                tree.zxid() == before.tree().zxid()
-                                                        ? Future.failedFuture(failure)
-                                                        : Future.succeededFuture(Outcome.retryOn(tree))));
+                .compose(accepted -> submit(accepted, round));
     }
 
     private Future<CheckedPlan> plan(ConfigChange change, ConfigTree before) {
@@ -175,13 +167,7 @@ public record ConfigWriter(
     private Future<Outcome> submit(Accepted accepted, int round) {
         CheckedPlan plan = accepted.plan();
         if (plan.effects() == null) {
-            Outcome unchanged = Outcome.of(new AppliedChange(plan.before(), plan.before(), List.of()));
-            // The leader checks nothing without a transaction, and this server may not know the latest rollout yet.
-            return plan.reset() == null || round > 1
-                    ? Future.succeededFuture(unchanged)
-                    : view.sync()
-                            .map(tree ->
-                                    tree.zxid() == plan.before().tree().zxid() ? unchanged : Outcome.retryOn(tree));
+            return Future.succeededFuture(Outcome.of(new AppliedChange(plan.before(), plan.before(), List.of())));
         }
         return view.submit(plan.submission(), plan::isUrgent).compose(committed -> {
             ErrorCode error = committed.result().error();

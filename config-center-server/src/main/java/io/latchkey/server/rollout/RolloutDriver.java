@@ -100,6 +100,7 @@ public final class RolloutDriver {
             long graceMs) {
         RolloutDriver driver = new RolloutDriver(vertx, clock, writer, cluster, deliveries, alerts, graceMs);
         alerts.addSource(ActiveAlerts.ROLLOUT, driver.evaluator::warnings);
+        clock.every(vertx, TICK_MS, driver::syncGossip);
         clock.every(vertx, TICK_MS, driver::tick);
     }
 
@@ -110,7 +111,6 @@ public final class RolloutDriver {
             return Future.succeededFuture();
         }
         busy = true;
-        syncGossip(round);
         long synced = syncedZxid;
         return WorkerPool.ROLLOUTS
                 .run(vertx, () -> evaluator.evaluate(round, synced))
@@ -126,17 +126,20 @@ public final class RolloutDriver {
     }
 
     /** Rounds do not wait for the sync, because an unresponsive server must not delay a rollback. */
-    private void syncGossip(Round round) {
-        long zxid = round.tree().zxid();
-        if (round.leading() && !syncing && zxid > syncedZxid) {
-            syncing = true;
-            cluster.syncGossip().get().onComplete(result -> {
-                syncing = false;
-                if (result.succeeded()) {
-                    syncedZxid = zxid;
-                }
-            });
+    private Future<?> syncGossip() {
+        view.catchUp();
+        long zxid = view.tree().zxid();
+        boolean leading = view.state().serving() && view.state().leading();
+        if (!leading || syncing || zxid <= syncedZxid || view.tree().node(RolloutStore.ROOT) == null) {
+            return Future.succeededFuture();
         }
+        syncing = true;
+        return cluster.syncGossip().get().andThen(result -> {
+            syncing = false;
+            if (result.succeeded()) {
+                syncedZxid = zxid;
+            }
+        });
     }
 
     private Future<?> commitOnce(Proposal proposal) {

@@ -97,10 +97,12 @@ class LeaderlessTest {
     void request_timeout_returns_504_with_an_unknown_outcome_for_writes() {
         engine.serve();
         server.namespace("app");
-        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
+        engine.setOutcome(SubmissionOutcome.ONLY_SYNCS);
         server.close();
         server = withRequestTimeout(300);
         assertUnavailable(server.put(KEY, "x"), 504, "outcome-unknown");
+        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
+        assertUnavailable(server.put(KEY, "x"), 503, "not-serving");
         assertUnavailable(server.get(KEY + "?consistency=linearizable"), 504, "no-answer");
     }
 
@@ -108,7 +110,7 @@ class LeaderlessTest {
     void leader_loss_during_a_write_returns_504_with_an_unknown_outcome() {
         engine.serve();
         server.namespace("app");
-        engine.setOutcome(SubmissionOutcome.NO_RESPONSE);
+        engine.setOutcome(SubmissionOutcome.ONLY_SYNCS);
         CompletableFuture<HttpResponse<String>> put = server.client()
                 .sendAsync(server.request(KEY).PUT(HttpTestServer.body("x")).build(), HttpTestServer.TEXT);
         engine.awaitSubmission();

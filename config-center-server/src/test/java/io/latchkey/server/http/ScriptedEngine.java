@@ -35,6 +35,8 @@ public final class ScriptedEngine implements ZabServer {
     enum SubmissionOutcome {
         COMMITTED,
         NO_RESPONSE,
+        /** Syncs complete, but submissions get no response. */
+        ONLY_SYNCS,
         REJECTED
     }
 
@@ -207,8 +209,9 @@ public final class ScriptedEngine implements ZabServer {
         if (outcome == SubmissionOutcome.REJECTED || !state.serving()) {
             return false;
         }
-        accepted.release();
-        if (outcome == SubmissionOutcome.COMMITTED) {
+        if (outcome == SubmissionOutcome.NO_RESPONSE) {
+            accepted.release();
+        } else {
             deliver(new Batch(tree, List.of(), List.of(pending), state));
         }
         return true;

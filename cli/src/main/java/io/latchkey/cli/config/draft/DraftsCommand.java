@@ -59,7 +59,7 @@ import picocli.CommandLine.Parameters;
 public final class DraftsCommand extends CommandGroup {
     /** Returns a draft, after checking that the server can act on its review request as a whole. */
     private static JsonNode storedRequest(ApiClient client, KeyName key) throws InterruptedException {
-        JsonNode draft = client.get(key.apiPath("drafts") + "?consistency=linearizable");
+        JsonNode draft = client.get(key.apiPath("drafts"));
         if (!draft.has("requestRevision")) {
             throw new CliException("the server does not store review requests; upgrade it, or omit the option");
         }
@@ -338,7 +338,7 @@ public final class DraftsCommand extends CommandGroup {
             if (answer.has("gray")) {
                 String gray = KeyName.parsePrefix(namespace).namespaceApiPath() + "/gray/"
                         + answer.path("gray").asText();
-                GrayCommand.warnAboutAudience(client().get(gray + "?consistency=linearizable"), this::printNote);
+                GrayCommand.warnAboutAudience(client().get(gray), this::printNote);
             }
             return new CommandResult(answer, Publisher.outcome(answer));
         }

@@ -101,7 +101,7 @@ record EmergencyWarnings(ApiClient client, ChangePlan plan, Consumer<String> not
     }
 
     private JsonNode get(String path) throws InterruptedException {
-        return client.get(plan.to().namespaceApiPath() + path + "&consistency=linearizable");
+        return client.get(plan.to().namespaceApiPath() + path);
     }
 
     private static String reason(String comment) {

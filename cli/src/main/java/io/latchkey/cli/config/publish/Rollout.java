@@ -93,7 +93,7 @@ public record Rollout(JsonNode json) {
 
     /** Lists the rollouts of a namespace, newest first. */
     static List<Rollout> list(ApiClient client, KeyName namespace) throws InterruptedException {
-        return client.get(namespace.namespaceApiPath() + "/rollouts?consistency=linearizable")
+        return client.get(namespace.namespaceApiPath() + "/rollouts")
                 .path("rollouts")
                 .valueStream()
                 .map(Rollout::new)
@@ -101,7 +101,7 @@ public record Rollout(JsonNode json) {
     }
 
     Rollout reload(ApiClient client) throws InterruptedException {
-        return new Rollout(client.get(apiPath() + "?consistency=linearizable"));
+        return new Rollout(client.get(apiPath()));
     }
 
     static List<String> texts(JsonNode array) {

@@ -261,7 +261,7 @@ public final class RolloutCommand extends CommandGroup {
         @Override
         protected CommandResult execute() throws InterruptedException {
             following.rejectIf(!follow, "requires --follow");
-            Rollout rollout = new Rollout(client().get(target.apiPath(client(), false) + "?consistency=linearizable"));
+            Rollout rollout = new Rollout(client().get(target.apiPath(client(), false)));
             following.check().requireGate(rollout.plan());
             return follower(new Attribution("", "", false)).report(rollout, follow);
         }

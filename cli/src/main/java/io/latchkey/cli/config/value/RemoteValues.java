@@ -42,7 +42,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         return readIfPresent(client, from, false);
     }
 
-    /** Like {@link #read(ApiClient, KeyName)}, but linearizable, and all pages are as of one release. */
+    /** Like {@link #read(ApiClient, KeyName)}, but all pages are as of one release. */
     public static RemoteValues readConsistently(ApiClient client, KeyName from) throws InterruptedException {
         return readIfPresent(client, from, true);
     }
@@ -72,7 +72,7 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         String zxid = "";
         String after = "";
         do {
-            String state = consistent ? "&consistency=linearizable" + (zxid.isEmpty() ? "" : "&at=" + zxid) : "";
+            String state = consistent && !zxid.isEmpty() ? "&at=" + zxid : "";
             JsonNode page = client.get(from.namespaceApiPath()
                     + query
                     + state

@@ -83,6 +83,14 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                         key, value, WriteCondition.version(present.newest().version()));
     }
 
+    /**
+     * Returns the release that must still be the newest when a rollback commits. The requests check only the keys that
+     * they change, so this protects those that already have the wanted value.
+     */
+    private static int basis(ConfigTree config, String namespace, boolean skipsKeys) {
+        return skipsKeys ? ReleaseStore.newest(config.tree(), namespace) : ReleaseMetadata.ANY;
+    }
+
     /** Publishes the given edits. */
     record Publish(String namespace, List<KeyWrite> edits) implements ReleaseWrite {
         private static final int FEW = 10;
@@ -151,6 +159,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             }
             List<KeyConflict> conflicts = new ArrayList<>(0);
             List<KeyWrite> edits = new ArrayList<>();
+            boolean skipsKeys = false;
             for (Release.Item item : undone.items()) {
                 ConfigKey key = new ConfigKey(namespace, item.key());
                 int version = config.version(key);
@@ -163,13 +172,15 @@ public sealed interface ReleaseWrite extends ConfigWrite {
                 }
                 if (edit != null) {
                     splitter.offer(edits, edit, by.noteBytes());
+                } else {
+                    skipsKeys = true;
                 }
             }
             if (!conflicts.isEmpty()) {
                 throw ConfigWriteException.changedSince(
                         conflicts, "To discard those updates too, force the rollback of release " + release);
             }
-            ReleaseMetadata mark = ReleaseMetadata.rollback(release, ReleaseMetadata.ANY);
+            ReleaseMetadata mark = ReleaseMetadata.rollback(release, basis(config, namespace, skipsKeys));
             return new WritePlan(requests(config, edits, by), mark);
         }
 
@@ -264,9 +275,7 @@ public sealed interface ReleaseWrite extends ConfigWrite {
             if (!conflicts.isEmpty()) {
                 throw ConfigWriteException.changedSince(conflicts, LOOK_AGAIN);
             }
-            // When restoring all keys, none may have changed since this tree, including those that the plan does not
-            // touch.
-            int latest = seen.isEmpty() ? ReleaseStore.newest(config.tree(), namespace) : ReleaseMetadata.ANY;
+            int latest = basis(config, namespace, seen.isEmpty() || edits.size() < seen.size());
             int restores = moment instanceof PointInTime.AtRelease at && seen.isEmpty() && splitter.isComplete()
                     ? at.number()
                     : 0;

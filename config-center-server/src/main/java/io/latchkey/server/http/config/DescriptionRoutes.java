@@ -81,9 +81,9 @@ public record DescriptionRoutes(HttpLoopContext loop) {
     private void describe(ApiRequest request) {
         loop.requireServing();
         loop.require(Feature.KEY_DESCRIPTIONS);
-        // An unchanged text needs no transaction, so the leader would not notice that this server lags.
-        request.respond(loop.withTimeout(loop.view().sync())
-                .compose(synced -> request.context().vertx().executeBlocking(() -> edits(request), false))
+        request.respond(request.context()
+                .vertx()
+                .executeBlocking(() -> edits(request), false)
                 .compose(edits -> apply(request, edits)));
     }
 

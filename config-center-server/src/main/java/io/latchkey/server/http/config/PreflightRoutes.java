@@ -56,8 +56,8 @@ public record PreflightRoutes(HttpLoopContext loop) {
 
     private void check(ApiRequest request) {
         loop.requireServing();
-        request.respond(loop.withTimeout(loop.view().sync())
-                .compose(tree -> loop.expand(request, () -> simulate(request, tree))));
+        DataTree tree = loop.latest();
+        request.respond(loop.expand(request, () -> simulate(request, tree)));
     }
 
     private ApiResponse simulate(ApiRequest request, DataTree tree) {

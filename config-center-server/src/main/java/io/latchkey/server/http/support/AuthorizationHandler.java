@@ -18,6 +18,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Authenticates and authorizes requests, and binds them to their credential. Confined to one event loop. */
@@ -72,18 +73,30 @@ public final class AuthorizationHandler {
 
     /**
      * Passes the request on or rejects it, before its body is read. The decision reflects every access change that this
-     * server has acknowledged, on any event loop. A loop that has never served, or that lags and has no leader, serves
-     * only diagnostics.
+     * server has acknowledged, on any event loop. A write and its authorization reflect everything that any server has
+     * acknowledged. A loop that has never served, or that lags and has no leader, serves only diagnostics.
      */
     public void check(RoutingContext context, Endpoint endpoint) {
         Future<?> caughtUp = loop.withTimeout(loop.reads().tree());
         if (!loop.view().hasServed() && dependsOnPolicy(context.request(), endpoint)) {
             authorizeAfter(loop.withTimeout(journal.load()), context, endpoint);
+        } else if (loop.view().hasServed() && endpoint.requiresSync()) {
+            authorizeAfter(syncBeforeWrite(), context, endpoint);
         } else if (caughtUp.succeeded() || (caughtUp.failed() && isDiagnostic(context.request(), endpoint))) {
             authorize(context, endpoint);
         } else {
             authorizeAfter(caughtUp, context, endpoint);
         }
+    }
+
+    /** The write has not been submitted, so the client may safely repeat it on another server. */
+    private Future<?> syncBeforeWrite() {
+        return loop.withTimeout(loop.view().sync())
+                .recover(failure -> Future.failedFuture(
+                        failure instanceof TimeoutException
+                                ? ProblemException.notServing(
+                                        "the leader did not respond in time; nothing was changed. Retry, or use another server")
+                                : failure));
     }
 
     /** Health probes and the admin key must work even if the journal is slow or unreadable. */
@@ -128,7 +141,7 @@ public final class AuthorizationHandler {
             return;
         }
         Future<Authentication> authentication = credentials.authenticate(context.request());
-        if (endpoint.permission().verb() == Action.ADMINISTER) {
+        if (endpoint.permission().verb() == Action.ADMINISTER && !endpoint.requiresSync()) {
             // This server may lag, and must not accept a user that was deleted on another server.
             authentication = authentication.compose(
                     identity -> loop.withTimeout(loop.view().sync()).map(identity));

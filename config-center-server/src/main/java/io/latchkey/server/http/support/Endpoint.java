@@ -94,6 +94,14 @@ public record Endpoint(
         return writes() && !(permission.kind() == RequiredPermission.Coverage.SOME && permission.verb() == Action.READ);
     }
 
+    /**
+     * Returns whether the server must sync before it handles a request. A write that is rejected, or that finds nothing
+     * to change, has no transaction that the leader could check. Locks, sign-ins and adapters order their own requests.
+     */
+    boolean requiresSync() {
+        return writes() && permission.verb() != Action.READ && permission.verb() != Action.LOCK;
+    }
+
     public boolean writes() {
         return !method.equals(HttpMethod.GET);
     }

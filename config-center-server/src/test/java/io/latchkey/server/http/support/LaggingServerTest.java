@@ -19,10 +19,13 @@ import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server that has not yet received what the other servers have committed. */
 class LaggingServerTest {
     private static final String USERS = "/api/v1/access/users";
+    private static final String ORDERS = "/api/v1/namespaces/orders";
 
     @Test
     void token_revoked_on_another_server_cannot_administer_on_a_lagging_one() {
@@ -99,5 +102,38 @@ class LaggingServerTest {
 
             assertThat(status(server, backup, root)).isEqualTo(200);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"good, false", "bad, false", "bad, true"})
+    void forced_undo_restores_a_key_that_only_appears_restored(String otherValue, boolean concurrently) {
+        ScriptedEngine engine = ScriptedEngine.serving();
+        try (StandaloneHttpServer server = new StandaloneHttpServer(StandaloneHttpServer.DEFAULT_CONFIG, engine)) {
+            release(server, "good", "good");
+            release(server, "bad", "bad");
+            release(server, "good", otherValue);
+            Request worse = new Request.SetData("/config/orders/a", new byte[] {'x'}, Request.ANY_VERSION);
+            if (concurrently) {
+                engine.commitBeforeNextSubmission(worse);
+            } else {
+                engine.commitElsewhere(worse);
+            }
+
+            assertThat(server.post(ORDERS + "/releases/2/undo", JsonObject.of("force", true))
+                            .statusCode())
+                    .isEqualTo(201);
+
+            for (String key : List.of("a", "b")) {
+                assertThat(json(server.get(ORDERS + "/keys/" + key)).getString("value"))
+                        .isEqualTo("good");
+            }
+        }
+    }
+
+    private static void release(StandaloneHttpServer server, String a, String b) {
+        JsonArray changes = JsonArray.of(JsonObject.of("key", "a", "value", a), JsonObject.of("key", "b", "value", b));
+        assertThat(server.post(ORDERS + "/releases", JsonObject.of("changes", changes))
+                        .statusCode())
+                .isEqualTo(201);
     }
 }

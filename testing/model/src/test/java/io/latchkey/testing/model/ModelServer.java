@@ -2,6 +2,8 @@ package io.latchkey.testing.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.testing.Ports;
+import io.latchkey.client.testing.Waiting;
 import io.latchkey.compat.AdapterSettings;
 import io.latchkey.compat.CompatProtocol;
 import io.latchkey.protocol.ErrorCode;
@@ -12,6 +14,7 @@ import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.backup.BackupSource;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.ServerClock;
+import io.latchkey.server.membership.Feature;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
@@ -42,21 +45,24 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A complete embedded server with all adapters, a virtual clock, a small data limit and an in-memory journal. */
+/** An embedded leader and its follower, with all adapters, a virtual clock, a small data limit and an in-memory journal. */
 final class ModelServer implements AutoCloseable {
     static final String ADMIN_KEY = "the admin key of the model test";
     static final long TIMEOUT_SECONDS = 120;
 
-    private static final MemoryBudget MEMORY = new MemoryBudget(8 << 20);
+    static final MemoryBudget MEMORY = new MemoryBudget(8 << 20);
     private static final long RESTORE_MS = 120_000;
     private static final String BALLAST = "/ballast";
     private static final int BALLAST_BYTES_MAX = 200_000;
@@ -65,12 +71,14 @@ final class ModelServer implements AutoCloseable {
 
     private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
     private final Object changed = new Object();
+    private final String peers = "1=127.0.0.1:" + Ports.free() + ",2=127.0.0.1:" + Ports.free() + " observer";
     private MemoryStorage storage = MemoryStorage.empty();
     private Vertx vertx;
     private NodeVerticle node;
     private LocalTreeView view;
     private Context loop;
     private HttpConnection http;
+    private LaggingFollower follower;
     private DataTree tree;
     private boolean serving;
 
@@ -84,8 +92,30 @@ final class ModelServer implements AutoCloseable {
                 .join();
     }
 
+    static void awaitCondition(String what, BooleanSupplier condition) {
+        try {
+            Waiting.until(what, condition);
+        } catch (TimeoutException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     static ServerConfig config() {
-        Map<Setting<?>, String> settings = Map.of(
+        return config(Map.of());
+    }
+
+    private ServerConfig memberConfig(int id) {
+        // The follower misses heartbeats while it lags.
+        String limitMs = Long.toString(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
+        return config(Map.of(
+                Settings.ID, Integer.toString(id),
+                Settings.PEERS_SERVERS, peers,
+                Settings.ENGINE_SYNC_LIMIT_MS, limitMs,
+                Settings.ENGINE_INIT_LIMIT_MS, limitMs));
+    }
+
+    private static ServerConfig config(Map<Setting<?>, String> more) {
+        Map<Setting<?>, String> settings = new HashMap<>(Map.of(
                 Settings.DATA_DIR, "memory",
                 Settings.CLIENT_PORT, "0",
                 Settings.HTTP_PORT, "0",
@@ -95,7 +125,8 @@ final class ModelServer implements AutoCloseable {
                 Settings.HTTP_PASSWORD_ROUNDS, "10000",
                 Settings.ENGINE_EVENT_LOOPS, "1",
                 Settings.ENGINE_IO_URING, "false",
-                Settings.CLIENT_ROLLOUT_GRACE_MS, "1000");
+                Settings.CLIENT_ROLLOUT_GRACE_MS, "1000"));
+        settings.putAll(more);
         try {
             return ServerConfig.of(SettingsLoader.load(null, Map.of(), settings));
         } catch (Exception e) {
@@ -104,7 +135,7 @@ final class ModelServer implements AutoCloseable {
     }
 
     private void start() {
-        ServerConfig config = config();
+        ServerConfig config = memberConfig(1);
         vertx = NodeProcess.vertx(config);
         node = new NodeVerticle(config, new Environment(), fatal::add);
         await(vertx.deployVerticle(node).toCompletionStage());
@@ -121,6 +152,21 @@ final class ModelServer implements AutoCloseable {
         view.setEager(false);
         await(view.started().toCompletionStage());
         http = new HttpConnection(node.httpPort());
+        follower = new LaggingFollower(memberConfig(2), clock, fatal::add);
+        awaitCondition("the leader has the follower's status", () -> hasAllFeatures(http));
+    }
+
+    /** Returns whether a server has received the feature level of its peer. */
+    static boolean hasAllFeatures(HttpConnection server) {
+        Response status = server.send("GET", "/api/v1/cluster", "Authorization: Bearer " + ADMIN_KEY + "\r\n", "");
+        return status.isSuccess() && status.json().getInteger("featureLevel") == Feature.SUPPORTED_LEVEL;
+    }
+
+    /** Sends a request to the follower, and returns once reads on the leader reflect it. */
+    Response sendToFollower(String method, String path, String headers, String body) {
+        Response response = follower.send(method, path, headers, body);
+        tree();
+        return response;
     }
 
     private final class Environment implements NodeEnvironment {
@@ -260,6 +306,7 @@ final class ModelServer implements AutoCloseable {
     }
 
     private void stop() {
+        follower.close();
         http.close();
         await(vertx.close().toCompletionStage());
         clock.clearTasks();

@@ -35,6 +35,11 @@ class PlantedMistakesTest {
     static List<Mistake> mistakes() {
         return List.of(
                 mistake(
+                        "a follower decides on a write without a sync",
+                        "http/support/Endpoint",
+                        "writes() && permission.verb() != Action.READ",
+                        "false"),
+                mistake(
                         "widening a gray release is not checked",
                         "delivery/GrayRecords",
                         "!now.isWithin(was) ? Step.WIDENED",

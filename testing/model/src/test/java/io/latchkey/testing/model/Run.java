@@ -18,11 +18,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
-/** One server and its reference model, to which a sequence of steps is applied. */
+/** One cluster and its reference model, to which a sequence of steps is applied. */
 final class Run implements AutoCloseable {
     /** Above this, an ordinary write may no longer fit. */
     private static final double TIGHT_PERCENT = 97;
+
+    /** Reads that use POST to send a body. Like all reads, they may be stale on the follower. */
+    private static final Pattern QUERIES =
+            Pattern.compile("/(values|property-changes|subscriptions|split|join|listener)(\\?|$)");
 
     final ModelServer server = new ModelServer();
     final WebhookInbox webhook = new WebhookInbox();
@@ -50,6 +55,7 @@ final class Run implements AutoCloseable {
 
     EnvironmentOperations.SavedState backup;
 
+    private boolean writesToFollower;
     private int lastId;
     private double percentUsed;
 
@@ -73,7 +79,8 @@ final class Run implements AutoCloseable {
 
     /** @throws Violation if the server violates an invariant */
     void apply(Step step) {
-        trace.add(step.operation().name() + ":");
+        writesToFollower = step.seed() % 3 == 0;
+        trace.add(step.operation().name() + (writesToFollower ? ", through the lagging follower:" : ":"));
         step.operation().action().accept(this, new Random(step.seed()));
         verify();
     }
@@ -164,7 +171,12 @@ final class Run implements AutoCloseable {
     }
 
     Response exchange(String method, String path, String headers, String body) {
-        Response response = server.http().send(method, path, headers, body);
+        boolean lags = writesToFollower
+                && !method.equals("GET")
+                && !QUERIES.matcher(path).find();
+        Response response = lags
+                ? server.sendToFollower(method, path, headers, body)
+                : server.http().send(method, path, headers, body);
         OpenApiResponses.check(method, path, response.status(), response.contentType(), response.text());
         if (response.isSuccess() || method.equals("GET")) {
             int query = path.indexOf('?');
