@@ -14,6 +14,7 @@ import {
   UnavailableError,
 } from "./errors.mjs";
 import { exitFailure, isRecycled, trackSubscription, untrackSubscription } from "./lifecycle.mjs";
+import { OrderedListener } from "./listener.mjs";
 import { DeliveryStatus, REJECTIONS_MAX, REMARK } from "./status.mjs";
 import { Subscription } from "./subscription.mjs";
 import { sameContent } from "./values.mjs";
@@ -322,9 +323,11 @@ export class View {
     if (!this.#loaded) return;
     const number = ++this.#changeNumber;
     let remaining = this.#listeners.size;
-    for (const { listener } of [...this.#listeners]) {
+    for (const entry of [...this.#listeners]) {
+      entry.calls ??= new OrderedListener(entry.listener, () => this.#listeners.has(entry) && !this.#closed);
       // A listener delays the acknowledgment until its promise settles, but never further updates.
-      const applying = (async () => listener(before, texts))()
+      const applying = entry.calls
+        .call(before, texts)
         .then(
           () => --remaining === 0 && this.#status.listenersSucceeded(number),
           (e) => this.#listenerFailed(number, changed, e),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import concurrent.futures
 import contextlib
+import functools
 import inspect
 import os
 import threading
@@ -15,6 +16,7 @@ from .concurrency import _CANCEL_LATENCY, _CLEANUP_TIMEOUT, _T, _submit
 from .election import Election, Leader
 from .lease import Lease
 from .lifecycle import _failure, _failure_at_close
+from .listener import _OrderedListener
 from .lock import Lock
 from .view import _Listener, _ViewBase
 
@@ -259,9 +261,12 @@ class AsyncView(_ViewBase):
     def on_change(self, listener: _Listener) -> Callable[[], None]:
         """Like View.on_change, but calls back on the running event loop.
 
-        The listener can be a coroutine function. The change is acknowledged when it completes, and calls can overlap.
+        The listener can be a coroutine function. The change is acknowledged when it completes.
+        The next call waits for it, for at most 5 s.
         """
-        return self._add_listener(_on_running_loop(listener))
+        calls = _OrderedListener(listener, lambda: scheduled in self._listeners and not self._closed)
+        scheduled: _Listener = functools.wraps(listener)(_on_running_loop(calls.call))
+        return self._add_listener(scheduled)
 
     async def close(self) -> None:
         """See View.close."""

@@ -54,10 +54,17 @@ _POLL_WAIT = 10.0  # long-poll duration of views, below typical proxy timeouts
 _POLL_MARGIN = 3.0  # additional time for the response to a long poll
 _REJECTED_PAUSE_MAX = 16.0  # of a view that the servers keep rejecting
 _UNWIND_TIME = 3.0  # a process that outlives an exception by this long has handled it
+_BLOCKED_AFTER = 10.0  # a listener that takes this long is logged, before the view can become stale
 _NO_FALLBACK: Any = object()
 
 _D = TypeVar("_D")
 _Listener = Callable[[Dict[str, str], Dict[str, str]], Any]
+
+
+def _name(listener: _Listener) -> str:
+    """Avoids repr(), which could contain values."""
+    function = getattr(listener, "func", listener)  # of a functools.partial
+    return getattr(function, "__qualname__", type(function).__qualname__)
 
 
 class _ViewBase:
@@ -97,6 +104,9 @@ class _ViewBase:
         """Why the view is STALE or still LOADING, such as an outage or a denial. None while it is LIVE or CLOSED."""
         state = self.state
         if state == "STALE":
+            blocking = self._calling
+            if blocking:
+                return UnavailableError(f"listener {_name(blocking)} has not returned, which blocks updates")
             return self._error or UnavailableError("no server has confirmed the values recently")
         return self._error if state == "LOADING" else None
 
@@ -238,6 +248,7 @@ class _ViewBase:
             if self._process != os.getpid():
                 self._status.lock = threading.RLock()
                 self._applying: Set[concurrent.futures.Future[Any]] = set()  # listeners that are still running
+                self._calling: Optional[_Listener] = None  # the listener that the thread is running
                 self._waiters = 0
                 self._live_until: float = 0.0
                 self._thread = None
@@ -444,15 +455,29 @@ class _ViewBase:
                     self._status.listeners_succeeded(number)
 
         for listener in listeners:
-            try:
-                result = listener(dict(before), dict(now))
-            except BaseException as e:  # even SystemExit must not stop the updates
-                finished(e)
-            else:
-                if isinstance(result, concurrent.futures.Future):
-                    self._track(result, finished)
-                else:
-                    finished(None)
+            self._call(listener, dict(before), dict(now), finished)
+
+    def _call(
+        self, listener: _Listener, before: Dict[str, str], now: Dict[str, str], finished: Callable[[Any], None]
+    ) -> None:
+        message = "%s: listener %s has been blocked for %.0f s; the instance stays pending until it returns"
+        warning = threading.Timer(_BLOCKED_AFTER, _log.warning, (message, self.prefix, _name(listener), _BLOCKED_AFTER))
+        warning.daemon = True
+        with contextlib.suppress(RuntimeError):  # the listener must run even if no thread can be started
+            warning.start()
+        result, error = None, None
+        self._calling = listener
+        try:
+            result = listener(before, now)
+        except BaseException as e:  # even SystemExit must not stop the updates
+            error = e
+        self._calling = None
+        if isinstance(result, concurrent.futures.Future):
+            result.add_done_callback(lambda _: warning.cancel())
+            self._track(result, finished)
+        else:
+            warning.cancel()
+            finished(error)
 
     def _track(self, listener: concurrent.futures.Future[Any], finished: Callable[[Any], None]) -> None:
         """Delays the acknowledgment, but not further updates, until an asynchronous listener completes."""

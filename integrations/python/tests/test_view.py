@@ -1,7 +1,9 @@
 """Tests the update loop and listeners of views."""
 
 import math
+import threading
 import time
+from unittest import mock
 
 from support import LONG, UNAUTHORIZED, UNAVAILABLE, Base, until
 
@@ -18,6 +20,20 @@ class ViewTest(Base):
         self.assertEqual(view.get("key"), "2")
         view.close()
         self.await_states()
+
+    def test_a_blocked_listener_is_named(self):
+        proceed = threading.Event()
+        self.addCleanup(proceed.set)
+
+        def resize_pool(before, now):
+            proceed.wait()
+
+        view = self.client.view(self.name).ready(LONG)
+        view.on_change(resize_pool)
+        limits = {"_BLOCKED_AFTER": 0, "_POLL_WAIT": 0.1, "_POLL_MARGIN": 0.5}
+        with mock.patch.multiple("latchkey.view", **limits), self.assertLogs("latchkey") as logs:
+            self.publish("key", "1")
+            until(lambda: "resize_pool" in str(logs.output) and "resize_pool" in str(view.failure))
 
     def test_a_view_continues_in_a_forked_child_as_another_instance(self):
         view = self.client.view(self.name).ready(LONG)
