@@ -360,7 +360,10 @@ public interface ConfigView extends AutoCloseable {
      */
     Registration onChange(ConfigListener listener, Executor executor);
 
-    /** Stops updating the view. The last values remain readable. Non-blocking and idempotent. */
+    /**
+     * Stops updating the view. The last values remain readable. Non-blocking and idempotent. The last change is written
+     * to the local snapshot, if there is one; closing the client waits for that.
+     */
     @Override
     void close();
 }

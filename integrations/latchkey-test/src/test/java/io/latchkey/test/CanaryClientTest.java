@@ -107,6 +107,26 @@ class CanaryClientTest {
     }
 
     @Test
+    void closing_writes_the_last_change_to_the_local_snapshot(
+            LatchkeyServer server, ConfigClient admin, @TempDir Path dir) throws Exception {
+        startGray(server, admin, "closed");
+        for (String instance : List.of("canary", "other")) {
+            ConfigClient client = server.configClient(instance, options -> options.snapshotDir(dir));
+            ConfigView view = client.view("closed").ready(Waiting.DEADLINE);
+            Waiting.get(admin.publish("closed/last", instance));
+            Waiting.until(
+                    "the change arrives", () -> instance.equals(view.snapshot().get("last")));
+
+            if (instance.equals("other")) {
+                view.close();
+            }
+            client.close();
+
+            assertThat(startOffline(dir, "closed")).isEqualTo(Map.of("max", "1", "old", "1", "last", instance));
+        }
+    }
+
+    @Test
     void gray_values_in_an_old_snapshot_are_not_used(@TempDir Path dir) throws Exception {
         byte[] value = "1".getBytes(StandardCharsets.UTF_8);
         new ConfigSnapshotFile(dir, "/config/old")

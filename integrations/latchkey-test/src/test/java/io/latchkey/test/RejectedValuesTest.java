@@ -7,6 +7,7 @@ import io.latchkey.client.ConfigDefault;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.WhyUnused;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +69,36 @@ class RejectedValuesTest {
             Waiting.get(admin.publish("own/pool.max", "10"));
             Waiting.until(
                     "a new value clears the rejection", () -> view.refused().isEmpty());
+        }
+    }
+
+    @Test
+    void rejection_does_not_return_with_its_value(ConfigClient admin, ConfigClient service) throws Exception {
+        try (ConfigView view = service.view("again").ready(Waiting.DEADLINE)) {
+            view.onChange(change -> {
+                if (change.version() == 1 && change.key().equals("thrown")) {
+                    throw new IllegalStateException("on purpose");
+                } else if (change.version() == 1) {
+                    view.refuse(change.key(), "the database is restarting");
+                }
+            });
+            Waiting.get(admin.release()
+                    .put("again/thrown", "new")
+                    .put("again/refused", "new")
+                    .publish());
+            Waiting.until("both values are rejected", () -> view.refused().size() == 2);
+
+            for (String value : List.of("old", "new")) {
+                Waiting.get(admin.release()
+                        .put("again/thrown", value)
+                        .put("again/refused", value)
+                        .publish());
+            }
+            Waiting.get(admin.publish("again/last", "1"));
+
+            Waiting.until(
+                    "the listener has seen all changes", () -> view.refused().containsKey("last"));
+            assertThat(view.refused()).containsOnlyKeys("last");
         }
     }
 }

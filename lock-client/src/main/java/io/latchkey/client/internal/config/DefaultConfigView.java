@@ -128,11 +128,15 @@ public final class DefaultConfigView implements ConfigView {
     }
 
     private void start() {
+        if (snapshots != null) {
+            core.shutdownNotifier().add(snapshots); // Before the cache, whose departure makes the copy stale.
+        }
         cache.start();
         initialLoad.start();
     }
 
     private void onChanges(List<ConfigChange> changes) {
+        report.changed(changes);
         reader.changed(changes);
         listeners.dispatch(changes);
     }
@@ -362,6 +366,9 @@ public final class DefaultConfigView implements ConfigView {
     @Override
     public void close() {
         core.onLoop(() -> {
+            if (snapshots != null) {
+                var unused = snapshots.leave(null);
+            }
             cache.stop();
             listeners.stop();
         });

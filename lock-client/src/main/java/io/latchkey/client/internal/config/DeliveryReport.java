@@ -1,11 +1,14 @@
 package io.latchkey.client.internal.config;
 
+import io.latchkey.client.ConfigChange;
+import io.latchkey.client.WhyUnused;
 import io.latchkey.client.internal.session.SubscribeRequest;
 import io.latchkey.protocol.DeliveryRemark;
 import io.latchkey.protocol.HealthReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +39,9 @@ final class DeliveryReport {
     /** The latest health report. It names gray versions, which no other release of the same value has. */
     private volatile Unhealthy unhealthy = new Unhealthy(Map.of(), "");
 
+    /** The zxids of the latest deletions, oldest first. Confined to the event loop. */
+    private final Map<String, Long> deletions = new LinkedHashMap<>();
+
     private record Unhealthy(Map<String, Integer> versions, String reason) {}
 
     /** Why the instance is not ready, or null if it is. */
@@ -63,6 +69,25 @@ final class DeliveryReport {
     /** Returns the published value of a key, ignoring overrides, or null if it is not published. */
     private @Nullable StoredValue published(String key) {
         return overridden.contains(key) ? layers.shadowed(key) : currentValue(key);
+    }
+
+    /**
+     * Withdraws what the application has reported about the previous values, which may be published again. Must precede
+     * the dispatch to listeners. Confined to the event loop.
+     */
+    void changed(List<ConfigChange> changes) {
+        for (ConfigChange change : changes) {
+            rejections.forgetReplaced(this, change.key());
+            unconfirmed.forgetReplaced(this, change.key());
+            unread.forgetReplaced(this, change.key());
+            deletions.remove(change.key());
+            if (change.version() == LocalKeyTable.ABSENT) {
+                deletions.put(change.key(), change.zxid());
+            }
+            if (deletions.size() > KeyReads.KEYS_MAX) {
+                deletions.remove(deletions.keySet().iterator().next());
+            }
+        }
     }
 
     void refuse(String key, String reason) {
@@ -138,15 +163,16 @@ final class DeliveryReport {
     }
 
     /**
-     * Builds the entries of an acknowledgment. The list is truncated, so the newest values come first, and warnings,
-     * which do not affect the delivery status, come last.
+     * Builds the entries of an acknowledgment. The list is truncated, and the servers rely on its order: gray values,
+     * then the newest values, and last the warnings, which do not affect the delivery status.
      */
     List<SubscribeRequest.RejectedValue> entries() {
-        Comparator<SubscribeRequest.RejectedValue> newestFirst =
-                Comparator.comparingLong(entry -> -zxidOf(entry.key()));
+        Comparator<SubscribeRequest.RejectedValue> newestFirst = Comparator.comparingLong(
+                entry -> store.grayVersions.containsKey(entry.key()) ? Long.MIN_VALUE : -zxidOf(entry.key()));
         List<SubscribeRequest.RejectedValue> entries = new ArrayList<>();
         Map<String, String> refused = refused();
         refused.forEach((key, reason) -> entries.add(new SubscribeRequest.RejectedValue(key, versionOf(key), reason)));
+        entries.sort(Comparator.comparing(entry -> WhyUnused.of(entry.reason())));
         entries.addAll(notes(DeliveryRemark.UNCONFIRMED, unconfirmedReasons()));
         entries.sort(newestFirst);
         notes(DeliveryRemark.UNREAD, unreadReasons(refused.keySet())).stream()
@@ -192,7 +218,7 @@ final class DeliveryReport {
 
     private long zxidOf(String key) {
         StoredValue value = published(key);
-        return value == null ? store.zxid() : value.zxid;
+        return value == null ? deletions.getOrDefault(key, 0L) : value.zxid;
     }
 
     Map<String, String> refused() {

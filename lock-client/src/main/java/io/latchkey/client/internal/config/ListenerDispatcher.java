@@ -48,6 +48,9 @@ final class ListenerDispatcher {
         /** Called after the initial load. */
         void ready();
 
+        /** Called when the listener returns normally. */
+        void succeeded(ConfigChange on);
+
         /**
          * Called when the listener throws.
          *
@@ -107,6 +110,7 @@ final class ListenerDispatcher {
                 outcome.ready();
             } else {
                 listener.onChange(change);
+                outcome.succeeded(change);
             }
         } catch (Throwable e) {
             // The executor handles an error, unless it could print a secret. It might also discard a linkage error,

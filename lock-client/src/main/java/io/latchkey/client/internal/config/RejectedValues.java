@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +57,15 @@ final class RejectedValues {
 
     /** Clears the source's rejection of a key, because it uses the current value or the key was deleted. */
     void accept(Object consumer, String key) {
-        if (!byKey.isEmpty() && remove(consumer, key)) {
+        if (!byKey.isEmpty() && remove(consumer, key, any -> true)) {
             onChange.run();
         }
+    }
+
+    /** Clears the source's rejection of a key that has changed, unless it already refers to the new value. */
+    void forgetReplaced(Object consumer, String key) {
+        StoredValue now = currentValue.apply(key);
+        remove(consumer, key, rejection -> rejection.rejectedValue() != now);
     }
 
     /** Clears all rejections of the source. */
@@ -70,18 +77,19 @@ final class RejectedValues {
     void acceptAllExcept(Object consumer, Set<String> refused) {
         boolean isNew = false;
         for (String key : byKey.keySet()) {
-            isNew |= !refused.contains(key) && remove(consumer, key);
+            isNew |= !refused.contains(key) && remove(consumer, key, any -> true);
         }
         if (isNew) {
             onChange.run();
         }
     }
 
-    private boolean remove(Object consumer, String key) {
+    private boolean remove(Object consumer, String key, Predicate<Rejection> condition) {
         boolean[] isNew = new boolean[1];
         byKey.computeIfPresent(key, (same, known) -> {
             Map<Object, Rejection> all = new LinkedHashMap<>(known);
-            isNew[0] = all.remove(consumer) != null;
+            Rejection rejection = all.get(consumer);
+            isNew[0] = rejection != null && condition.test(rejection) && all.remove(consumer, rejection);
             return all.isEmpty() ? null : all;
         });
         return isNew[0];

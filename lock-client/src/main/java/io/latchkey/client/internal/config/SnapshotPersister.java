@@ -4,6 +4,7 @@ import io.latchkey.client.ConfigView;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.internal.recipe.ClientExceptions;
 import io.latchkey.client.internal.session.SharedClientState;
+import io.latchkey.client.internal.session.ShutdownNotifier;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.client.internal.snapshot.ConfigSnapshotFile;
 import io.latchkey.client.internal.snapshot.SnapshotEntry;
@@ -17,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a view's keys to a file after changes, at most once per second, and reads them when no server responds.
+ * Writes a view's keys to a file after changes, at most once per second and when it closes, and reads them when no server responds.
  * The file never contains gray values, because a rollback could not reach it. Confined to the event loop, except for {@link #read}.
  */
-final class SnapshotPersister {
+final class SnapshotPersister implements ShutdownNotifier.Subscriber {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPersister.class);
     private static final long PAUSE_MILLIS = 1_000;
 
@@ -31,6 +32,9 @@ final class SnapshotPersister {
     private boolean busy;
     private boolean due;
     private boolean failing;
+    private boolean leaving;
+    /** Completes when all writes so far have ended. They run in order, so that the last change wins. */
+    private CompletableFuture<Void> writes = CompletableFuture.completedFuture(null);
 
     SnapshotPersister(SharedClientState core, Path dir, KeyPath prefix, LocalKeyTable store) {
         this.core = core;
@@ -51,6 +55,19 @@ final class SnapshotPersister {
         }
     }
 
+    @Override
+    public void reportCrash(String description) {} // The published values remain valid.
+
+    /** Writes the last change without a pause. The client's close and the process's exit wait for it. */
+    @Override
+    public CompletableFuture<?> leave(@Nullable String failure) {
+        if (due && (store.grayVersions.isEmpty() || store.state() == ConfigView.State.LIVE)) {
+            leaving = true;
+            write();
+        }
+        return writes.thenRun(() -> core.onLoop(() -> core.shutdownNotifier().remove(this)));
+    }
+
     private void write() {
         busy = true;
         due = false;
@@ -58,16 +75,25 @@ final class SnapshotPersister {
         CompletableFuture<?>[] reads = store.grayVersions.keySet().stream()
                 .map(key -> readPublished(key, published))
                 .toArray(CompletableFuture[]::new);
-        var unused = CompletableFuture.allOf(reads).whenComplete((nothing, failure) -> {
+        CompletableFuture<Boolean> complete = CompletableFuture.allOf(reads).handle((nothing, failure) -> {
             // A key that a stale view fails to find may be lost rather than unpublished.
-            if (failure == null && (reads.length == 0 || store.state() != ConfigView.State.STALE)) {
-                write(published);
-            } else {
-                LOG.debug("keeping the previous snapshot of {}", prefix.key(), failure);
-                due = !store.isClosed();
-                pause();
+            if (failure == null && (reads.length == 0 || leaving || store.state() != ConfigView.State.STALE)) {
+                return true;
             }
+            LOG.debug("keeping the previous snapshot of {}", prefix.key(), failure);
+            due = !store.isClosed();
+            pause();
+            return false;
         });
+        // Not on the application's executor, whose only thread may be the one that waits in close().
+        writes = writes.thenAcceptBothAsync(
+                complete,
+                (earlier, usable) -> {
+                    if (usable) {
+                        write(published);
+                    }
+                },
+                task -> core.callbacks().dispatchTo(Runnable::run, task));
     }
 
     /** Reads the value that a gray release hides, which the servers do not push to this instance. */
@@ -88,16 +114,12 @@ final class SnapshotPersister {
     }
 
     private void write(List<SnapshotEntry> now) {
-        core.callbacks().execute(() -> {
-            IOException failure = null;
-            try {
-                file.write(now);
-            } catch (IOException e) {
-                failure = e;
-            }
-            IOException outcome = failure;
-            core.onLoop(() -> written(outcome));
-        });
+        try {
+            file.write(now);
+            core.onLoop(() -> written(null));
+        } catch (IOException e) {
+            core.onLoop(() -> written(e));
+        }
     }
 
     private void written(@Nullable IOException failure) {

@@ -154,6 +154,11 @@ final class ViewListeners {
         }
 
         @Override
+        public void succeeded(ConfigChange on) {
+            report.rejections.accept(listener, on.key());
+        }
+
+        @Override
         public void failed(@Nullable ConfigChange on, Throwable problem) {
             String reason = "a listener failed: " + problem.getClass().getName();
             if (on == null) {

@@ -293,18 +293,18 @@ public final class SharedClientState {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        CompletableFuture<CompletableFuture<?>> done = new CompletableFuture<>();
         // The application may already have stopped its event loop.
         onLoop(() -> {
-            var unused = shutdownNotifier.leaveAll();
-            session.close(() -> done.complete(true));
+            CompletableFuture<?> left = shutdownNotifier.leaveAll();
+            session.close(() -> done.complete(left));
         });
         if (loop.isCurrent()) {
             callbacks.retire();
             return; // The application owns the event loop, which closes the session later.
         }
         try {
-            done.get(options.sessionTimeout().toMillis(), TimeUnit.MILLISECONDS);
+            ShutdownNotifier.awaitClose(done.get(options.sessionTimeout().toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {

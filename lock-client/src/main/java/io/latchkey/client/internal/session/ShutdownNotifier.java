@@ -17,6 +17,9 @@ public final class ShutdownNotifier {
     /** Long enough for a response from anywhere on a busy machine, and short enough not to be noticed at exit. */
     private static final long MILLIS_MAX = 1_000;
 
+    /** Long enough for an fsync on a busy disk. */
+    private static final long CLOSE_MILLIS_MAX = 5_000;
+
     private final SharedClientState core;
     private final List<Subscriber> subscribers = new ArrayList<>();
     private @Nullable ExitWatch watch;
@@ -76,12 +79,21 @@ public final class ShutdownNotifier {
         core.onLoop(() -> {
             var unused = leaveAll().whenComplete((nothing, failure) -> reported.complete(null));
         });
+        await(reported, MILLIS_MAX);
+    }
+
+    /** Waits a few seconds at most for subscribers to leave. Must not be called on the event loop. */
+    static void awaitClose(CompletableFuture<?> left) {
+        await(left, CLOSE_MILLIS_MAX);
+    }
+
+    private static void await(CompletableFuture<?> left, long millis) {
         try {
-            reported.get(MILLIS_MAX, TimeUnit.MILLISECONDS);
+            left.get(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (TimeoutException | ExecutionException e) {
-            // The servers will notice the absence.
+            // The servers will notice the absence, and the previous local snapshot remains valid.
         }
     }
 }
