@@ -4625,6 +4625,7 @@ components:
           type: array
           description: "Requested keys that nothing in the application has read; a warning that does not affect the state"
           items: {$ref: "#/components/schemas/NotInUse"}
+        incomplete: {type: boolean, description: "Present if the instance has reached its limit of 100 reported keys and may have omitted requested ones. It is then `unconfirmed` instead of `applied`"}
         staleReason: {type: string, description: "Present if the instance receives no changes because the cluster has lost keys that it holds. Lists the first keys and the fix"}
         gray:
           type: array

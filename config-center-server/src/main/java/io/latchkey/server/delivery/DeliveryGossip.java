@@ -32,6 +32,9 @@ public final class DeliveryGossip implements PeerGossip {
     /** By peer: the identities of the subscribers that its next pieces announce. */
     private final Map<Integer, Map<ConfigSubscriber.Id, SubscriberIdentity>> announced = new HashMap<>();
 
+    /** By peer: the entries that do not fit in its next acknowledgment. */
+    private final Map<Integer, List<RejectedValue>> overflow = new HashMap<>();
+
     private record SentCounts(long link, long revision, Map<String, Integer> counts) {}
 
     /** @param change the table change up to which the peer is current */
@@ -112,9 +115,17 @@ public final class DeliveryGossip implements PeerGossip {
             piece = Buffer.buffer();
         }
         for (DeliveryTable.LocalSubscriber each : changed) {
+            List<Buffer> more = new ArrayList<>(0);
             Buffer one = each.joined() > from
-                    ? DeliveryGossipCodec.whole(each.subscriber(), each.receipt())
-                    : DeliveryGossipCodec.receipt(each.subscriber().id(), each.receipt());
+                    ? DeliveryGossipCodec.whole(each.subscriber(), each.receipt(), more)
+                    : DeliveryGossipCodec.receipt(each.subscriber().id(), each.receipt(), more);
+            for (Buffer entry : more) {
+                piece = append(piece, entry, pieces);
+            }
+            if (!more.isEmpty()) { // An older server discards the rest of this piece.
+                pieces.add(piece.getBytes());
+                piece = Buffer.buffer();
+            }
             piece = append(piece, one, pieces);
         }
         if (piece.length() > 0) {
@@ -126,7 +137,12 @@ public final class DeliveryGossip implements PeerGossip {
 
     @Override
     public void onMessage(int peer, byte[] piece) {
-        DeliveryGossipCodec.read(peer, piece, table, announced.computeIfAbsent(peer, any -> new HashMap<>()));
+        DeliveryGossipCodec.read(
+                peer,
+                piece,
+                table,
+                announced.computeIfAbsent(peer, any -> new HashMap<>()),
+                overflow.computeIfAbsent(peer, any -> new ArrayList<>()));
     }
 
     @Override
@@ -134,11 +150,12 @@ public final class DeliveryGossip implements PeerGossip {
         cursors.remove(peer);
         sentCounts.remove(peer);
         announced.remove(peer);
+        overflow.remove(peer);
         table.lostPeer(peer);
     }
 
     /** The wire format of subscriber gossip. */
-    record DeliveryGossipCodec(ByteBuffer in) {
+    record DeliveryGossipCodec(ByteBuffer in, List<RejectedValue> overflow) {
         /** Resets the sender's state, discarding everything it sent before. */
         static final byte RESET = 1;
 
@@ -147,6 +164,9 @@ public final class DeliveryGossip implements PeerGossip {
         private static final byte RECEIPT = 3;
         private static final byte ANONYMOUS = 4;
         private static final byte IDENTITY = 5;
+        /** An entry of the next acknowledgment. It comes first, so that no acknowledgment is visible without it. */
+        private static final byte OVERFLOW = 6;
+
         private static final byte OVER_HTTP = 0;
         private static final byte ON_CLIENT_PORT = 1;
         private static final byte TRUSTED = 2;
@@ -155,7 +175,12 @@ public final class DeliveryGossip implements PeerGossip {
 
         private static final int REASON_CHARACTERS_MAX = 200;
 
-        static Buffer whole(ConfigSubscriber subscriber, DeliveryAck receipt) {
+        /** Enough for the prefix that determines the status. */
+        private static final int OVERFLOW_REASON_CHARACTERS_MAX = 40;
+
+        private static final int OVERFLOW_BYTES_MAX = 20_000;
+
+        static Buffer whole(ConfigSubscriber subscriber, DeliveryAck receipt, List<Buffer> more) {
             Buffer out = Buffer.buffer().appendByte(WHOLE);
             id(out, subscriber.id());
             text(out, subscriber.namespace());
@@ -168,13 +193,13 @@ public final class DeliveryGossip implements PeerGossip {
                 text(out, name);
                 text(out, value);
             });
-            return body(out, receipt);
+            return body(out, receipt, more);
         }
 
-        static Buffer receipt(ConfigSubscriber.Id id, DeliveryAck receipt) {
+        static Buffer receipt(ConfigSubscriber.Id id, DeliveryAck receipt, List<Buffer> more) {
             Buffer out = Buffer.buffer().appendByte(RECEIPT);
             id(out, id);
-            return body(out, receipt);
+            return body(out, receipt, more);
         }
 
         /** Omits the ACL IDs that do not fit in one message, so the subscriber may count for fewer keys than it reads. */
@@ -219,50 +244,65 @@ public final class DeliveryGossip implements PeerGossip {
             out.appendLong(id.client()).appendInt(id.feed());
         }
 
-        private static Buffer body(Buffer out, DeliveryAck receipt) {
-            out.appendByte((byte) receipt.presence().code)
-                    .appendLong(receipt.sinceMs())
-                    .appendLong(receipt.zxid())
-                    .appendLong(receipt.tookMicros());
+        /**
+         * Omits only warnings. If any other entry exceeds the limits, the client is reported as pending.
+         *
+         * @param more receives the {@link #OVERFLOW} entries
+         */
+        private static Buffer body(Buffer out, DeliveryAck receipt, List<Buffer> more) {
+            int capacity = Math.min(REFUSED_BYTES_MAX, PeerStatus.BYTES_MAX - out.length() - 2 - 3 * Long.BYTES);
             Buffer refused = Buffer.buffer();
             int count = 0;
-            for (RejectedValue each : grayRejectionsFirst(receipt.refused())) {
-                Buffer one = Buffer.buffer();
-                text(one, each.key());
-                one.appendInt(each.version());
-                text(
-                        one,
-                        each.reason()
-                                .substring(
-                                        0,
-                                        Math.min(
-                                                REASON_CHARACTERS_MAX,
-                                                each.reason().length())));
-                if (refused.length() + one.length()
-                        > Math.min(REFUSED_BYTES_MAX, PeerStatus.BYTES_MAX - out.length() - 1)) {
-                    break; // A sample is enough for display.
-                }
-                refused.appendBuffer(one);
-                count++;
-            }
-            return out.appendByte((byte) count).appendBuffer(refused);
-        }
-
-        /** The list may be truncated, and a rollout must not take a missing entry as evidence that its values are in use. */
-        private static List<RejectedValue> grayRejectionsFirst(List<RejectedValue> all) {
-            return all.stream()
+            int overflowBytes = 0;
+            boolean complete = true;
+            for (RejectedValue each : receipt.refused().stream()
                     .sorted(Comparator.comparingInt(DeliveryGossipCodec::rank))
-                    .toList();
+                    .toList()) {
+                Buffer one = entry(Buffer.buffer(), each, REASON_CHARACTERS_MAX);
+                if (refused.length() + one.length() <= capacity) {
+                    refused.appendBuffer(one);
+                    count++;
+                } else if (!each.isWarning()) {
+                    Buffer brief = entry(Buffer.buffer().appendByte(OVERFLOW), each, OVERFLOW_REASON_CHARACTERS_MAX);
+                    overflowBytes += brief.length();
+                    complete &= brief.length() <= PeerStatus.BYTES_MAX && overflowBytes <= OVERFLOW_BYTES_MAX;
+                    if (complete) {
+                        more.add(brief);
+                    }
+                }
+            }
+            return out.appendByte((byte) receipt.presence().code)
+                    .appendLong(receipt.sinceMs())
+                    .appendLong(complete ? receipt.zxid() : 0)
+                    .appendLong(receipt.tookMicros())
+                    .appendByte((byte) count)
+                    .appendBuffer(refused);
         }
 
+        private static Buffer entry(Buffer out, RejectedValue entry, int reasonCharactersMax) {
+            text(out, entry.key());
+            out.appendInt(entry.version());
+            text(
+                    out,
+                    entry.reason()
+                            .substring(
+                                    0,
+                                    Math.min(reasonCharactersMax, entry.reason().length())));
+            return out;
+        }
+
+        private RejectedValue entry() {
+            return new RejectedValue(text(), in.getInt(), text());
+        }
+
+        /** An older server skips the overflow, so the entries that stop a rollout or fail a wait come first. */
         private static int rank(RejectedValue entry) {
             DeliveryRemark remark = DeliveryRemark.of(entry.version(), entry.reason());
-            if (remark == DeliveryRemark.RECYCLED) {
+            if (remark == DeliveryRemark.RECYCLED || remark == DeliveryRemark.LOST) {
                 return 1;
-            } else if (entry.version() >= 0 || remark == DeliveryRemark.UNREAD) {
-                return 2;
             }
-            return remark == null && entry.state() == DeliveryState.REFUSED ? 0 : 1;
+            boolean refusal = remark == null && entry.state() == DeliveryState.REFUSED;
+            return entry.isWarning() ? 4 : (entry.isGray() ? 0 : 2) + (refusal ? 0 : 1);
         }
 
         private static void text(Buffer out, String text) {
@@ -272,9 +312,13 @@ public final class DeliveryGossip implements PeerGossip {
 
         /** Applies a message from a peer, skipping unreadable content. */
         static void read(
-                int peer, byte[] piece, DeliveryTable table, Map<ConfigSubscriber.Id, SubscriberIdentity> announced) {
+                int peer,
+                byte[] piece,
+                DeliveryTable table,
+                Map<ConfigSubscriber.Id, SubscriberIdentity> announced,
+                List<RejectedValue> overflow) {
             try {
-                new DeliveryGossipCodec(ByteBuffer.wrap(piece)).read(peer, table, announced);
+                new DeliveryGossipCodec(ByteBuffer.wrap(piece), overflow).read(peer, table, announced);
             } catch (BufferUnderflowException | IllegalArgumentException e) {
                 log.debug("server {} sent a delivery report in an unsupported format: {}", peer, e.toString());
             }
@@ -286,6 +330,9 @@ public final class DeliveryGossip implements PeerGossip {
                 if (kind == RESET) {
                     table.forgetPeer(peer);
                     announced.clear();
+                    overflow.clear();
+                } else if (kind == OVERFLOW) {
+                    overflow.add(entry());
                 } else if (kind == IDENTITY) {
                     announced.put(new ConfigSubscriber.Id(in.getLong(), in.getInt()), identity());
                 } else if (kind == WHOLE) {
@@ -320,8 +367,10 @@ public final class DeliveryGossip implements PeerGossip {
             long took = in.getLong();
             List<RejectedValue> refused = new ArrayList<>();
             for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
-                refused.add(new RejectedValue(text(), in.getInt(), text()));
+                refused.add(entry());
             }
+            refused.addAll(overflow);
+            overflow.clear();
             return new DeliveryAck(presence, since, zxid, took, refused);
         }
 

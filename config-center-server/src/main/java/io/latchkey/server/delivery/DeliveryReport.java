@@ -30,6 +30,7 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
      * @param unconfirmed requested keys whose previous value may still be in use
      * @param unread requested keys that nothing in the application has read
      * @param gray the keys with a different value, each with its gray release number
+     * @param incomplete whether the client may have omitted requested keys from these lists
      */
     public record ClientStatus(
             SubscriberEntry known,
@@ -39,7 +40,8 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
             List<RejectedValue> others,
             List<RejectedValue> unconfirmed,
             List<RejectedValue> unread,
-            Map<String, Integer> gray) {}
+            Map<String, Integer> gray,
+            boolean incomplete) {}
 
     /** Builds a report sorted by application and instance. */
     public static DeliveryReport of(List<SubscriberEntry> all, ExpectedValues wanted) {
@@ -102,15 +104,19 @@ public record DeliveryReport(List<ClientStatus> clients, List<Long> latencies) {
         boolean here = receipt.presence() == SubscriberPresence.CONNECTED;
         long sinceMs = here ? Math.max(receipt.sinceMs(), last.timeMs()) : receipt.sinceMs();
         DeliveryState state = state(receipt, Math.max(last.zxid(), wanted.grayZxid(known)), refused, gray);
+        boolean incomplete = receipt.incompleteUpTo() > 0 && last.zxid() <= receipt.incompleteUpTo();
         return new ClientStatus(
                 known,
-                state == DeliveryState.APPLIED && !unconfirmed.isEmpty() ? DeliveryState.UNCONFIRMED : state,
+                state == DeliveryState.APPLIED && (incomplete || !unconfirmed.isEmpty())
+                        ? DeliveryState.UNCONFIRMED
+                        : state,
                 sinceMs,
                 List.copyOf(refused),
                 List.copyOf(others),
                 List.copyOf(unconfirmed),
                 List.copyOf(unread),
-                new TreeMap<>(gray));
+                new TreeMap<>(gray),
+                incomplete);
     }
 
     private static boolean isOfGray(RejectedValue rejection, Map<String, Integer> gray) {

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -306,10 +307,37 @@ public final class DeliveryTable {
                     permitted.computeIfAbsent(List.of(identity, path), same -> identity.mayReadUnder(policy, path));
             restricted.add(new SubscriberEntry(
                     subscriber,
-                    new DeliveryAck(ack.presence(), ack.sinceMs(), current ? ack.zxid() : 0, ack.tookMicros(), refused),
+                    new DeliveryAck(
+                            ack.presence(),
+                            ack.sinceMs(),
+                            current ? ack.zxid() : 0,
+                            ack.tookMicros(),
+                            refused,
+                            incompleteUpTo(tree, entry)),
                     entry.server()));
         }
         return restricted;
+    }
+
+    /**
+     * The Java client lists the newest values first, so a later value would have displaced one of them. HTTP clients do
+     * not know the order of the values in their initial load.
+     */
+    private static long incompleteUpTo(DataTree tree, SubscriberEntry entry) {
+        DeliveryAck ack = entry.receipt();
+        if (!ack.isFull()) {
+            return 0;
+        } else if (entry.subscriber().feed() == HttpSubscribers.FEED || ack.isFullOfGrayValues()) {
+            return Long.MAX_VALUE;
+        }
+        return ack.refused().stream()
+                .map(each -> new ConfigKey(entry.subscriber().namespace(), each.key()))
+                .filter(key -> key.validationError() == null)
+                .map(key -> tree.node(key.historyPath()))
+                .filter(Objects::nonNull)
+                .mapToLong(history -> history.stat().mzxid())
+                .max()
+                .orElse(Long.MAX_VALUE);
     }
 
     private Map<ConfigSubscriber.Id, SubscriberEntry> merged(String namespace) {
@@ -329,11 +357,20 @@ public final class DeliveryTable {
 
     /** Returns whether this subscription is connected to any server. */
     public boolean isConnected(ConfigSubscriber subscriber) {
-        LocalSubscriber local = own.get(subscriber.id());
-        return (local != null && local.receipt().presence() == SubscriberPresence.CONNECTED)
-                || others.values().stream()
-                        .map(known -> known.get(subscriber.id()))
-                        .anyMatch(entry -> entry != null && entry.receipt().presence() == SubscriberPresence.CONNECTED);
+        return receipts(subscriber).anyMatch(receipt -> receipt.presence() == SubscriberPresence.CONNECTED);
+    }
+
+    /** Returns the highest zxid that this subscription has acknowledged to any server, or 0. */
+    public long acknowledgedZxid(ConfigSubscriber subscriber) {
+        return receipts(subscriber).mapToLong(DeliveryAck::zxid).max().orElse(0);
+    }
+
+    private Stream<DeliveryAck> receipts(ConfigSubscriber subscriber) {
+        return Stream.concat(
+                Stream.ofNullable(own.get(subscriber.id())).map(LocalSubscriber::receipt),
+                others.values().stream()
+                        .flatMap(known -> Stream.ofNullable(known.get(subscriber.id())))
+                        .map(SubscriberEntry::receipt));
     }
 
     /** Returns this subscription as it was when it acknowledged exactly this zxid, or null if no server lists that. */
@@ -383,7 +420,8 @@ public final class DeliveryTable {
 
     /**
      * Chooses between two servers' records of one subscription. An HTTP subscription is never reopened, and the other
-     * servers that it has polled only see it time out, so its clean exit takes precedence.
+     * servers that it has polled only see it time out, so its clean exit takes precedence. A polling client uses several
+     * servers at the same time, so the one that served it the latest values takes precedence.
      */
     private static SubscriberEntry current(SubscriberEntry a, SubscriberEntry b) {
         if (a.subscriber().feed() == HttpSubscribers.FEED) {
@@ -392,6 +430,10 @@ public final class DeliveryTable {
                     return each;
                 }
             }
+        } else if (!a.subscriber().isPush()
+                && a.receipt().presence() == b.receipt().presence()
+                && a.receipt().zxid() != b.receipt().zxid()) {
+            return a.receipt().zxid() > b.receipt().zxid() ? a : b;
         }
         return newer(a, b);
     }

@@ -38,6 +38,15 @@ public record RejectedValue(String key, int version, String reason) {
         return -1 - release;
     }
 
+    boolean isGray() {
+        return (DeliveryRemark.of(version, reason) == null ? version : DeliveryRemark.mask(version)) < GONE;
+    }
+
+    /** Returns whether this entry has no effect on the delivery status or on a rollout. */
+    boolean isWarning() {
+        return DeliveryRemark.of(version, reason) == DeliveryRemark.UNREAD;
+    }
+
     /** Returns the status that the reason stands for. */
     public DeliveryState state() {
         return reason.startsWith(OVERRIDDEN)

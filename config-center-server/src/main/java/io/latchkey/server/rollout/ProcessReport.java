@@ -177,6 +177,9 @@ public record ProcessReport(
                 decisive = each;
             }
         }
+        if (status == Status.APPLIED && ack.isFullOfGrayValues()) {
+            status = Status.PENDING; // The entries of another gray release may have displaced a rejection.
+        }
         return new ProcessReport(
                 subscriber.client(),
                 namesake

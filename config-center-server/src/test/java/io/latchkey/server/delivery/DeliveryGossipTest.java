@@ -2,6 +2,7 @@ package io.latchkey.server.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.peer.PeerStatus;
 import io.latchkey.server.security.authz.ClientPortAuthorizer;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.zab.tree.Caller;
@@ -10,6 +11,7 @@ import io.latchkey.zab.tree.Id;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Gossip about subscribers between two servers, without a network. */
@@ -92,7 +94,9 @@ class DeliveryGossipTest {
         secondGossip.onMessage(
                 1,
                 DeliveryGossip.DeliveryGossipCodec.receipt(
-                                client(7).id(), new DeliveryAck(SubscriberPresence.LOST, 1, 1, 1, List.of()))
+                                client(7).id(),
+                                new DeliveryAck(SubscriberPresence.LOST, 1, 1, 1, List.of()),
+                                new ArrayList<>())
                         .getBytes());
         assertThat(second.of(DataTree.empty(), "shop")).isEmpty();
     }
@@ -110,5 +114,53 @@ class DeliveryGossipTest {
         assertThat(second.of(DataTree.empty(), "shop"))
                 .extracting(entry -> entry.subscriber().identity())
                 .containsExactlyInAnyOrderElementsOf(identities);
+    }
+
+    private void reject(ConfigSubscriber client, int keys, String prefix) {
+        first.joined(client, 1);
+        first.acknowledge(
+                client,
+                5,
+                0,
+                IntStream.range(0, keys)
+                        .mapToObj(i -> new RejectedValue(
+                                prefix + i, 2, (i % 2 == 0 ? "needs a restart: " : "") + "x".repeat(300)))
+                        .toList());
+    }
+
+    @Test
+    void a_report_that_exceeds_one_message_has_the_same_status_on_every_server() {
+        reject(client(7), 99, "key");
+
+        for (byte[] message : firstGossip.pendingMessages(2, LINK)) {
+            assertThat(message.length).isLessThanOrEqualTo(PeerStatus.BYTES_MAX);
+            secondGossip.onMessage(1, message);
+            assertThat(second.of(DataTree.empty(), "shop"))
+                    .allMatch(entry -> entry.receipt().refused().size() == 99);
+        }
+
+        assertThat(only(second).zxid()).isEqualTo(5);
+        assertThat(only(second).refused())
+                .map(each -> each.key() + each.state())
+                .hasSameElementsAs(only(first).refused().stream()
+                        .map(each -> each.key() + each.state())
+                        .toList());
+    }
+
+    @Test
+    void a_report_that_exceeds_the_gossip_limit_acknowledges_nothing() {
+        reject(client(7), 99, "k".repeat(500));
+        gossip();
+        assertThat(only(second).zxid()).isZero();
+    }
+
+    @Test
+    void a_full_report_over_http_confirms_no_other_key() {
+        reject(
+                new ConfigSubscriber(7, HttpSubscribers.FEED, "shop", "", "app", "one", "127.0.0.1", Map.of()),
+                100,
+                "key");
+        gossip();
+        assertThat(only(second).incompleteUpTo()).isEqualTo(Long.MAX_VALUE);
     }
 }

@@ -303,6 +303,9 @@ public final class DeliveryRoutes {
                 .put("unconfirmed", refused(reader, caller, namespace, client.unconfirmed()))
                 .put("unread", refused(reader, caller, namespace, client.unread()))
                 .put("grayValues", grayValues);
+        if (client.incomplete()) {
+            json.put("incomplete", true);
+        }
         List<String> lost = receipt.lostKeys();
         if (!lost.isEmpty()) {
             List<String> readable = lost.stream()

@@ -188,7 +188,8 @@ public final class SubscriptionRoutes {
                     BodyFields.number(each, "version", Integer.MIN_VALUE, Integer.MAX_VALUE, -1),
                     reason.substring(0, Math.min(reason.length(), REASON_CHARACTERS_MAX))));
         }
-        // Other servers receive only the start of the list: rejections of gray values, then the most recent ones.
+        // Other servers receive the start of the list in more detail: rejections of gray values, then the most recent
+        // ones.
         rejections.sort(Comparator.comparing(rejection -> rejection.version() >= -1));
         return rejections;
     }

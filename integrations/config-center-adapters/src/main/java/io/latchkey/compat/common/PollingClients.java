@@ -22,11 +22,7 @@ public final class PollingClients {
 
     private record Id(long client, String namespace) {}
 
-    private record PollRecord(ConfigSubscriber subscriber, SubscriptionCharge charge, long nanos) {
-        PollRecord at(long later) {
-            return new PollRecord(subscriber, charge, later);
-        }
-    }
+    private record PollRecord(ConfigSubscriber subscriber, SubscriptionCharge charge, long nanos, long zxid) {}
 
     /**
      * @param account is charged for each client; one that does not fit is served, but missing from the delivery report
@@ -44,9 +40,13 @@ public final class PollingClients {
         if (subscriber.validationError() != null) {
             return;
         }
-        PollRecord now = clients.compute(clientId, (id, before) -> {
+        clients.compute(clientId, (id, before) -> {
             if (before != null && before.subscriber().equals(subscriber)) {
-                return before.at(nanoClock.getAsLong());
+                if (zxid > before.zxid()) {
+                    deliveries.acknowledge(before.subscriber(), zxid, 0, List.of());
+                }
+                return new PollRecord(
+                        before.subscriber(), before.charge(), nanoClock.getAsLong(), Math.max(zxid, before.zxid()));
             } else if (before != null) {
                 before.charge().release();
             }
@@ -56,11 +56,9 @@ public final class PollingClients {
                 return null;
             }
             deliveries.joined(subscriber, 0);
-            return new PollRecord(subscriber, charge, nanoClock.getAsLong());
+            deliveries.acknowledge(subscriber, zxid, 0, List.of());
+            return new PollRecord(subscriber, charge, nanoClock.getAsLong(), zxid);
         });
-        if (now != null) {
-            deliveries.acknowledge(now.subscriber(), zxid, 0, List.of());
-        }
     }
 
     /** Returns whether the client has recently polled any server. */
@@ -68,12 +66,15 @@ public final class PollingClients {
         return deliveries.isConnected(subscriber);
     }
 
-    /** Records activity from a client whose state is unchanged. The zxid is used if the client is no longer tracked. */
+    /**
+     * Records activity from a client whose state is unchanged. It may have read its values from another server, whose
+     * record will expire, so this server adopts that position.
+     *
+     * @param zxid used only if no server knows the client's position
+     */
     public void touchOrRegister(ConfigSubscriber subscriber, long zxid) {
-        Id clientId = new Id(subscriber.client(), subscriber.namespace());
-        if (clients.computeIfPresent(clientId, (id, before) -> before.at(nanoClock.getAsLong())) == null) {
-            acknowledge(subscriber, zxid);
-        }
+        long known = isPolling(subscriber) ? deliveries.acknowledgedZxid(subscriber) : 0;
+        acknowledge(subscriber, known > 0 ? known : zxid);
     }
 
     /** Records that the client has unsubscribed. Another client with the same name reappears with its next poll. */
