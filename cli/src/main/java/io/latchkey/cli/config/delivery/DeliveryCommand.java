@@ -229,6 +229,9 @@ public final class DeliveryCommand extends ApiCommand {
         if (client.has("staleReason")) {
             reasons.add(client.path("staleReason").asText());
         }
+        if (client.path("incomplete").asBoolean() && client.path("refused").isEmpty()) {
+            reasons.add("it rejects or ignores too many keys to report them all; fix those or restart it");
+        }
         client.path("refused")
                 .forEach(each -> reasons.add(
                         each.path("key").asText() + " " + each.path("reason").asText()));

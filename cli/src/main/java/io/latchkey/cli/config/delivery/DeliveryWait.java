@@ -53,29 +53,55 @@ public final class DeliveryWait {
     }
 
     /**
-     * Returns immediately if {@code --wait} was not given.
+     * Waits for the current value of each key, even if an earlier command published it. Returns immediately if {@code
+     * --wait} was not given.
      *
-     * @param what describes the change, for example {@code version 5}
+     * @param published the response to the write: a key or a release
      * @throws CliException listing the applications that have not applied the change
      */
     public void await(
-            ApiClient client, KeyName name, String zxid, String what, Consumer<String> print, Consumer<String> warn)
+            ApiClient client,
+            KeyName name,
+            List<String> keys,
+            JsonNode published,
+            Consumer<String> print,
+            Consumer<String> warn)
             throws InterruptedException {
         if (timeout == null) {
             return;
         }
         long start = System.nanoTime();
-        String path = name.namespaceApiPath() + "/delivery?zxid=" + zxid;
-        JsonNode report = DeliveryCommand.fetch(client, path);
+        for (AwaitedChange change : AwaitedChange.of(client, name, keys, published)) {
+            try {
+                await(client, change, timeout.minusNanos(System.nanoTime() - start), print, warn);
+            } catch (CliException e) {
+                if (strict || !change.earlier() || e.exitCode() != ExitCode.NOT_FOUND) {
+                    throw e;
+                }
+                // Imported keys have no history, and therefore no delivery status.
+                warn.accept("WARNING: cannot verify " + change.what() + ": " + e.getMessage());
+            }
+        }
+    }
+
+    private void await(
+            ApiClient client, AwaitedChange change, Duration atMost, Consumer<String> print, Consumer<String> warn)
+            throws InterruptedException {
+        long start = System.nanoTime();
+        KeyName name = change.target();
+        JsonNode report = change.fetch(client, "");
+        long startMs = change.earlier()
+                ? System.currentTimeMillis()
+                : report.path("timeMs").asLong();
         if (strict && !report.has(UNCONFIRMED)) {
             throw new CliException(
                     "the change was published, but --strict cannot verify it: this server does not report"
                             + " unconfirmed changes; upgrade the server or omit --strict");
         }
         long waitedMs = 0;
-        while (isInProgress(report, waitedMs) && waitedMs < timeout.toMillis()) {
-            String next = path + DeliveryCommand.next(report, POLL_MS);
-            report = client.awaitingNewToken(timeout.minusMillis(waitedMs), () -> DeliveryCommand.fetch(client, next));
+        while (isInProgress(report, startMs + waitedMs) && waitedMs < atMost.toMillis()) {
+            String next = DeliveryCommand.next(report, POLL_MS);
+            report = client.awaitingNewToken(atMost.minusMillis(waitedMs), () -> change.fetch(client, next));
             waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         }
         DeliveryCommand.unreadWarnings(report).forEach(warn);
@@ -87,7 +113,7 @@ public final class DeliveryWait {
         int done = report.path(APPLIED).asInt() + unconfirmed;
         String result = all == 0
                 ? "no instance is subscribed to " + name
-                : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + what
+                : done + " of " + all + (all == 1 ? " instance has " : " instances have ") + change.what()
                         + (unconfirmed == 0 ? "" : " (" + unconfirmed + " unconfirmed)");
         if (all == 0) {
             warnAboutStaleInstances(client, name, warn);
@@ -95,7 +121,7 @@ public final class DeliveryWait {
         if (done < all) {
             throw new CliException(result + ": " + String.join("; ", clients(report, state -> !state.equals(APPLIED))));
         }
-        if (strict && done == 0) {
+        if (strict && done == 0 && change.latest()) {
             throw new CliException("the change was published, but no instance has confirmed it: " + result);
         }
         clients(report, UNCONFIRMED::equals).forEach(line -> warn.accept("WARNING: " + line));
@@ -116,12 +142,11 @@ public final class DeliveryWait {
     }
 
     /** An application may confirm a change asynchronously, so {@code --strict} keeps waiting for that. */
-    private boolean isInProgress(JsonNode report, long waitedMs) {
+    private boolean isInProgress(JsonNode report, long nowMs) {
         if (report.path("pending").asInt() > 0
                 || (strict && report.path(UNCONFIRMED).asInt() > 0)) {
             return true;
         }
-        long nowMs = report.path("timeMs").asLong() + waitedMs;
         return report.path("clients")
                 .valueStream()
                 .anyMatch(client -> client.path("state").asText().equals(OFFLINE)

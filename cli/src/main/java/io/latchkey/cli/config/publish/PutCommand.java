@@ -1,6 +1,5 @@
 package io.latchkey.cli.config.publish;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.config.delivery.DeliveryWait;
 import io.latchkey.cli.config.value.ForceOption;
 import io.latchkey.cli.config.value.KeyChange;
@@ -141,7 +140,13 @@ public final class PutCommand extends ApiCommand {
         }
         print(result);
         rollouts.warnIfNewOverlay(publisher, target);
-        awaitDelivery(target, Objects.requireNonNull(result.json()));
+        delivery.await(
+                client(),
+                target,
+                changes.stream().map(KeyChange::key).toList(),
+                Objects.requireNonNull(result.json()),
+                asJson() ? this::printNote : out()::println,
+                this::printNote);
         return CommandResult.NONE;
     }
 
@@ -192,21 +197,6 @@ public final class PutCommand extends ApiCommand {
             changes.add(new KeyChange(folder.key() + name, bytes(file), null));
         }
         return changes;
-    }
-
-    /** @param published a key or a release */
-    private void awaitDelivery(KeyName target, JsonNode published) throws InterruptedException {
-        if (published.has("version") || published.path("changed").asInt() > 0) {
-            delivery.await(
-                    client(),
-                    target,
-                    published.path("zxid").asText(),
-                    published.has("version")
-                            ? "version " + published.path("version").asText()
-                            : "the release",
-                    asJson() ? this::printNote : out()::println,
-                    this::printNote);
-        }
     }
 
     /** Suggests how to write what was probably meant: an empty value, or KEY=VALUE as one word. */

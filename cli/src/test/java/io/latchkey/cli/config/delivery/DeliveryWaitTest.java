@@ -1,0 +1,104 @@
+package io.latchkey.cli.config.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.cli.CliRun;
+import io.latchkey.cli.EmbeddedCluster;
+import io.latchkey.cli.support.ExitCode;
+import io.latchkey.client.ClientOptions;
+import io.latchkey.client.ConfigClient;
+import io.latchkey.client.ConfigRelease;
+import io.latchkey.client.ConfigView;
+import io.latchkey.client.testing.Waiting;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The result of {@code put --wait} depends on exactly the command's keys, also on another server than the instance's. */
+class DeliveryWaitTest {
+    @TempDir
+    private static Path dir;
+
+    private static EmbeddedCluster cluster;
+    private static ConfigClient client;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new EmbeddedCluster(dir, Map.of());
+        client = ConfigClient.connect(ClientOptions.builder(cluster.connectString(1))
+                .connectTimeout(Waiting.BOUND)
+                .build());
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        client.close();
+        cluster.close();
+    }
+
+    private static void subscribe(String namespace) throws InterruptedException {
+        ConfigView view = client.view(namespace).ready(Waiting.BOUND);
+        view.onChange(change -> {
+            if (!"good".equals(change.after())) {
+                view.refuse(change.key(), "the value must be good");
+            }
+        });
+    }
+
+    private static String file(String name, String content) throws Exception {
+        return "--file=" + Files.writeString(dir.resolve(name), content);
+    }
+
+    private static CliRun put(String... arguments) {
+        List<String> all = new ArrayList<>(List.of("put", "--wait", "300s", "--api", cluster.api(2)));
+        all.addAll(List.of(arguments));
+        return CliRun.of(all.toArray(String[]::new));
+    }
+
+    private static void assertRefused(CliRun run, String key) {
+        assertThat(run.exitCode()).as(run.out()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err()).contains("refused: " + key);
+    }
+
+    private static void assertApplied(CliRun run) {
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(run.out()).contains("1 of 1").doesNotContain("unconfirmed");
+    }
+
+    @Test
+    void a_repeated_command_waits_for_its_unchanged_keys_and_no_others() throws Exception {
+        subscribe("retry");
+        assertRefused(put("retry", file("a", "bad"), file("b", "good")), "a");
+
+        assertRefused(put("retry", file("a", "bad"), file("b", "good")), "a");
+        assertRefused(put("retry", file("a", "bad"), file("c", "good")), "a");
+        assertRefused(put("retry/a", "bad"), "a");
+        assertRefused(put("retry/a", "bad", "--override", "-m", "incident"), "a");
+        assertApplied(put("retry", file("b", "good"), file("c", "good"), "--strict"));
+        assertApplied(put("retry/b", "good", "--strict"));
+    }
+
+    @Test
+    void a_full_report_neither_hides_a_rejection_nor_fails_a_later_change() throws Exception {
+        subscribe("full");
+        assertRefused(put("full/early", "bad"), "early");
+        ConfigRelease creation = client.release();
+        ConfigRelease deletion = client.release();
+        for (int i = 0; i < 150; i++) {
+            creation.put("full/legacy" + i, "good");
+            deletion.remove("full/legacy" + i);
+        }
+        Waiting.get(creation.publish());
+        Waiting.get(deletion.publish());
+
+        assertRefused(put("full/pool", "bad"), "pool");
+        assertApplied(put("full/pool", "good", "--strict"));
+        assertThat(put("full/early", "bad").out()).contains("1 unconfirmed");
+    }
+}
