@@ -70,8 +70,19 @@ public interface DLock {
     }
 
     /**
-     * Acquires the lock without blocking. Cancelling the returned future, or failing it as {@code orTimeout} does,
-     * removes the request from the queue and releases a lock that was granted concurrently.
+     * Acquires the lock without blocking. Limit the wait with the options, and close the lease when the work ends:
+     *
+     * <pre>{@code
+     * client.lock("orders/42")
+     *         .acquireAsync(AcquireOptions.within(Duration.ofSeconds(5)))
+     *         .thenCompose(held -> CompletableFuture.completedFuture(held.token())
+     *                 .thenCompose(token -> shipAsync(token)) // Also captures an exception that it throws.
+     *                 .whenComplete((result, failure) -> held.close()));
+     * }</pre>
+     *
+     * <p>Cancelling or failing the returned future itself removes the request from the queue and releases a lock that
+     * was granted concurrently. <b>Do not call {@code orTimeout} or {@code cancel} on a dependent stage</b>, such as the
+     * result of {@code thenCompose}: the request stays queued, and the function that would close its lease never runs.
      *
      * @return a {@code CompletionStage} that completes on the client's executor. It fails with {@link LockUnavailableException}, or with
      *     {@link java.util.concurrent.TimeoutException} if the wait elapses.

@@ -15,6 +15,7 @@ class JavadocExamplesTest {
             import io.latchkey.client.metrics.*;
             import java.time.Duration;
             import java.util.List;
+            import java.util.concurrent.*;
             import org.apache.zookeeper.*;
             """;
 
@@ -27,6 +28,7 @@ class JavadocExamplesTest {
             io.micrometer.core.instrument.MeterRegistry registry;
             Store store; Request request; Object order; long amount; byte[] data;
             void runNextJob() {}
+            CompletionStage<Void> shipAsync(FencingToken token) { return null; }
             """;
 
     @Test
