@@ -3,14 +3,19 @@ package io.latchkey.spring.internal.locked;
 import io.latchkey.spring.Locked;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
-import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 /** Ties the locks of {@link Locked} methods to reactive transactions. Loaded only with spring-tx and Reactor. */
 final class ReactiveTransactionLocks {
+    /** A transaction's collections are not thread-safe, and the locks of parallel calls are granted on different threads. */
+    private static final ReentrantLock JOINING = new ReentrantLock();
+
     private record Key(String name) {}
 
     private ReactiveTransactionLocks() {}
@@ -29,27 +34,49 @@ final class ReactiveTransactionLocks {
     /** Keeps the lock held until the subscriber's transaction, if there is one, has committed or rolled back. */
     static void holdUntilCompletion(ContextView context, HeldLock lock, Duration releaseTimeout) {
         TransactionContext transaction = context.getOrDefault(TransactionContext.class, null);
-        if (transaction == null
-                || transaction.getSynchronizations() == null
-                || !transaction.isActualTransactionActive()) {
+        if (transaction == null || !transaction.isActualTransactionActive()) {
             return;
         }
-        HeldLock share = lock.share();
-        share.parts().forEach(part -> transaction.getResources().putIfAbsent(new Key(part.name()), part));
-        new TransactionSynchronizationManager(transaction).registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public Mono<Void> beforeCommit(boolean readOnly) {
-                return Mono.fromRunnable(share::checkNotLost);
-            }
+        Set<TransactionSynchronization> synchronizations = transaction.getSynchronizations();
+        if (synchronizations == null) {
+            return;
+        }
+        // A cancellation on another thread releases the call's lease and then ends the transaction, which ignores later
+        // registrations. In this order, either the registration is in time or the lease can no longer be shared.
+        Release release = new Release(transaction, new CompletableFuture<>(), releaseTimeout);
+        HeldLock share = null;
+        JOINING.lock();
+        try {
+            synchronizations.add(release);
+            share = lock.share();
+            share.parts().forEach(part -> transaction.getResources().putIfAbsent(new Key(part.name()), part));
+        } finally {
+            JOINING.unlock();
+            release.share().complete(Optional.ofNullable(share));
+        }
+    }
 
-            @Override
-            public Mono<Void> afterCompletion(int status) {
-                return Mono.defer(() -> {
-                    share.parts().forEach(part -> transaction.getResources().remove(new Key(part.name()), part));
-                    return ReactiveLocking.observe(share.releaseAsync(releaseTimeout))
-                            .then();
-                });
-            }
-        });
+    /** @param share empty if the call was cancelled or lost its lock before it joined the transaction */
+    private record Release(
+            TransactionContext transaction, CompletableFuture<Optional<HeldLock>> share, Duration timeout)
+            implements TransactionSynchronization {
+        @Override
+        public Mono<Void> beforeCommit(boolean readOnly) {
+            return held().doOnNext(HeldLock::checkNotLost).then();
+        }
+
+        @Override
+        public Mono<Void> afterCompletion(int status) {
+            return held().flatMap(this::release).then();
+        }
+
+        private Mono<HeldLock> held() {
+            return ReactiveLocking.observe(share).flatMap(Mono::justOrEmpty);
+        }
+
+        private Mono<Boolean> release(HeldLock held) {
+            held.parts().forEach(part -> transaction.getResources().remove(new Key(part.name()), part));
+            return ReactiveLocking.observe(held.releaseAsync(timeout));
+        }
     }
 }

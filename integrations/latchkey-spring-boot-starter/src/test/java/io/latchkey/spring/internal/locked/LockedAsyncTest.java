@@ -11,8 +11,10 @@ import io.latchkey.spring.LockHeldException;
 import io.latchkey.spring.Locked;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,6 +32,8 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionContextManager;
+import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import reactor.core.Disposable;
@@ -249,6 +253,31 @@ class LockedAsyncTest {
                 .toFuture();
         locks.lose(LockFixture.get(lease));
         assertThatThrownBy(() -> LockFixture.get(result)).hasCauseInstanceOf(LeaseLostException.class);
+    }
+
+    @Test
+    void lock_is_released_if_the_callers_transaction_is_cancelled_while_the_call_joins_it() throws Exception {
+        Sinks.Empty<Void> cancel = Sinks.empty();
+        @SuppressWarnings("serial")
+        Set<TransactionSynchronization> cancelling = new LinkedHashSet<>() {
+            @Override
+            public boolean add(TransactionSynchronization late) {
+                cancel.tryEmitEmpty().orThrow();
+                return super.add(late);
+            }
+        };
+        Mono<Object> call = TransactionContextManager.currentContext()
+                .doOnNext(transaction -> transaction.setSynchronizations(cancelling))
+                .then(work.mono("joining", Mono::never));
+        LockLease blocker = locks.other.lock("joining").acquire();
+        CompletableFuture<Object> result = TransactionalOperator.create(transactions)
+                .transactional(call)
+                .takeUntilOther(cancel.asMono())
+                .toFuture();
+        blocker.close();
+
+        LockFixture.get(result);
+        locks.awaitQueueSize("joining", 0);
     }
 
     @Test
