@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockedProcessRunner implements AutoCloseable {
     private static final long RELEASE_MILLIS = 5_000;
+    private static final long SAMPLE_MILLIS = 1_000;
 
     private final LockClient client;
     private final LockedProcessOptions options;
@@ -125,18 +127,15 @@ public final class LockedProcessRunner implements AutoCloseable {
     private int follow(Running current) throws InterruptedException {
         ChildCommand child = current.child();
         HeldResource held = current.held();
-        try {
-            CompletableFuture.anyOf(child.process().onExit(), held.lost()).get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("the exit and loss futures never fail", e);
-        }
+        await(child, CompletableFuture.anyOf(child.process().onExit(), held.lost()));
         if (!held.lost().isDone()) {
-            return child.process().waitFor();
+            return finish(current);
         }
         String lost = "LOST " + held.what() + " (" + held.lost().join() + "): ";
         if (options.onLost == LockedProcessOptions.OnLost.warn) {
             output.accept(lost + "another client may hold it now");
-            return child.process().waitFor();
+            await(child, child.process().onExit());
+            return finish(current);
         }
         output.accept(lost + "terminating the command"
                 + (current.killAfterLoss().equals(options.killAfter)
@@ -147,11 +146,38 @@ public final class LockedProcessRunner implements AutoCloseable {
         return ExitCode.LOST;
     }
 
+    private void await(ChildCommand child, CompletableFuture<?> event) throws InterruptedException {
+        while (!CommandProcesses.completesWithin(event, SAMPLE_MILLIS)) {
+            lock.lock();
+            try {
+                child.processes.sample(child.process().toHandle());
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    /** Returns the exit code. Only a command that has finished its work may leave processes behind. */
+    private int finish(Running current) throws InterruptedException {
+        ChildCommand child = current.child();
+        lock.lock();
+        try {
+            if (terminating || child.signals.stopped(child.process())) {
+                stop(current);
+            } else {
+                child.end();
+            }
+        } finally {
+            lock.unlock();
+        }
+        return child.process().exitValue();
+    }
+
     /** Terminates the command, or waits until another thread has done so. */
     private void stop(Running current) throws InterruptedException {
         lock.lock();
         try {
-            if (current.child().process().isAlive()) {
+            if (!current.child().ended) {
                 CompletableFuture<Boolean> graceEnd = endAfter(new CompletableFuture<>(), options.killAfter);
                 var unused = current.held().lost().thenCompose(reason -> endAfter(graceEnd, current.killAfterLoss()));
                 current.child().stop(graceEnd).forEach(this::reportSurvivor);
@@ -211,14 +237,18 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
     }
 
-    /** A user's command that inherits this process's terminal. Thread-safe. */
+    /** A user's command that inherits this process's terminal. Guarded by the runner's lock. */
     public static final class ChildCommand {
         private final Process process;
         private final Watchdog watch;
-        private volatile boolean stopping;
+        private final CommandProcesses processes;
+        private final JobSignals signals;
+        private boolean ended;
 
-        private ChildCommand(Process process, Watchdog watch) {
+        private ChildCommand(Process process, String runId, Watchdog watch, JobSignals signals) {
             this.process = process;
+            this.processes = new CommandProcesses(runId, List.of(process.toHandle()));
+            this.signals = signals;
             this.watch = watch;
         }
 
@@ -232,14 +262,17 @@ public final class LockedProcessRunner implements AutoCloseable {
             ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
             CommandJvmOptions.restoreVariables(builder);
             builder.environment().putAll(variables);
-            Watchdog watch = Watchdog.start(afterDeath);
+            String runId = Long.toHexString(ThreadLocalRandom.current().nextLong());
+            builder.environment().put(CommandProcesses.marker(runId), "1");
+            JobSignals signals = new JobSignals();
+            Watchdog watch = Watchdog.start(afterDeath, runId);
             try {
-                ChildCommand child = new ChildCommand(builder.start(), watch);
+                ChildCommand child = new ChildCommand(builder.start(), runId, watch, signals);
                 watch.watch(List.of(child.process.toHandle()));
-                var unused = child.process.onExit().thenRun(child::onExit);
                 return child;
             } catch (IOException e) {
                 watch.end();
+                signals.close();
                 throw new CliException("cannot run " + command.get(0) + ": " + describeFailure(command.get(0), e));
             }
         }
@@ -248,10 +281,11 @@ public final class LockedProcessRunner implements AutoCloseable {
             return process;
         }
 
-        private void onExit() {
-            if (!stopping) {
-                watch.end();
-            }
+        /** Stops guarding the command. Any remaining processes continue. */
+        private void end() {
+            ended = true;
+            watch.end();
+            signals.close();
         }
 
         /** Strips the program name and error number from Java's message. */
@@ -273,18 +307,14 @@ public final class LockedProcessRunner implements AutoCloseable {
         }
 
         /**
-         * Terminates the command and all its descendants.
+         * Terminates all processes of the command, even if the command itself has exited.
          *
          * @param graceEnd completes when they must be killed
          * @return the processes that belong to another user and cannot be terminated
          */
         List<ProcessHandle> stop(CompletableFuture<?> graceEnd) throws InterruptedException {
-            stopping = true;
-            // List the descendants first, because they cannot be found once the command has exited.
-            List<ProcessHandle> all = Watchdog.tree(process.toHandle()).toList();
-            watch.watch(all);
-            List<ProcessHandle> survivors = Watchdog.terminate(all, graceEnd);
-            watch.end();
+            List<ProcessHandle> survivors = processes.terminate(graceEnd, watch::watch);
+            end();
             return survivors;
         }
     }
@@ -299,39 +329,39 @@ public final class LockedProcessRunner implements AutoCloseable {
         static final String OVER = "over";
 
         private static final String SCRIPT = "keeper-watch.sh";
-        /** A killed process has stopped, but appears alive until its parent reaps it, which may never happen. */
-        private static final Duration REAP_WAIT = Duration.ofSeconds(1);
 
         /**
          * Starts the watchdog before the command.
          *
          * @param killAfter the grace period for the command and its descendants
          */
-        static Watchdog start(Duration killAfter) {
+        static Watchdog start(Duration killAfter, String runId) {
             String seconds = Long.toString(Math.max(1, killAfter.toSeconds()));
             try {
-                return new Watchdog(
-                        new ProcessBuilder(Platform.current().hasShell() ? shellCommand(seconds) : javaCommand(seconds))
-                                .redirectOutput(Redirect.DISCARD)
-                                .redirectError(Redirect.DISCARD)
-                                .start());
+                return new Watchdog(new ProcessBuilder(
+                                Platform.current().hasShell()
+                                        ? shellCommand(seconds, runId)
+                                        : javaCommand(seconds, runId))
+                        .redirectOutput(Redirect.DISCARD)
+                        .redirectError(Redirect.DISCARD)
+                        .start());
             } catch (IOException e) {
                 throw new CliException("cannot start the watchdog process for the command: " + e.getMessage());
             }
         }
 
-        private static List<String> shellCommand(String seconds) throws IOException {
+        private static List<String> shellCommand(String seconds, String runId) throws IOException {
             try (InputStream script = Watchdog.class.getResourceAsStream(SCRIPT)) {
                 if (script == null) {
                     throw new IllegalStateException("resource " + SCRIPT + " is missing from the jar");
                 }
                 String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
-                return List.of("sh", "-c", text, "latchkey-watch", seconds);
+                return List.of("sh", "-c", text, "latchkey-watch", seconds, runId);
             }
         }
 
         /** Returns a command line for the same JVM with minimal resources. */
-        static List<String> javaCommand(String seconds) throws IOException {
+        static List<String> javaCommand(String seconds, String runId) throws IOException {
             String java = ProcessHandle.current().info().command().orElse("java");
             URL program = Watchdog.class.getProtectionDomain().getCodeSource().getLocation();
             try {
@@ -345,14 +375,15 @@ public final class LockedProcessRunner implements AutoCloseable {
                         "-cp",
                         classPath,
                         main,
-                        seconds);
+                        seconds,
+                        runId);
             } catch (URISyntaxException e) {
                 throw new IOException("invalid jar location " + program, e);
             }
         }
 
         /**
-         * Makes the watchdog terminate these processes if this one dies. A second call lists processes whose grace period
+         * Makes the watchdog terminate these processes if this one dies. A later call lists processes whose grace period
          * has started, and which get no further one.
          */
         void watch(List<ProcessHandle> processes) {
@@ -378,7 +409,7 @@ public final class LockedProcessRunner implements AutoCloseable {
         static final class WatchdogProgram {
             private WatchdogProgram() {}
 
-            /** @param args the grace period, in seconds */
+            /** @param args the grace period in seconds, and the ID in the marker variable */
             public static void main(String[] args) throws IOException, InterruptedException {
                 ignoreSignalsUntil(Thread.currentThread());
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -390,12 +421,12 @@ public final class LockedProcessRunner implements AutoCloseable {
                     lines.add(line);
                 }
                 List<ProcessHandle> all = lines.stream()
+                        .skip(Math.max(0, lines.size() - 1))
                         .flatMap(line -> Stream.of(line.split(" ", -1)))
                         .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
-                        .flatMap(Watchdog::tree)
                         .toList();
                 Duration grace = Duration.ofSeconds(lines.size() > 1 ? 0 : Long.parseLong(args[0]));
-                terminate(all, endAfter(new CompletableFuture<>(), grace));
+                new CommandProcesses(args[1], all).terminate(endAfter(new CompletableFuture<>(), grace), left -> {});
             }
 
             /**
@@ -414,44 +445,6 @@ public final class LockedProcessRunner implements AutoCloseable {
                                 },
                                 "latchkey-stay"));
             }
-        }
-
-        /**
-         * Sends SIGTERM to processes, and SIGKILL after the grace period. Windows has no graceful termination.
-         *
-         * @param all parents before their children, so that a script does not continue with its next line
-         * @return the processes that belong to another user and cannot be terminated
-         */
-        static List<ProcessHandle> terminate(List<ProcessHandle> all, CompletableFuture<?> graceEnd)
-                throws InterruptedException {
-            all.forEach(ProcessHandle::destroy);
-            awaitExit(all, graceEnd);
-            List<ProcessHandle> late = all.stream()
-                    .filter(ProcessHandle::isAlive)
-                    .flatMap(Watchdog::tree)
-                    .distinct()
-                    .toList();
-            Map<Boolean, List<ProcessHandle>> killed =
-                    late.stream().collect(Collectors.partitioningBy(ProcessHandle::destroyForcibly));
-            awaitExit(killed.getOrDefault(true, List.of()), endAfter(new CompletableFuture<>(), REAP_WAIT));
-            return killed.getOrDefault(false, List.of()).stream()
-                    .filter(ProcessHandle::isAlive)
-                    .toList();
-        }
-
-        private static void awaitExit(List<ProcessHandle> all, CompletableFuture<?> limit) throws InterruptedException {
-            CompletableFuture<?>[] ends =
-                    all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new);
-            try {
-                CompletableFuture.anyOf(CompletableFuture.allOf(ends), limit).get();
-            } catch (ExecutionException e) {
-                throw new IllegalStateException("the exit future of a process never fails", e);
-            }
-        }
-
-        /** Returns a process and its descendants, except detached ones such as daemons. */
-        static Stream<ProcessHandle> tree(ProcessHandle first) {
-            return Stream.concat(Stream.of(first), first.descendants());
         }
     }
 }

@@ -1,49 +1,76 @@
 # shellcheck shell=sh disable=SC2046,SC2086 # PID lists are split on purpose
-# Reads a PID from standard input. If the input then closes without the line "over", terminates that process and its descendants.
+# Reads a command's PID from standard input. If the input closes without the line "over", terminates the command's processes.
 # A further line lists processes whose grace period has already started, and which are killed immediately.
-# $1: grace period before SIGKILL, in seconds.
+# $1: grace period before SIGKILL, in seconds. $2: the ID in the marker variable (see CommandProcesses).
 trap '' INT TERM HUP QUIT
-read -r pids && [ "$pids" != over ] || exit
-left=$1
-while read -r stopping; do
-  [ "$stopping" != over ] || exit
-  pids=$stopping left=0
+grace=$1 marker=_LATCHKEY_RUN_$2= pids=''
+while read -r line; do
+  [ "$line" != over ] || exit
+  [ -z "$pids" ] || grace=0
+  pids=$line
 done
 
-# Prints each PID and its parent's. Reads /proc where it exists, because ps may not be installed.
+# Prints PID:PARENT:SESSION for each process. Reads /proc where it exists, because ps may not be installed.
 processes() {
-  [ -r /proc/self/stat ] || { ps -A -o pid= -o ppid=; return; }
+  if [ ! -r /proc/self/stat ]; then
+    ps -A -o pid= -o ppid= | while read -r pid parent; do echo "$pid:$parent:"; done
+    return
+  fi
   for stat in /proc/[0-9]*/stat; do
     { read -r line <"$stat"; } 2>/dev/null || continue
-    rest=${line##*) }
-    rest=${rest#* }
-    echo "${line%% *} ${rest%% *}"
+    set -- ${line##*) }
+    echo "${line%% *}:$2:$4"
   done
 }
 
-# $1 and its descendants
-tree() {
-  echo "$1"
-  echo "$list" | while read -r one parent; do
-    if [ "$parent" = "$1" ]; then tree "$one"; fi
+# Prints the processes of this session that have the marker.
+marked() {
+  session='' files=''
+  for each in $list; do
+    case $each in "$$":*) session=${each##*:} ;; esac
+  done
+  [ -n "$session" ] || return
+  for each in $list; do
+    case $each in *:"$session") files="$files /proc/${each%%:*}/environ" ;; esac
+  done
+  grep -ls "$marker" $files | while IFS=/ read -r _ _ pid _; do echo "$pid"; done
+}
+
+# Adds $1 and then its descendants to $pids.
+add() {
+  case "$pids " in *" $1 "*) return ;; esac
+  pids="$pids $1"
+  for each in $list; do
+    case $each in *:"$1":*) add "${each%%:*}" ;; esac
   done
 }
 
-trees() {
-  for pid in $pids; do tree "$pid"; done
+# Updates $pids, and fails if none remains.
+scan() {
+  list=$(processes)
+  set -- $pids $(marked)
+  pids=''
+  for root; do
+    if kill -0 "$root"; then add "$root"; fi
+  done
+  [ -n "$pids" ]
 }
 
-any_left() {
-  for one in $all; do kill -0 "$one" && return; done
-  return 1
+# One scan can miss the child of a process that exits during it.
+refresh() {
+  scan || scan
 }
 
-list=$(processes)
-all=$(trees)
-kill $all
-while [ "$left" -gt 0 ] && any_left; do
-  sleep 1
-  left=$((left - 1))
+# A separate timer, so that slow scans do not add up.
+sleep "$grace" &
+timer=$!
+refresh && kill $pids
+while kill -0 "$timer"; do
+  refresh || { kill -9 "$timer"; exit; }
+  sleep 0.2 || sleep 1
 done
-list=$(processes)
-kill -9 $all $(trees)
+killed=''
+while refresh && [ "$pids" != "$killed" ]; do
+  kill -9 $pids
+  killed=$pids
+done

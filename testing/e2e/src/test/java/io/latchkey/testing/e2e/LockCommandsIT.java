@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests {@code lock} and {@code elect} from a shell. Their command runs only while the lock or the leadership is held.
@@ -139,6 +142,52 @@ class LockCommandsIT {
             holder.kill();
             Waiting.until("the descendant is killed", () -> !ignoresSigterm.isAlive());
         }
+    }
+
+    /** The worker signals the job's own process group, as {@code timeout} does, or only its wrapper script. */
+    @ParameterizedTest
+    @CsvSource({"-, 0", "exit 0, 0", "-, $PPID"})
+    void worker_of_a_signalled_script_ends_before_the_release(String trap, String target) throws Exception {
+        String worker = "trap '' TERM; echo work=$$; kill " + target + "; exec " + Shell.RUN_UNTIL_KILLED;
+        String wrapper = "trap '" + trap + "' TERM; sh -c \"$0\" & wait";
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
+                Program holder = shell.startInScript(
+                        "exec setsid \"$@\"",
+                        "lock",
+                        "it/job",
+                        "--kill-after",
+                        "1s",
+                        "--",
+                        "sh",
+                        "-c",
+                        wrapper,
+                        worker)) {
+            Optional<ProcessHandle> work = worker(holder);
+            client.lock("it/job").acquire().close();
+            assertThat(killIfRunning(work)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"env, exit 0", "env, exit 255", "setsid, kill $$"})
+    void process_continues_after_a_normal_exit_or_as_a_daemon(String launcher, String end) throws Exception {
+        String script = "echo work=$(" + launcher + " sh -c '" + Shell.RUN_UNTIL_KILLED + " >&2 & echo $!'); " + end;
+        try (Program holder = shell.start("lock", "it/daemon", "--", "sh", "-c", script)) {
+            holder.awaitExit();
+            assertThat(killIfRunning(worker(holder))).isTrue();
+        }
+    }
+
+    private static Optional<ProcessHandle> worker(Program holder) {
+        holder.awaitOutput("work=");
+        return ProcessHandle.of(Long.parseLong(holder.output().replaceAll("(?s).*work=([0-9]+).*", "$1")));
+    }
+
+    /** A zombie is alive, but has no command. */
+    private static boolean killIfRunning(Optional<ProcessHandle> process) {
+        boolean running = process.flatMap(each -> each.info().command()).isPresent();
+        process.ifPresent(ProcessHandle::destroyForcibly);
+        return running;
     }
 
     @Test
