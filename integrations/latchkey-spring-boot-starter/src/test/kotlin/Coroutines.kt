@@ -1,11 +1,14 @@
 // Compiled and run by LockedKotlinTest.
 import io.latchkey.client.LockClient
+import io.latchkey.client.LockLease
 import io.latchkey.spring.Locked
 import java.util.Optional
 import java.util.concurrent.Callable
+import java.util.concurrent.CountDownLatch
 import java.util.concurrent.atomic.AtomicInteger
 import kotlinx.coroutines.*
 import kotlinx.coroutines.flow.*
+import kotlinx.coroutines.reactor.ReactorContext
 
 open class CoroutineWork {
     @Locked("orders/#{#id}")
@@ -96,6 +99,52 @@ class CoroutineScenario(private val work: CoroutineWork, private val client: Loc
                 "held while collecting" to work.stream(3, held).toList() + work.suspendingStream(3, held).toList(),
                 "free after cancellation" to work.ship(4) { true },
             )
+        }
+    }
+}
+
+/** Returns the cases in which a cancelled call worked without its lock. */
+class CancellationScenario(private val work: CoroutineWork, private val client: LockClient) : Callable<List<String>> {
+    private val cases = mapOf<String, suspend (suspend () -> Unit) -> Unit>(
+        "direct" to { body -> work.ship(5, body) },
+        "other dispatcher" to { body -> work.ship(5) { yield(); withContext(Dispatchers.Default) { body() } } },
+        "unconfined" to { body -> withContext(Dispatchers.Unconfined) { work.ship(5) { withContext(Dispatchers.IO) { body() } } } },
+        "child" to { body -> work.ship(5) { coroutineScope { launch { body() } } } },
+        "nested" to { body -> work.ship(5) { work.ship(6, body) } },
+        "flow" to { body -> work.stream(5, flowAfter(body)).collect() },
+        "nested flow" to { body -> work.ship(5) { work.stream(6, flowAfter(body)).collect() } },
+        "suspending flow" to { body -> work.suspendingStream(5, flowAfter(body)).collect() },
+    )
+
+    private fun flowAfter(body: suspend () -> Unit) = flow { withContext(Dispatchers.IO) { body() }; emit(true) }
+
+    private suspend fun keepsLock(call: suspend (suspend () -> Unit) -> Unit) = coroutineScope {
+        val lease = CompletableDeferred<LockLease>()
+        val gate = CountDownLatch(1)
+        val caller = launch {
+            call {
+                lease.complete(currentCoroutineContext()[ReactorContext]!!.context.get(LockLease::class.java))
+                gate.await()
+            }
+        }
+        lease.await()
+        caller.cancelAndJoin()
+        // The session's requests are ordered, so this read follows any release.
+        val held = client.lock("orders/5").inspect().size() == 1 && lease.await().isValid
+        gate.countDown()
+        work.ship(5) { held }
+    }
+
+    override fun call() = runBlocking(Dispatchers.IO) {
+        withTimeout(120_000) {
+            // A cancellation at any stage of a call must release the lock in the end.
+            for (spins in 0..30) for (call in cases.values) {
+                val caller = launch { call { awaitCancellation() } }
+                repeat(spins * spins) { yield() }
+                caller.cancelAndJoin()
+                work.ship(5) { work.ship(6) {} }
+            }
+            cases.filterValues { !keepsLock(it) }.keys.toList()
         }
     }
 }

@@ -19,10 +19,11 @@ import java.lang.annotation.Target;
  * }</pre>
  *
  * <p>The lock is held until the method returns and the transaction in which it runs, its own or its caller's,
- * completes. For a method that returns {@code CompletionStage}, {@code CompletableFuture}, {@code Mono}, {@code Flux},
- * {@code Publisher} or Kotlin's {@code Flow}, and for a Kotlin suspending function, it is held until the result
- * completes or is cancelled. Nested {@code @Locked} methods and {@link io.latchkey.client.DLock#asLock} views with the
- * same lock name are reentrant.
+ * completes. For a method that returns {@code CompletionStage}, {@code CompletableFuture}, {@code Mono}, {@code Flux}
+ * or {@code Publisher}, it is held until the result completes or is cancelled, although cancelled work may still be
+ * running. For a Kotlin suspending function or {@code Flow}, it is held until the coroutine has ended, also after a
+ * cancellation. Nested {@code @Locked} methods and {@link io.latchkey.client.DLock#asLock} views with the same lock
+ * name are reentrant.
  *
  * <p>By default, {@code @Async}, security, retry and caching apply outside the lock, and the method's transaction inside
  * it. Set {@code latchkey.locked.order} to use an explicit advice order instead.

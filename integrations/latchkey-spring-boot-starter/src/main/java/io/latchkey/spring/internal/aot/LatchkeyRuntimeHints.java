@@ -2,6 +2,7 @@ package io.latchkey.spring.internal.aot;
 
 import io.latchkey.spring.LatchkeyProperties;
 import io.latchkey.spring.internal.beans.LiveRecordRegistrar;
+import io.latchkey.spring.internal.locked.KotlinJobs;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
@@ -22,6 +23,9 @@ public final class LatchkeyRuntimeHints implements RuntimeHintsRegistrar {
         if (ClassUtils.isPresent(distributedLock, loader)) {
             hints.reflection().registerType(TypeReference.of(distributedLock), MemberCategory.INVOKE_PUBLIC_METHODS);
             hints.proxies().registerJdkProxy(TypeReference.of(distributedLock));
+        }
+        if (ClassUtils.isPresent("kotlinx.coroutines.reactor.MonoKt", loader)) {
+            KotlinJobs.registerHints(hints);
         }
         // Elections list the listeners of an event.
         MemberCategory methods = MemberCategory.INVOKE_DECLARED_METHODS;

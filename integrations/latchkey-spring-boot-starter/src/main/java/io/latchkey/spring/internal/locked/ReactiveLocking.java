@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import reactor.core.publisher.Flux;
@@ -29,8 +30,8 @@ import reactor.util.context.ContextView;
 
 /**
  * Implements {@link Locked} for reactive methods and suspending functions. Each subscription acquires the lock without
- * blocking, then calls the method, and releases the lock when its result terminates or is cancelled. Loaded only if
- * Reactor is present.
+ * blocking, then calls the method, and releases the lock when its result terminates or is cancelled. A transaction or a
+ * {@linkplain CoroutineHold coroutine} can keep it longer. Loaded only if Reactor is present.
  */
 final class ReactiveLocking {
     private static final boolean OBSERVATIONS_PRESENT = ResultKind.isPresent("io.micrometer.observation.Observation");
@@ -85,18 +86,38 @@ final class ReactiveLocking {
                 .findFirst()
                 .filter(held -> held.method() == method)
                 .isEmpty();
-        Flux<Object> immediate = postponed ? null : toFlux(method, call.proceed());
+        boolean suspending = KotlinDetector.isSuspendingFunction(call.getMethod());
+        Flux<Object> immediate = postponed || suspending ? null : toFlux(call.proceed());
         return toResult(method, Flux.deferContextual(context -> {
             // Absent if advice in between subscribes on its own, as @Cacheable(sync = true) does.
             HeldLock held = context.getOrDefault(HeldLock.class, null);
             if (held != null && LockedInterceptor.TRANSACTIONS_PRESENT) {
                 ReactiveTransactionLocks.holdUntilCompletion(context, held, releaseTimeout);
             }
+            if (held != null && (suspending || method.kind() == ResultKind.KOTLIN_FLOW)) {
+                return inCoroutine(held, context, call, immediate);
+            }
             if (immediate != null) {
                 return immediate;
             }
-            return held != null ? proceed(held, call) : proceed(method, call);
+            return held != null ? proceed(held, call) : proceed(call);
         }));
+    }
+
+    /** The coroutine finds its own share in the context, so that its lease stays valid after a cancellation. */
+    private Flux<Object> inCoroutine(
+            HeldLock held, ContextView context, ProxyMethodInvocation call, @Nullable Flux<Object> immediate) {
+        HeldLock share = held.share();
+        try {
+            CoroutineHold hold = new CoroutineHold(share, context);
+            Flux<Object> work = immediate != null ? immediate : proceed(share, hold.observe(call));
+            return withLock(
+                    share,
+                    hold.around(held.method().kind() == ResultKind.FLUX ? CoroutineHold.collectResult(work) : work));
+        } catch (RuntimeException | LinkageError e) {
+            share.close();
+            throw e;
+        }
     }
 
     private Flux<Object> underLock(
@@ -190,7 +211,7 @@ final class ReactiveLocking {
         HeldLock bodyShare = held.share();
         current.enter(held);
         try {
-            return proceed(held.method(), call);
+            return proceed(call);
         } finally {
             current.leave();
             bodyShare.close();
@@ -198,9 +219,9 @@ final class ReactiveLocking {
     }
 
     /** Continues a copy of the invocation, because each subscription needs its own. */
-    private static Flux<Object> proceed(LockedMethod method, ProxyMethodInvocation call) {
+    private static Flux<Object> proceed(ProxyMethodInvocation call) {
         try {
-            return toFlux(method, call.invocableClone().proceed());
+            return toFlux(call.invocableClone().proceed());
         } catch (Throwable e) {
             return Flux.error(e);
         }
@@ -212,10 +233,16 @@ final class ReactiveLocking {
             if (held.method().interruptsIfLost()) {
                 work = work.takeUntilOther(observe(part.lease().lost().toCompletableFuture()));
             }
-            work = work.contextWrite(context -> context.put(new Key(part.name()), part));
         }
-        return work.concatWith(Mono.fromRunnable(held::checkNotLost))
-                .contextWrite(context -> context.put(HeldLock.class, held).put(LockLease.class, held.lease()));
+        return withLock(held, work.concatWith(Mono.fromRunnable(held::checkNotLost)));
+    }
+
+    private static Flux<Object> withLock(HeldLock held, Flux<Object> work) {
+        Flux<Object> result = work;
+        for (HeldLock part : held.parts()) {
+            result = result.contextWrite(context -> context.put(new Key(part.name()), part));
+        }
+        return result.contextWrite(context -> context.put(HeldLock.class, held).put(LockLease.class, held.lease()));
     }
 
     /**
@@ -239,14 +266,11 @@ final class ReactiveLocking {
         });
     }
 
-    private static Flux<Object> toFlux(LockedMethod method, @Nullable Object result) {
+    private static Flux<Object> toFlux(@Nullable Object result) {
         if (result == null) {
             return Flux.empty();
         }
-        return Flux.from(
-                result instanceof Publisher<?> publisher
-                        ? publisher
-                        : adapter(method).toPublisher(result));
+        return result instanceof Publisher<?> publisher ? Flux.from(publisher) : CoroutineHold.collect(result);
     }
 
     private static Object toResult(LockedMethod method, Flux<Object> flux) {

@@ -28,9 +28,10 @@ class LockedKotlinTest {
                         new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
             Class<?> bean = loader.loadClass("CoroutineWork");
             Class<?> scenario = loader.loadClass("CoroutineScenario");
+            Class<?> cancellation = loader.loadClass("CancellationScenario");
             try (var context = locks.context(Map.of(), setup -> {
                 setup.setClassLoader(loader);
-                setup.register(bean, scenario);
+                setup.register(bean, scenario, cancellation);
             })) {
                 assertThat(((Callable<?>) context.getBean(scenario)).call())
                         .isEqualTo(Map.of(
@@ -46,6 +47,7 @@ class LockedKotlinTest {
                                 List.of(true, true),
                                 "free after cancellation",
                                 true));
+                assertThat(((Callable<?>) context.getBean(cancellation)).call()).isEqualTo(List.of());
             }
             Class<?> skipping = loader.loadClass("Skipping");
             Class<?> skippingScenario = loader.loadClass("SkippingScenario");
