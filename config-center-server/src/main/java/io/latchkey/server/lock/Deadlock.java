@@ -19,6 +19,7 @@ public record Deadlock(List<Wait> waits, boolean certain) {
      * @param entry the name of the waiting entry
      * @param token the czxid of that entry
      * @param sinceMs when the wait started, by the leader's clock
+     * @param blocker the name of the blocking entry
      * @param before the token of the blocking entry
      * @param held true if the blocking entry holds the lock; false if it is a writer queued ahead of this reader
      */
@@ -29,6 +30,7 @@ public record Deadlock(List<Wait> waits, boolean certain) {
             String entry,
             long token,
             long sinceMs,
+            String blocker,
             long before,
             boolean held) {}
 

@@ -1,6 +1,7 @@
 package io.latchkey.server.lock;
 
 import io.latchkey.protocol.EntryName;
+import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.lock.Deadlock.Wait;
 import io.latchkey.server.replica.LocalTreeView;
@@ -14,12 +15,14 @@ import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,8 +30,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Breaks a deadlock if one of its sessions has agreed that its wait may be aborted. The entry's name signals this, as
  * in {@code _c_UUID-victim-lock-0000000042}. Among several candidates, the most recent wait is aborted. One transaction
- * deletes the entry and stores the reason, which the client looks up by its fencing token. Runs only on the leader.
- * Confined to one event loop.
+ * checks that the cycle still exists, deletes the entry and stores the reason, which the client looks up by its fencing
+ * token. Runs only on the leader. Confined to one event loop.
  */
 final class DeadlockBreaker {
     /** The parent of the reasons, each named by the deleted entry's fencing token. */
@@ -77,17 +80,26 @@ final class DeadlockBreaker {
         }
         byte[] reason = deadlock.describe().getBytes(StandardCharsets.UTF_8);
         Request.Create record = new Request.Create(reasonPath(node.czxid()), reason, READ_ONLY, CreateMode.PERSISTENT);
-        Request deletion = ForcedReleases.deletion(tree, entry, node, record);
-        view.submit(Submission.ofServer(deletion)).onComplete(done -> {
+        List<Request> ops = new ArrayList<>(cycleChecks(deadlock));
+        ops.addAll(ForcedReleases.deletion(tree, entry, node, record).ops());
+        view.submit(Submission.ofServer(new Request.Multi(ops))).onComplete(done -> {
             // If this failed, the next check finds the deadlock again and retries.
             pendingDeletions.remove(victim.token());
-            if (done.succeeded() && done.result().tree().node(entry) == null) {
+            if (done.succeeded() && done.result().result().error() == ErrorCode.OK) {
                 log.warn(
                         "canceled the lock request of session 0x{} for {} to break a deadlock",
                         Long.toHexString(victim.session()),
                         ForcedReleases.printable(victim.lock()));
             }
         });
+    }
+
+    /** A queue never changes its order, so the cycle exists for as long as all of its entries do. */
+    private static List<Request.Check> cycleChecks(Deadlock deadlock) {
+        return deadlock.waits().stream()
+                .flatMap(wait -> Stream.of(wait.entry(), wait.blocker()).map(name -> ZPath.child(wait.lock(), name)))
+                .map(path -> new Request.Check(path, Request.ANY_VERSION))
+                .toList();
     }
 
     /**

@@ -68,7 +68,7 @@ final class DeadlockFinder {
     private record Owned(long session, long token) {}
 
     /** An entry that blocks others. */
-    private record Entry(long session, long token, boolean holds) {}
+    private record Entry(String name, long session, long token, boolean holds) {}
 
     /** @param first the first exclusive entry, null if there is none */
     private record Blockers(List<Entry> holders, @Nullable Entry first) {}
@@ -112,7 +112,7 @@ final class DeadlockFinder {
             if (node == null || parsed == null || node.owner() == 0) {
                 continue; // An entry without a session cannot be waiting.
             }
-            Entry entry = new Entry(node.owner(), node.czxid(), queue.isGranted(name));
+            Entry entry = new Entry(name, node.owner(), node.czxid(), queue.isGranted(name));
             if (entry.holds()) {
                 holders.add(entry);
             }
@@ -258,6 +258,7 @@ final class DeadlockFinder {
                 name,
                 node.czxid(),
                 node.stat().ctime(),
+                edge.blocker().name(),
                 edge.blocker().token(),
                 edge.blocker().holds());
     }
