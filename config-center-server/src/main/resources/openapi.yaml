@@ -2710,6 +2710,10 @@ paths:
       description: If the lease's credential has been revoked, the lease ID is sufficient and any credential is ignored.
       parameters:
         - $ref: "#/components/parameters/Lease"
+        - name: Latchkey-Cancel-Min-Hold
+          in: header
+          description: Also end the minimum holds of the locks that the lease holds, because their work never started. Ignored after a revocation
+          schema: {type: boolean, default: false}
       x-example:
         url: /api/v1/leases/AdbD_oZG4EEv0w_MXg6k6TPBq8VLUER3
         status: 204
@@ -2754,11 +2758,11 @@ paths:
       x-permission: lock NAME
       summary: Acquire a lock, optionally waiting for it
       description: >-
-        The lease is renewed while the request waits. Retrying with the same attempt is idempotent. If the client
-        disconnects, its queue entry is retained for 5 s, so a retry with the same attempt on any server keeps its
-        position.
+        Retrying with the same attempt is idempotent. By default, the lease is renewed while the request waits, and the
+        queue entry is retained for 5 s after a disconnect, so a retry on any server keeps its position.
       parameters:
         - $ref: "#/components/parameters/Lock"
+        - $ref: "#/components/parameters/ManagedLease"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
       x-example:
         url: /api/v1/locks/acquire/orders/42
@@ -2822,6 +2826,7 @@ paths:
       summary: Same as acquireLock, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/LockInQuery"
+        - $ref: "#/components/parameters/ManagedLease"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
       responses:
         "200": *acquired
@@ -2856,6 +2861,7 @@ paths:
         Works like acquireLock on the election's queue. The holder is the leader, and the fencing token is its epoch.
       parameters:
         - $ref: "#/components/parameters/Election"
+        - $ref: "#/components/parameters/ManagedLease"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
       responses:
         "200": *acquired
@@ -2889,6 +2895,7 @@ paths:
       summary: Same as campaign, with the name as a query parameter
       parameters:
         - $ref: "#/components/parameters/ElectionInQuery"
+        - $ref: "#/components/parameters/ManagedLease"
       requestBody: {$ref: "#/components/requestBodies/Acquire"}
       responses:
         "200": *acquired
@@ -3820,6 +3827,11 @@ components:
       in: header
       description: Author of the change, as percent-encoded UTF-8, at most 200 characters
       schema: {type: string}
+    ManagedLease:
+      name: Latchkey-Managed-Lease
+      in: header
+      description: Stay queued after a disconnect or a 409 until the lease ends, and do not renew the lease while waiting. Requires an attempt
+      schema: {type: boolean, default: false}
     RequiredAuthor:
       name: Latchkey-Author
       in: header

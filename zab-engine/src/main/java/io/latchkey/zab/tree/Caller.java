@@ -11,6 +11,20 @@ import java.util.List;
 public record Caller(List<Id> ids, boolean trusted) {
     public static final Caller SERVER = new Caller(List.of(), true);
 
+    private static final Id DELEGATION = new Id("latchkey-delegate", "");
+
+    /**
+     * The server, when it maintains a session's queue entry. Its request does not show that the client is alive, so it
+     * does not renew the session. It applies only to a znode that the session owns, because a queue that is created
+     * again can reuse an entry's name. Earlier leaders treat it as {@link #SERVER}.
+     */
+    public static final Caller DELEGATE = new Caller(List.of(DELEGATION), true);
+
+    /** Returns whether this is {@link #DELEGATE}, with or without request metadata. */
+    public boolean isDelegate() {
+        return trusted && ids.contains(DELEGATION);
+    }
+
     /**
      * Returns whether the server itself is the requester, as opposed to a client that bypasses ACLs, which has at least
      * an address id.

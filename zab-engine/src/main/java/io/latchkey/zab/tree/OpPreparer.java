@@ -32,6 +32,9 @@ final class OpPreparer {
 
     /** Returns the transaction, or a {@link Txn.Failed} if the operation is rejected. */
     Txn prepare(Request request) {
+        if (caller.isDelegate() && request instanceof Request.OfNode r && !isOwn(r.path())) {
+            return failed(ErrorCode.NO_NODE);
+        }
         if (request instanceof Request.SetData r) {
             return setData(r);
         } else if (request instanceof Request.Create r) {
@@ -51,6 +54,11 @@ final class OpPreparer {
             return failed(r.why());
         }
         return failed(ErrorCode.UNIMPLEMENTED);
+    }
+
+    private boolean isOwn(String path) {
+        ZNode node = tree.node(path);
+        return node != null && node.owner() == sessionId;
     }
 
     private static Txn failed(ErrorCode reason) {

@@ -40,6 +40,9 @@ public record LeaseRoutes(HttpLoopContext loop) {
     private static final String LEASES = "/api/v1/leases";
     private static final String LEASE = LEASES + "/{lease}";
     private static final Set<String> FIELDS = Set.of("ttlMs");
+    /** A header, because earlier servers reject unknown parameters. */
+    private static final String CANCEL_MIN_HOLD = "Latchkey-Cancel-Min-Hold";
+
     private static final int LOCKS_MAX = 1_000;
     /** IDs are random, so the chance of a collision is 1 in 10^16. */
     private static final int TRIES_MAX = 3;
@@ -130,18 +133,19 @@ public record LeaseRoutes(HttpLoopContext loop) {
     private void end(ApiRequest request) {
         loop.requireServing();
         Session revoked = revokedSession(request);
+        boolean cancelsMinHolds = request.isHeaderTrue(CANCEL_MIN_HOLD) && revoked == null;
+        LeaseSessions sessions = new LeaseSessions(loop, request.caller());
         Future<Request> ending = revoked != null
                 ? Future.succeededFuture(new Request.ExpireSession(revoked.id()))
-                : new LeaseSessions(loop, request.caller())
-                        .find(request.lease())
-                        .map(session -> new Request.CloseSession(session.id()));
+                : sessions.find(request.lease()).map(session -> new Request.CloseSession(session.id()));
         Future<ApiResponse> ended = ending.compose(end -> loop.submit(Submission.ofServer(end)))
-                .map(committed -> {
+                .compose(committed -> {
                     if (committed.result() instanceof Result.Failed failed
                             && failed.why() != ErrorCode.SESSION_EXPIRED) {
                         throw new IllegalStateException("cannot revoke the lease: " + failed.why());
                     }
-                    return ApiResponse.noContent();
+                    Future<?> done = cancelsMinHolds ? sessions.cancelMinHolds(committed) : Future.succeededFuture();
+                    return done.map(ApiResponse.noContent());
                 });
         request.respond(ended);
     }

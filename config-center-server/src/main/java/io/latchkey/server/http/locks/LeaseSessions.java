@@ -10,12 +10,15 @@ import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authz.Authentication;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +106,21 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
         return SessionBinding.isRevoked(tree, loop.policy(tree), session.id());
     }
 
+    /**
+     * Ends the minimum holds that outlast a closed lease. Closing comes first, so that no request that is still in
+     * flight can start another one.
+     */
+    Future<?> cancelMinHolds(Committed closed) {
+        List<Future<Committed>> deletions = new ArrayList<>();
+        for (Change change : closed.changes()) {
+            if (change instanceof Change.Created created && created.node().kind() == NodeKind.TOMBSTONE) {
+                deletions.add(
+                        loop.submit(Submission.ofServer(new Request.Delete(created.path(), Request.ANY_VERSION))));
+            }
+        }
+        return Future.all(deletions);
+    }
+
     /** Keeps the session alive on a best-effort basis. This does not extend the client's deadline. */
     void touch(Session session) {
         loop.engine().touch(new long[] {session.id()});
@@ -110,20 +128,23 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
 
     /**
      * Like {@link io.latchkey.server.replica.LocalTreeView#submit}, but also fails with {@link
-     * ProblemException#leaseGone}.
+     * ProblemException#leaseGone}. Only a request that joins a queue renews the lease, because a later write to the
+     * entry can follow the client's crash.
      */
     Future<Committed> submit(Session session, Request request) {
         if (!isRevoked(session, loop.view().tree())) {
             return submit(session, request, 0);
         }
-        // A submission in the session's name would renew it.
+        // An earlier leader would renew the session for a submission in its name.
         return request instanceof Request.Delete
                 ? loop.view().submit(Submission.ofServer(request))
                 : Future.failedFuture(ProblemException.leaseGone());
     }
 
     private Future<Committed> submit(Session session, Request request, int moves) {
-        Submission submission = new Submission(session.id(), session.attachment(), Caller.SERVER, null, request);
+        boolean joins = request instanceof Request.Acquire || request instanceof Request.Create;
+        Submission submission = new Submission(
+                session.id(), session.attachment(), joins ? Caller.SERVER : Caller.DELEGATE, null, request);
         return loop.view().submit(submission).compose(committed -> {
             if (!(committed.result() instanceof Result.Failed failed)) {
                 return Future.succeededFuture(committed);

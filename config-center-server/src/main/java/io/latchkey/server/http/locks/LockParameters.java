@@ -22,8 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param retried whether an earlier request of the same attempt may have created the entry
  * @param waitMs how long to wait, or 0 not to wait
  * @param minHoldMs the minimum hold, or 0 for none
+ * @param managed whether the client renews its lease while it waits, and deletes the lease to leave the queue
  */
-record LockParameters(String name, Request.NewEntry queueEntry, boolean retried, int waitMs, long minHoldMs) {
+record LockParameters(
+        String name, Request.NewEntry queueEntry, boolean retried, int waitMs, long minHoldMs, boolean managed) {
+    /** A header, because earlier servers reject unknown fields. */
+    static final String MANAGED_LEASE = "Latchkey-Managed-Lease";
+
     private static final int OWNER_BYTES_MAX = 200;
     static final Set<String> FIELDS = Set.of("lease", "attempt", "waitMs", "shared", "owner", "minHoldMs");
     private static final Pattern ATTEMPT = Pattern.compile("[\\x21-\\x7e]{1,100}");
@@ -31,11 +36,13 @@ record LockParameters(String name, Request.NewEntry queueEntry, boolean retried,
     private static final long VARIANT = 1L << 63;
 
     /** @throws ProblemException if the body does not say what is wanted */
-    static LockParameters of(QueueKind kind, String name, JsonObject body, int waitMsMax) {
+    static LockParameters of(QueueKind kind, String name, JsonObject body, boolean managed, int waitMsMax) {
         String attempt = body.containsKey("attempt") ? BodyFields.text(body, "attempt") : null;
         if (attempt != null && !ATTEMPT.matcher(attempt).matches()) {
             throw ProblemException.badRequest(
                     "\"attempt\" must have 1 to 100 printable ASCII characters without spaces");
+        } else if (attempt == null && managed) {
+            throw ProblemException.badRequest("a request with " + MANAGED_LEASE + " must have an \"attempt\"");
         }
         byte[] owner = BodyFields.text(body, "owner", "").getBytes(StandardCharsets.UTF_8);
         if (owner.length > OWNER_BYTES_MAX) {
@@ -47,7 +54,12 @@ record LockParameters(String name, Request.NewEntry queueEntry, boolean retried,
                         + (BodyFields.isTrue(body, "shared") ? "__READ__" : "lock-");
         Request.NewEntry queueEntry = new Request.NewEntry(kind.path(name), name.split("/", -1).length, prefix, owner);
         return new LockParameters(
-                name, queueEntry, attempt != null, BodyFields.number(body, "waitMs", 0, waitMsMax, 0), minHoldMs);
+                name,
+                queueEntry,
+                attempt != null,
+                BodyFields.number(body, "waitMs", 0, waitMsMax, 0),
+                minHoldMs,
+                managed);
     }
 
     private static long minHoldMs(QueueKind kind, JsonObject body) {

@@ -10,6 +10,8 @@ import io.latchkey.server.http.support.BodyFields;
 import io.latchkey.server.http.support.Endpoint;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
+import io.latchkey.server.http.support.RequestCredential;
+import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.http.support.RequiredPermission;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.security.authz.Action;
@@ -22,6 +24,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that acquire and release locks, or campaign and resign in elections, on behalf of a lease. */
@@ -46,7 +49,8 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         String name = request.queue(kind.parameter);
         JsonObject body = BodyFields.of(request, LockParameters.FIELDS);
         int idleMs = loop.config().limits().idleTimeoutMs();
-        LockParameters wanted = LockParameters.of(kind, name, body, idleMs - idleMs / WAIT_SHARE);
+        boolean managed = request.isHeaderTrue(LockParameters.MANAGED_LEASE);
+        LockParameters wanted = LockParameters.of(kind, name, body, managed, idleMs - idleMs / WAIT_SHARE);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         loop.requireServing();
         if (!loop.dependencies().leases().freeWaits().tryAcquire()) {
@@ -54,7 +58,31 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
                     "the limit of " + loop.dependencies().leases().waitsMax()
                             + " pending lock requests is reached; nothing was changed, so retry later");
         }
-        new PendingLockRequest(loop, wanted, request).start(lease);
+        LeaseSessions sessions = new LeaseSessions(loop, request.caller());
+        RequestCredential.of(request.context()).continueWith(tree -> sessions.newerSecret(lease, tree));
+        new PendingLockRequest(sessions, wanted, new HttpExchange(request)).start(lease);
+    }
+
+    private record HttpExchange(ApiRequest request) implements LockExchange {
+        @Override
+        public void respond(Future<ApiResponse> response) {
+            request.respond(response);
+        }
+
+        @Override
+        public boolean isClosed() {
+            return request.context().response().closed();
+        }
+
+        @Override
+        public void onClose(Runnable action) {
+            RequestLimiter.onClose(request.context(), action);
+        }
+
+        @Override
+        public void onRevoked(Consumer<ProblemException> action) {
+            RequestCredential.of(request.context()).onRevoked(action);
+        }
     }
 
     /** Requires no lock permission, because a lease must be able to give up what it holds. */
@@ -90,6 +118,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
 
     private Future<ApiResponse> release(
             LeaseSessions sessions, Session session, String queue, long token, boolean seesOthers) {
+        sessions.touch(session);
         String queueEntry = queueEntry(loop.view().tree(), session, queue, token);
         if (queueEntry != null) {
             return delete(sessions, session, queueEntry);
@@ -109,7 +138,7 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         });
     }
 
-    /** Deletes a queue entry. Entry names are never reused, so this cannot delete a different one. */
+    /** Deletes a queue entry. The leader checks that it still belongs to the lease. */
     private Future<ApiResponse> delete(LeaseSessions sessions, Session session, String queueEntry) {
         return loop.withTimeout(sessions.submit(session, new Request.Delete(queueEntry, Request.ANY_VERSION)))
                 .map(committed -> {

@@ -5,12 +5,9 @@ import io.latchkey.protocol.ErrorCode;
 import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.http.support.ApiJson;
-import io.latchkey.server.http.support.ApiRequest;
 import io.latchkey.server.http.support.ApiResponse;
 import io.latchkey.server.http.support.HttpLoopContext;
 import io.latchkey.server.http.support.ProblemException;
-import io.latchkey.server.http.support.RequestCredential;
-import io.latchkey.server.http.support.RequestLimiter;
 import io.latchkey.server.lock.LeaderLatches;
 import io.latchkey.server.lock.LeaseCredentials;
 import io.latchkey.server.lock.LockInspector;
@@ -18,6 +15,7 @@ import io.latchkey.server.lock.LockQueue;
 import io.latchkey.server.lock.LockQueueEntry;
 import io.latchkey.server.membership.Feature;
 import io.latchkey.server.replica.NotServingException;
+import io.latchkey.server.replica.OverloadedException;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
@@ -33,9 +31,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,10 +49,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Requests of one attempt can overlap in any order, so two rules protect a lock that was reported as granted. A
  * request writes to the entry before it reports the grant, which invalidates the versions that other requests know. And
  * a request never deletes an entry that was already granted when it took the entry over.
+ *
+ * <p>A late request can also take the entry from one whose client still waits. A request that has lost its client
+ * therefore announces the deletion by rewriting the entry's ACL, and any waiting request then takes the entry over.
+ *
+ * <p>With a {@linkplain LockParameters#managed managed} lease, a request neither deletes the entry nor keeps the lease
+ * alive. The entry then lasts exactly as long as the client's heartbeats.
  */
 public final class PendingLockRequest {
     /** How long an entry is kept after its client disconnects, in case it reconnects. */
     public static final int RECONNECT_GRACE_MS = 5_000;
+
+    /** The last part of that time, which follows the announcement of the deletion. */
+    private static final int NOTICE_MS = 3_000;
 
     private static final int KEEP_ALIVE_SHARE = 4;
     private static final int RETRY_MS = 1_000;
@@ -66,37 +74,38 @@ public final class PendingLockRequest {
     private final HttpLoopContext loop;
     private final LeaseSessions sessions;
     private final LockParameters wanted;
-    private final ApiRequest request;
+    private final LockExchange exchange;
     private final Vertx vertx;
     private final Promise<Void> disconnected = Promise.promise();
     private Request.NewEntry newEntry;
     private boolean responded;
     private boolean revoked;
+    private boolean waited;
 
     /**
      * A queue entry at the version known to this request.
      *
+     * @param aversion the version of its ACL, which an announced deletion changes
      * @param mayBeHeld whether another request may already have reported this entry as granted
      */
-    private record QueueEntry(String path, int version, boolean mayBeHeld) {
+    private record QueueEntry(String path, int version, int aversion, boolean mayBeHeld) {
         QueueEntry(String path, int version) {
-            this(path, version, false);
+            this(path, version, 0, false);
         }
     }
 
-    PendingLockRequest(HttpLoopContext loop, LockParameters wanted, ApiRequest request) {
-        this.loop = loop;
-        this.sessions = new LeaseSessions(loop, request.caller());
+    PendingLockRequest(LeaseSessions sessions, LockParameters wanted, LockExchange exchange) {
+        this.loop = sessions.loop();
+        this.sessions = sessions;
         this.wanted = wanted;
         this.newEntry = wanted.queueEntry();
-        this.request = request;
-        this.vertx = request.context().vertx();
+        this.exchange = exchange;
+        this.vertx = loop.view().vertx();
     }
 
     /** Starts the request and responds asynchronously. The wait slot is released when all work is done. */
     void start(LeaseCredentials lease) {
-        RequestLimiter.onClose(request.context(), disconnected::tryComplete);
-        RequestCredential.of(request.context()).continueWith(tree -> sessions.newerSecret(lease, tree));
+        exchange.onClose(disconnected::tryComplete);
         sessions.find(lease)
                 .compose(this::keptAlive, failure -> {
                     respond(Future.failedFuture(failure));
@@ -106,7 +115,7 @@ public final class PendingLockRequest {
     }
 
     private Future<Void> keptAlive(Session session) {
-        RequestCredential.of(request.context()).onRevoked(problem -> onRevoked(session, problem));
+        exchange.onRevoked(problem -> onRevoked(session, problem));
         if (responded) {
             return Future.succeededFuture();
         }
@@ -115,14 +124,17 @@ public final class PendingLockRequest {
         return loop.withTimeout(tryEnqueue(session))
                 .compose(entry -> awaitGrant(session, entry), failure -> {
                     respond(Future.failedFuture(failure));
-                    return isOutcomeUnknown(failure) ? cleanUpUnknownEntry(session) : Future.succeededFuture();
+                    return isOutcomeUnknown(failure) && !wanted.managed()
+                            ? cleanUpUnknownEntry(session)
+                            : Future.succeededFuture();
                 })
                 .onComplete(done -> vertx.cancelTimer(timer));
     }
 
     /** Keeps the lease alive while its client waits for the response. */
     private void keepAlive(Session session) {
-        if (!responded
+        if (!wanted.managed()
+                && !responded
                 && !isDisconnected()
                 && !sessions.isRevoked(session, loop.view().tree())) {
             sessions.touch(session);
@@ -135,7 +147,7 @@ public final class PendingLockRequest {
      */
     private void onRevoked(Session session, ProblemException problem) {
         revoked = true;
-        if (sessions.isBoundToCaller(session) && !request.context().response().headWritten()) {
+        if (sessions.isBoundToCaller(session)) {
             respond(Future.failedFuture(ProblemException.leaseGone()));
         } else {
             respond(Future.failedFuture(problem));
@@ -145,7 +157,7 @@ public final class PendingLockRequest {
 
     private void respond(Future<ApiResponse> reply) {
         responded = true;
-        request.respond(reply);
+        exchange.respond(reply);
     }
 
     // Creating the entry.
@@ -221,12 +233,18 @@ public final class PendingLockRequest {
 
     /** Takes over an entry that an earlier request of the attempt created and may be about to abandon. */
     private Future<QueueEntry> takeOver(Session session, String path, int round) {
+        return claim(session, path)
+                .compose(entry -> entry.map(Future::succeededFuture).orElseGet(() -> again(session, round)));
+    }
+
+    /** Writes to the entry, which invalidates the versions that other requests know. Empty if the write is rejected. */
+    private Future<Optional<QueueEntry>> claim(Session session, String path) {
         Request write = new Request.SetData(path, newEntry.data(), Request.ANY_VERSION);
         return sessions.submit(session, write)
-                .compose(committed -> committed.result() instanceof Result.Updated now
-                        ? Future.succeededFuture(
-                                new QueueEntry(path, now.stat().version(), isGranted(committed.tree(), path)))
-                        : again(session, round));
+                .map(committed -> committed.result() instanceof Result.Updated now
+                        ? Optional.of(new QueueEntry(
+                                path, now.stat().version(), now.stat().aversion(), isGranted(committed.tree(), path)))
+                        : Optional.empty());
     }
 
     private Future<QueueEntry> again(Session session, int round) {
@@ -261,7 +279,7 @@ public final class PendingLockRequest {
      */
     private Future<Void> cleanUpUnknownEntry(Session session) {
         Promise<Void> gone = Promise.promise();
-        vertx.setTimer(RECONNECT_GRACE_MS, fired -> withdrawUnreported(session, gone));
+        vertx.setTimer(RECONNECT_GRACE_MS - NOTICE_MS, fired -> withdrawUnreported(session, gone));
         return gone.future();
     }
 
@@ -274,7 +292,7 @@ public final class PendingLockRequest {
                         gone.complete();
                     } else {
                         String path = ZPath.child(newEntry.queue(), name);
-                        withdraw(session, new QueueEntry(path, UNTOUCHED), gone);
+                        announceWithdrawal(session, new QueueEntry(path, UNTOUCHED), gone);
                     }
                 })
                 .onFailure(failure -> vertx.setTimer(RETRY_MS, fired -> withdrawUnreported(session, gone)));
@@ -287,32 +305,62 @@ public final class PendingLockRequest {
         if (LeaderLatches.latchBefore(loop.view().tree(), newEntry.queue(), ZPath.name(entry.path())) != null) {
             return giveUp(session, entry, this::behindLatch); // The latch joined concurrently.
         }
-        Promise<Void> turn = Promise.promise();
-        Future<Void> decided = loop.reads().until(() -> !isQueued(entry));
-        decided.onSuccess(ignored -> turn.tryComplete());
-        disconnected.future().onSuccess(ignored -> turn.tryComplete());
-        long timer = vertx.setTimer(Math.max(1, wanted.waitMs()), fired -> turn.tryComplete());
-        // A granted lock wins over a simultaneous timeout.
-        return turn.future().compose(ignored -> {
-            vertx.cancelTimer(timer);
-            loop.reads().cancel(decided);
+        Promise<Void> ended = Promise.promise();
+        disconnected.future().onSuccess(ignored -> ended.tryComplete());
+        long timer = vertx.setTimer(Math.max(1, wanted.waitMs()), fired -> ended.tryComplete());
+        return awaitTurn(session, entry, ended.future()).onComplete(done -> vertx.cancelTimer(timer));
+    }
+
+    /** @param ended completes when the wait times out or the client disconnects */
+    private Future<Void> awaitTurn(Session session, QueueEntry entry, Future<Void> ended) {
+        waited |= isQueued(session, entry);
+        Future<Void> changed = loop.reads().until(() -> !isQueued(session, entry) || isWithdrawalAnnounced(entry));
+        return Future.any(changed, ended).compose(ignored -> {
+            loop.reads().cancel(changed);
             if (isDisconnected()) {
                 return retainAfterDisconnect(session, entry);
+            } else if (!isQueued(session, entry)) { // A granted lock wins over a simultaneous timeout.
+                return onTurn(session, entry);
+            } else if (ended.isComplete()) {
+                return giveUp(session, entry, () -> held(loop.view().tree()));
             }
-            return isQueued(entry)
-                    ? giveUp(session, entry, () -> held(loop.view().tree()))
-                    : confirmGrant(session, entry, loop.view().tree());
+            return loop.withTimeout(claim(session, entry.path()))
+                    .compose(
+                            claimed -> claimed.isPresent()
+                                    ? awaitTurn(session, claimed.get(), ended)
+                                    : giveUp(session, entry, PendingLockRequest::removed),
+                            failure -> failUnconfirmed(session, entry, failure));
         });
     }
 
-    private boolean isDisconnected() {
-        return disconnected.future().isComplete()
-                || request.context().response().closed();
+    private Future<Void> onTurn(Session session, QueueEntry entry) {
+        DataTree tree = loop.view().tree();
+        if (waited && wanted.managed() && wanted.minHoldMs() > 0 && node(session, entry, tree) != null) {
+            // The client may have crashed during the wait, so only its next request starts the minimum hold.
+            return giveUp(session, entry, () -> held(tree));
+        }
+        keepAlive(session);
+        return confirmGrant(session, entry, tree);
     }
 
-    private boolean isQueued(QueueEntry entry) {
+    private boolean isDisconnected() {
+        return disconnected.future().isComplete() || exchange.isClosed();
+    }
+
+    private boolean isQueued(Session session, QueueEntry entry) {
         DataTree tree = loop.view().tree();
-        return tree.node(entry.path()) != null && !isGranted(tree, entry.path());
+        return node(session, entry, tree) != null && !isGranted(tree, entry.path());
+    }
+
+    private boolean isWithdrawalAnnounced(QueueEntry entry) {
+        ZNode now = loop.view().tree().node(entry.path());
+        return now != null && now.aversion() > entry.aversion();
+    }
+
+    /** Returns null if the entry is gone, even if another lease's entry has the same name by now. */
+    private static @Nullable ZNode node(Session session, QueueEntry entry, DataTree tree) {
+        ZNode found = tree.node(entry.path());
+        return found != null && found.owner() == session.id() ? found : null;
     }
 
     private boolean isGranted(DataTree tree, String path) {
@@ -321,7 +369,7 @@ public final class PendingLockRequest {
 
     /** Writes the granted entry, unless no other request can know it or this request has just done so. */
     private Future<Void> confirmGrant(Session session, QueueEntry entry, DataTree tree) {
-        ZNode node = tree.node(entry.path());
+        ZNode node = node(session, entry, tree);
         if (node == null || !wanted.retried() || entry.mayBeHeld()) {
             return startMinHold(session, entry, tree);
         }
@@ -342,15 +390,16 @@ public final class PendingLockRequest {
 
     /** Starts the minimum hold, if any, and reports the grant. A later {@link #withdraw} cancels the minimum hold. */
     private Future<Void> startMinHold(Session session, QueueEntry entry, DataTree tree) {
-        ZNode node = tree.node(entry.path());
+        ZNode node = node(session, entry, tree);
         if (node == null || wanted.minHoldMs() == 0 || MinHold.of(node) != null) {
             return sendResult(session, entry, tree);
         }
         // Any further write comes from another request, which may report the grant.
-        QueueEntry confirmed =
-                new QueueEntry(entry.path(), entry.version() + (wanted.retried() ? 1 : 0), entry.mayBeHeld());
+        QueueEntry confirmed = new QueueEntry(
+                entry.path(), entry.version() + (wanted.retried() ? 1 : 0), entry.aversion(), entry.mayBeHeld());
+        byte[] key = loop.dependencies().leases().ids().newPassword();
         MinHoldRequest minHold =
-                new MinHoldRequest(wanted.minHoldMs(), UUID.randomUUID().toString());
+                new MinHoldRequest(wanted.minHoldMs(), HexFormat.of().formatHex(key));
         return loop.withTimeout(sessions.submit(session, MinHold.request(entry.path(), minHold)))
                 .compose(
                         committed -> switch (committed.result().error()) {
@@ -372,21 +421,28 @@ public final class PendingLockRequest {
 
     private Future<Void> sendResult(Session session, QueueEntry entry, DataTree tree) {
         loop.reads().beforeExpose(tree.zxid());
-        ZNode node = tree.node(entry.path());
+        ZNode node = node(session, entry, tree);
         if (tree.session(session.id()) == null || sessions.isRevoked(session, tree)) {
             respond(Future.failedFuture(ProblemException.leaseGone()));
         } else if (node != null) {
             JsonObject hold = LeaseRoutes.lock(entry.path(), node).put("ttlMs", session.timeoutMs());
             respond(Future.succeededFuture(ApiResponse.ok(hold)));
         } else {
-            respond(Future.failedFuture(ProblemException.conflict(
-                    "another client removed this request from the queue; request the lock again")));
+            respond(Future.failedFuture(removed()));
         }
         return Future.succeededFuture();
     }
 
-    /** Deletes the entry before reporting that the lock was not acquired. */
+    private static ProblemException removed() {
+        return ProblemException.conflict("another client removed this request from the queue; request the lock again");
+    }
+
+    /** Reports that the lock was not acquired. Deletes the entry first, unless the client manages its lease. */
     private Future<Void> giveUp(Session session, QueueEntry entry, Supplier<ProblemException> reason) {
+        if (wanted.managed()) {
+            respond(Future.failedFuture(reason.get()));
+            return Future.succeededFuture();
+        }
         Promise<Void> gone = Promise.promise();
         withdraw(session, entry, gone);
         respond(loop.withTimeout(gone.future()).map(done -> {
@@ -400,12 +456,34 @@ public final class PendingLockRequest {
      * not block others.
      */
     private Future<Void> retainAfterDisconnect(Session session, QueueEntry entry) {
-        if (entry.mayBeHeld()) {
+        if (entry.mayBeHeld() || wanted.managed()) {
             return Future.succeededFuture();
         }
         Promise<Void> gone = Promise.promise();
-        vertx.setTimer(revoked ? 1 : RECONNECT_GRACE_MS, fired -> withdraw(session, entry, gone));
+        if (revoked) {
+            vertx.setTimer(1, fired -> withdraw(session, entry, gone));
+        } else {
+            vertx.setTimer(RECONNECT_GRACE_MS - NOTICE_MS, fired -> announceWithdrawal(session, entry, gone));
+        }
         return gone.future();
+    }
+
+    /** Deletes an entry after any request that still waits for it has had time to take it over. */
+    private void announceWithdrawal(Session session, QueueEntry entry, Promise<Void> gone) {
+        ZNode node = node(session, entry, loop.latest());
+        if (node == null || (node.version() != entry.version() && !Arrays.equals(node.data(), REVOCATION_DATA))) {
+            gone.complete();
+            return;
+        }
+        sessions.submit(session, new Request.SetAcl(entry.path(), Acl.OPEN, Request.ANY_VERSION))
+                .onComplete(announced -> {
+                    if (announced.cause() instanceof NotServingException
+                            || announced.cause() instanceof OverloadedException) {
+                        vertx.setTimer(RETRY_MS, fired -> announceWithdrawal(session, entry, gone));
+                    } else { // A full disk rejects the announcement, but must not keep the lock blocked.
+                        vertx.setTimer(NOTICE_MS, fired -> withdraw(session, entry, gone));
+                    }
+                });
     }
 
     /** Deletes an entry, retrying until it is gone or another request has taken it over. */
@@ -429,10 +507,16 @@ public final class PendingLockRequest {
                         });
     }
 
-    /** Returns the entry's new version if the write came from Curator's Revoker, which does not take the entry over. */
-    private static @Nullable QueueEntry afterRevocationRequest(QueueEntry entry, Committed committed) {
+    /**
+     * Returns the entry's new version if the last write came from Curator's Revoker, which does not take the entry over.
+     * If a granted entry has other new writes, one of them may have confirmed the grant.
+     */
+    private @Nullable QueueEntry afterRevocationRequest(QueueEntry entry, Committed committed) {
         ZNode node = committed.tree().node(entry.path());
-        return failed(committed) && node != null && Arrays.equals(node.data(), REVOCATION_DATA)
+        return committed.result().error() == ErrorCode.BAD_VERSION
+                        && node != null
+                        && Arrays.equals(node.data(), REVOCATION_DATA)
+                        && (node.version() == entry.version() + 1 || !isGranted(committed.tree(), entry.path()))
                 ? new QueueEntry(entry.path(), node.stat().version())
                 : null;
     }
@@ -451,8 +535,11 @@ public final class PendingLockRequest {
                 ? "'" + wanted.name() + "' was held when the wait timed out"
                 : "'" + wanted.name() + "' is held by "
                         + (holder.owner().isEmpty() ? ApiJson.session(holder.session()) : holder.owner());
+        String advice = wanted.managed()
+                ? "; repeat this request, or delete the lease to leave the queue"
+                : "; this request has left the queue. Retry, or increase waitMs";
         return ProblemException.lockHeld(
-                holderText + "; this request has left the queue. Retry, or increase waitMs",
+                holderText + advice,
                 holder == null ? null : LockViewRoutes.entry(holder),
                 queue == null ? 0 : queue.waiting());
     }

@@ -178,10 +178,18 @@ public final class ApiRequest {
 
     /** Returns a boolean query parameter, which defaults to false. */
     public boolean isTrue(String name) {
-        String value = Objects.requireNonNullElse(query(name), "false");
+        return parseBoolean("query parameter " + name, query(name));
+    }
+
+    /** Returns a boolean header, which defaults to false. */
+    public boolean isHeaderTrue(String name) {
+        return parseBoolean("header " + name, header(name));
+    }
+
+    private static boolean parseBoolean(String what, @Nullable String text) {
+        String value = Objects.requireNonNullElse(text, "false");
         if (!value.equals("true") && !value.equals("false")) {
-            throw ProblemException.badRequest(
-                    "query parameter " + name + " must be true or false, but is '" + value + "'");
+            throw ProblemException.badRequest(what + " must be true or false, but is '" + value + "'");
         }
         return value.equals("true");
     }

@@ -8,6 +8,7 @@ import io.latchkey.server.security.authz.AccessPolicy;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.runtime.ZabServer.Committed;
 import io.latchkey.zab.runtime.ZabServer.ServerState;
+import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
@@ -187,16 +188,21 @@ public final class SessionReaper implements LoopObserver {
         });
     }
 
-    /** No server reports a grant to an ended session, so an entry that is waiting now can never be in use. */
+    /**
+     * No server reports a grant to an ended session, so an entry that is waiting now can never be in use. The end is
+     * final, so each deletion only has to check that the entry still belongs to the session.
+     */
     private Future<?> removeWaitingEntries(long id) {
         DataTree tree = view.tree();
         SessionBinding binding = SessionBinding.of(tree, access.of(tree), id);
-        if (binding == null || !binding.ended()) {
+        Session session = tree.session(id);
+        if (session == null || binding == null || !binding.ended()) {
             candidates.add(id); // The session has expired or was confirmed concurrently.
             return Future.succeededFuture();
         }
         return Future.join(waitingEntries(tree, id).stream()
-                .map(path -> view.submit(Submission.ofServer(new Request.Delete(path, Request.ANY_VERSION))))
+                .map(path -> new Request.Delete(path, Request.ANY_VERSION))
+                .map(delete -> view.submit(new Submission(id, session.attachment(), Caller.DELEGATE, null, delete)))
                 .toList());
     }
 

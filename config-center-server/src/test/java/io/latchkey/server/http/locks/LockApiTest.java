@@ -654,6 +654,44 @@ class LockApiTest {
         server.tree().tombstones().forEach(path -> server.submit(new Request.Delete(path, Request.ANY_VERSION)));
     }
 
+    private static HttpResponse<String> acquireManaged(String lock, JsonObject requestBody) {
+        return server.post("/api/v1/locks/acquire/" + lock, requestBody, LockParameters.MANAGED_LEASE, "true");
+    }
+
+    @Test
+    void managed_waiter_stays_queued_until_its_lease_ends() {
+        held(acquire("managed", withLease(lease())));
+        String lease = lease();
+        assertBadRequest(acquireManaged("managed", withLease(lease)), "attempt");
+
+        assertProblem(
+                acquireManaged("managed", withLease(lease).put("attempt", "a").put("waitMs", 1)), 409, "held");
+
+        assertThat(queued(server.tree(), "managed")).isEqualTo(2);
+        server.delete(LEASES + "/" + lease);
+        assertThat(queued(server.tree(), "managed")).isEqualTo(1);
+    }
+
+    @Test
+    void waiting_request_does_not_renew_a_managed_lease() {
+        held(acquire("silent", withLease(lease())));
+
+        JsonObject wait = withLease(lease(SHORT_MS)).put("attempt", "a").put("waitMs", LONG_MS);
+
+        assertProblem(acquireManaged("silent", wait), 410, "lease-gone");
+    }
+
+    @Test
+    void minimum_hold_of_an_unused_grant_can_be_cancelled() {
+        String lease = lease();
+        held(acquire("unused", withLease(lease).put("minHoldMs", 3_600_000)));
+        assertBadRequest(server.delete(LEASES + "/" + lease, "Latchkey-Cancel-Min-Hold", "yes"), "true or false");
+
+        server.delete(LEASES + "/" + lease, "Latchkey-Cancel-Min-Hold", "true");
+
+        held(acquire("unused", withLease(lease())));
+    }
+
     @Test
     void invalid_minimum_hold_is_rejected() {
         JsonObject request = withLease(lease());

@@ -8,13 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.http.ScriptedEngine;
 import io.latchkey.server.http.StandaloneHttpServer;
+import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
+import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Submission;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -138,6 +143,64 @@ class LockRaceTest {
         assertProblem(acquire("revoked", withNewLease().put("waitMs", 1)), 409, "held");
 
         assertThat(queue("revoked")).containsExactly(holder.getString("entry"));
+    }
+
+    @Test
+    void revocation_request_does_not_let_a_stale_request_delete_a_confirmed_grant() {
+        JsonObject holder = hold("confirmed", withNewLease());
+        engine.beforeNext(Request.Delete.class, withdrawal -> {
+            delete(entryPath(holder));
+            write(withdrawal.path(), bytes("confirmed by another request"));
+            write(withdrawal.path(), bytes("__REVOKE__"));
+        });
+
+        assertProblem(acquire("confirmed", withNewLease().put("attempt", "1").put("waitMs", 1)), 409, "held");
+
+        assertThat(queue("confirmed")).hasSize(1);
+    }
+
+    @Test
+    void minimum_hold_of_a_managed_waiter_starts_only_with_its_next_request() throws Exception {
+        JsonObject holder = hold("job", withNewLease());
+        JsonObject wait =
+                withNewLease().put("attempt", "1").put("waitMs", 40_000).put("minHoldMs", 3_600_000);
+        Supplier<HttpResponse<String>> request =
+                () -> server.post("/api/v1/locks/acquire/job", wait, LockParameters.MANAGED_LEASE, "true");
+        CompletableFuture<HttpResponse<String>> first =
+                CompletableFuture.supplyAsync(request, task -> new Thread(task).start());
+        Waiting.until("the request is queued", () -> queue("job").size() == 2);
+        String entry = "/locks/job/" + queue("job").get(1);
+        // Its reaction to an announced deletion shows that the request is waiting.
+        engine.commit(Submission.ofServer(new Request.SetAcl(entry, Acl.OPEN, Request.ANY_VERSION)));
+        Waiting.until(
+                "the request takes the entry over",
+                () -> server.tree().node(entry).version() == 1);
+
+        delete(entryPath(holder));
+
+        assertProblem(first.join(), 409, "held");
+        assertThat(MinHold.of(server.tree().node(entry))).isNull();
+        assertThat(entryPath(json(request.get()))).isEqualTo(entry);
+        assertThat(MinHold.of(server.tree().node(entry))).isNotNull();
+    }
+
+    @Test
+    void late_release_spares_the_entry_of_another_lease_that_has_the_same_name() {
+        String other = entryPath(hold("rival", withNewLease()));
+        Session rival = server.tree().session(server.tree().node(other).owner());
+        JsonObject lease = withNewLease();
+        JsonObject hold = hold("reused", lease);
+        engine.beforeNext(Request.Delete.class, release -> {
+            delete(release.path());
+            Request again = new Request.Create(release.path(), null, Acl.OPEN, CreateMode.EPHEMERAL);
+            engine.commit(new Submission(rival.id(), rival.attachment(), Caller.SERVER, null, again));
+        });
+
+        HttpResponse<String> response =
+                server.post("/api/v1/locks/release/reused", lease.put("token", hold.getString("token")));
+
+        assertThat(json(response).getBoolean("released")).isFalse();
+        assertThat(queue("reused")).containsExactly(hold.getString("entry"));
     }
 
     @Test

@@ -194,7 +194,7 @@ public final class Primary {
             propose(self, 0, Submission.ofServer(new Request.Sync()));
             return false;
         }
-        if (submission.sessionId() != 0) {
+        if (submission.sessionId() != 0 && !submission.caller().isDelegate()) {
             sessions.touch(submission.sessionId(), ticks);
         }
         advanceTime();
