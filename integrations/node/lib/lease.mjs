@@ -1,5 +1,6 @@
 // Acquires, renews and releases the leases of locks and elections.
 
+import { randomUUID } from "node:crypto";
 import { inspect } from "node:util";
 import { milliseconds } from "./arguments.mjs";
 import {
@@ -11,18 +12,22 @@ import {
   REQUEST_TIMEOUT,
   RESPONSE_GRACE,
   sleep,
+  within,
 } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
 import { LeaseLostError, UnavailableError } from "./errors.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
-const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position the servers retain for 5 seconds
+const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position earlier servers retain for only 5 seconds
 const LEASE_SHARE = 5 / 6; // of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 const QUIET_ROUNDS = 5; // how often a lock waiter tries each server before it logs the failure and slows down
+// Only heartbeats renew such a lease, and only its end leaves the queue.
+const MANAGED_LEASE = { "Latchkey-Managed-Lease": "true" };
+const CANCEL_MIN_HOLD = { "Latchkey-Cancel-Min-Hold": "true" };
 
 /** The methods of Lease that only this module calls. */
 const AWAIT_GRANT = Symbol("awaitGrant");
-const RELEASE = Symbol("release");
+const ABANDON = Symbol("abandon");
 
 export class Lease {
   #context;
@@ -34,7 +39,7 @@ export class Lease {
   #releasing;
   #ended = new AbortController();
   #listeners = new Set();
-  #close = () => this[RELEASE]("the client was closed", Infinity);
+  #close = () => this.#release("the client was closed");
 
   constructor(context, name, session, sent, binding) {
     this.name = name;
@@ -73,18 +78,29 @@ export class Lease {
   }
 
   release() {
-    return this[RELEASE]("", Infinity);
+    return this.#release("");
   }
 
-  async [RELEASE](reason, timeout) {
-    if (this.valid() && this.#end(reason)) {
-      const request = { method: "DELETE", path: "leases/" + this.#session, binding: this.#binding };
-      this.#releasing = this.#context.cluster.call(request, Math.min(this.#expiry, now() + timeout)).catch((e) => {
-        if (!this.token || e.status === 410) return;
-        this.#context.log("warn", `cannot release ${this.name}; its lease will expire: ${e.message}`);
-      });
-    }
+  async #release(reason) {
+    if (this.valid() && this.#end(reason)) this.#releasing = this.#delete(this.#expiry);
     await this.#releasing;
+  }
+
+  /** Ends a lease that the application never received, although a server may have granted the lock. */
+  async [ABANDON](hasMinHold) {
+    const wasValid = this.valid() && this.#end("");
+    // An expiry would not cancel the minimum hold, so the retries continue in the background.
+    if (hasMinHold) await within(CLEANUP_TIMEOUT, this.#delete(now() + this.#context.sessionTimeout));
+    else if (wasValid) await this.#delete(Math.min(this.#expiry, now() + CLEANUP_TIMEOUT));
+  }
+
+  #delete(until) {
+    const headers = this.token ? {} : CANCEL_MIN_HOLD;
+    const request = { method: "DELETE", path: "leases/" + this.#session, headers, binding: this.#binding };
+    return this.#context.cluster.call(request, until).catch((e) => {
+      if (!this.token || e.status === 410) return;
+      this.#context.log("warn", `cannot release ${this.name}; its lease will expire: ${e.message}`);
+    });
   }
 
   #expiryReason() {
@@ -163,6 +179,7 @@ export class Lease {
   async [AWAIT_GRANT](path, options, end, signal) {
     const stop = linked(signal, this.#ended.signal);
     const { cluster, owner } = this.#context;
+    const attempt = randomUUID(); // names the queue entry
     try {
       for (let unconfirmed = false, rejections = 0; this.valid(); ) {
         // The request times out before the server's wait does. The next request with the same attempt resumes the
@@ -170,14 +187,14 @@ export class Lease {
         const sent = now();
         const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
         const timeout = Math.min(end + RESPONSE_GRACE - sent, REQUEST_TIMEOUT);
-        const body = { lease: this.#session, attempt: "1", owner, ...options, waitMs };
+        const body = { lease: this.#session, attempt, owner, ...options, waitMs };
         const name = encodeURIComponent(this.#context.scopePrefix + this.name);
-        const request = { method: "POST", path: path + name, body, binding: this.#binding };
+        const request = { method: "POST", path: path + name, body, headers: MANAGED_LEASE, binding: this.#binding };
         try {
           const grant = await cluster.attempt(request, timeout, stop.signal, waitMs >= timeout);
           signal.throwIfAborted();
           if (unconfirmed) {
-            // The server of a failed request later removes the queue entry, unless another request has taken it
+            // An earlier server removes the queue entry of a failed request, unless another request has taken it
             // over. The last request may have created the entry instead, so send one more.
             unconfirmed = false;
           } else if (this.valid()) {
@@ -229,7 +246,7 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
       try {
         granted = await lease[AWAIT_GRANT](path, options, end, signal);
       } finally {
-        if (!granted) await lease[RELEASE]("", CLEANUP_TIMEOUT);
+        if (!granted) await lease[ABANDON]("minHoldMs" in options);
       }
       if (granted !== null) return granted ? lease : null;
       if (now() >= end) throw new UnavailableError("the session expired: " + lease.signal.reason.message);

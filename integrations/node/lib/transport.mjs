@@ -37,7 +37,7 @@ function parseResponse(server, status, location, text) {
 
 /**
  * Sends a request to one server, once.
- * @typedef {{method: string, path: string, body?: object, once?: boolean, binding?: Binding}} Request
+ * @typedef {{method: string, path: string, body?: object, headers?: object, once?: boolean, binding?: Binding}} Request
  *   `once` marks it as not idempotent
  */
 export class Transport {
@@ -107,7 +107,8 @@ export class Transport {
   /** @param {Request} request */
   async #exchange(server, request, token, { signal, lookup }) {
     const { method, path, body } = request;
-    const headers = { Accept: "application/json", "User-Agent": "latchkey-node" };
+    /** @type {Record<string, string>} */
+    const headers = { Accept: "application/json", "User-Agent": "latchkey-node", ...request.headers };
     if (body) headers["Content-Type"] = "application/json";
     if (token) {
       if (!/^[!-~]+$/.test(token.trim())) {

@@ -77,3 +77,19 @@ scenario("a grant after a failed request is confirmed", async ({ name, connect, 
   await connect(url).lock(name).acquire();
   assert.ok(requests >= 3);
 });
+
+scenario("a grant that never arrives leaves no minimum hold", async ({ name, client, connect, proxy }) => {
+  const cancel = new AbortController();
+  const url = await proxy((request, socket) => {
+    if (request.includes("/acquire")) socket.write = () => cancel.abort();
+  });
+  const lock = connect(url).lock(name, { minHold: 3_600_000 });
+  await assert.rejects(lock.acquire({ signal: cancel.signal }), { name: "AbortError" });
+  await until(() => client.lock(name).tryAcquire());
+});
+
+scenario("a waiter manages its lease", async ({ name, connect, proxy }) => {
+  const requests = [];
+  await connect(await proxy((request) => void requests.push(request))).lock(name).acquire();
+  assert.match(requests.find((request) => request.includes("/acquire")), /Latchkey-Managed-Lease: true/);
+});

@@ -12,7 +12,7 @@ import threading
 from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Type, TypeVar, Union
 
 from .client import Client, Entry
-from .concurrency import _CANCEL_LATENCY, _CLEANUP_TIMEOUT, _T, _submit
+from .concurrency import _CANCEL_LATENCY, _T, _submit
 from .election import Election, Leader
 from .lease import Lease
 from .lifecycle import _failure, _failure_at_close
@@ -31,7 +31,7 @@ async def _in_thread(work: Callable[[threading.Event], _T]) -> _T:
     def undo() -> None:
         result = None if future.exception() else future.result()
         if isinstance(result, Lease):
-            result._release("", _CLEANUP_TIMEOUT)
+            result._abandon()
 
     try:
         return await asyncio.wrap_future(future)

@@ -19,9 +19,11 @@ from .transport import _Request
 if TYPE_CHECKING:
     from .client import Client
 
-_RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position the servers retain for 5 seconds
+_RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position earlier servers retain for only 5 seconds
 _LEASE_SHARE = 5 / 6  # of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 _QUIET_ROUNDS = 5  # how often a lock waiter tries each server before it logs the failure and slows down
+_MANAGED_LEASE = "Latchkey-Managed-Lease: true"  # only heartbeats renew the lease, and only its end leaves the queue
+_CANCEL_MIN_HOLD = "Latchkey-Cancel-Min-Hold: true"
 
 _L = TypeVar("_L", bound="Lease")
 
@@ -43,6 +45,7 @@ class Lease:
         self._validity = self._ttl * _LEASE_SHARE
         self._expiry = sent + self._validity
         self._process = os.getpid()
+        self._has_min_hold = False
         self._outcome: Optional[str] = None  # the reason for the loss, or "" after a release
         self._renewal_error: Optional[LatchkeyError] = None
         self._callbacks: List[Callable[[str], Any]] = []
@@ -128,16 +131,37 @@ class Lease:
         if reason:
             _start(self.name, run)
 
-    def _release(self, reason: str, timeout: float = math.inf) -> None:
+    def _release(self, reason: str) -> None:
         if self._reason() is None and self._end(reason):
+            self._delete(self._expiry, used=bool(self.token))
+            self._join_heartbeat()
+
+    def _abandon(self) -> None:
+        """Ends a lease that the application never received, although a server may have granted the lock."""
+        was_valid = self._reason() is None and self._end("")
+        if self._has_min_hold:
+            # An expiry would not cancel the minimum hold, so the retries continue in the background.
+            until = time.monotonic() + self._ttl
             try:
-                until = min(self._expiry, time.monotonic() + timeout)
-                self._client._cluster.call(_Request("DELETE", "leases/" + self._session, binding=self._binding), until)
-            except LatchkeyError as e:
-                if self.token and e.status != 410:
-                    _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
-            if self._heartbeat is not threading.current_thread():
-                self._heartbeat.join(_CLEANUP_TIMEOUT)
+                _start(self.name, lambda: self._delete(until, used=False)).join(_CLEANUP_TIMEOUT)
+            except RuntimeError:  # Python 3.12 cannot start threads during interpreter shutdown
+                self._delete(until, used=False)
+        elif was_valid:
+            self._delete(min(self._expiry, time.monotonic() + _CLEANUP_TIMEOUT), used=False)
+        self._join_heartbeat()
+
+    def _delete(self, until: float, used: bool) -> None:
+        headers = () if used else (_CANCEL_MIN_HOLD,)
+        request = _Request("DELETE", "leases/" + self._session, binding=self._binding, headers=headers)
+        try:
+            self._client._cluster.call(request, until)
+        except LatchkeyError as e:
+            if self.token and e.status != 410:
+                _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
+
+    def _join_heartbeat(self) -> None:
+        if self._heartbeat is not threading.current_thread():
+            self._heartbeat.join(_CLEANUP_TIMEOUT)
 
     def _release_after_block(self, failed: bool) -> None:
         """Reports a loss at the end of a critical section, unless another exception is propagating."""
@@ -186,6 +210,8 @@ class Lease:
 
     def _await_grant(self, path: str, options: Dict[str, Any], end: float, cancelled: _Cancelled) -> Optional[bool]:
         """Returns whether the lock was granted by `end`, or None if the session expired first."""
+        self._has_min_hold = "minHoldMs" in options
+        attempt = os.urandom(16).hex()  # names the queue entry
         unconfirmed = False
         rejections = 0  # consecutive
         while self.valid():
@@ -194,10 +220,10 @@ class Lease:
             # the queue position on any server, so a paused server delays the grant only briefly.
             wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
             timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
-            body: Dict[str, Any] = {"lease": self._session, "attempt": "1", "owner": self._client.owner, **options}
+            body: Dict[str, Any] = {"lease": self._session, "attempt": attempt, "owner": self._client.owner, **options}
             body["waitMs"] = math.ceil(1000 * wait)
             name = quote(self._client._scope_prefix + self.name, safe="")
-            request = _Request("POST", path + name, body, binding=self._binding)
+            request = _Request("POST", path + name, body, binding=self._binding, headers=(_MANAGED_LEASE,))
             try:
                 grant = self._client._cluster.attempt(
                     request, timeout, lambda: cancelled() or not self.valid(), expect_timeout=wait >= timeout
@@ -224,7 +250,7 @@ class Lease:
                     raise
                 continue
             if unconfirmed:
-                # The server of a failed request later removes the queue entry, unless another request has taken it
+                # An earlier server removes the queue entry of a failed request, unless another request has taken it
                 # over. The last request may have created the entry instead, so send one more.
                 unconfirmed = False
             elif self.valid():
@@ -255,11 +281,11 @@ def _acquire(
             if stopped():
                 raise CancelledError(f"the wait for {name} was cancelled, or the client was closed")
         except BaseException:
-            lease._release("", _CLEANUP_TIMEOUT)
+            lease._abandon()
             raise
         if granted:
             return lease
-        lease._release("", _CLEANUP_TIMEOUT)
+        lease._abandon()
         if granted is False:
             return None
         if time.monotonic() >= end:

@@ -16,7 +16,7 @@ import socket
 import ssl
 import threading
 import time
-from typing import Any, Callable, Dict, List, NamedTuple, Optional, cast
+from typing import Any, Callable, Dict, List, NamedTuple, Optional, Tuple, cast
 from urllib.parse import urlsplit
 
 from .concurrency import _CANCEL_LATENCY, _Deadline, _T, _start, _submit
@@ -200,6 +200,7 @@ class _Request(NamedTuple):
     body: Any = None
     idempotent: bool = True
     binding: Optional[_Binding] = None
+    headers: Tuple[str, ...] = ()
 
 
 class _Transport:
@@ -220,7 +221,7 @@ class _Transport:
         tls = self._tls if url.scheme == "https" else None
         body = b"" if request.body is None else json.dumps(request.body).encode()
         head = [f"{request.method} {url.path}/api/v1/{request.path} HTTP/1.1", "Host: " + url.netloc]
-        head += ["Accept: application/json", "User-Agent: latchkey-python"]
+        head += ["Accept: application/json", "User-Agent: latchkey-python", *request.headers]
         if request.method != "GET":
             head += ["Content-Type: application/json", f"Content-Length: {len(body)}"]
         if token:

@@ -1,5 +1,6 @@
 """Tests the acquisition, renewal and loss of leases."""
 
+import json
 import queue
 import threading
 import time
@@ -90,3 +91,21 @@ class LeaseTest(Base):
 
         self.connect(self.proxy(fail_the_first).url).lock(self.name).acquire()
         self.assertGreaterEqual(len(requests), 3)
+
+    def test_a_grant_that_never_arrives_leaves_no_minimum_hold(self):
+        cancel = threading.Event()
+
+        def lose_the_grant(request):
+            if b"/acquire" in request:
+                api("POST", "locks/acquire/" + self.name, json.loads(request.partition(b"\r\n\r\n")[2]))
+                cancel.set()
+                return SILENCE
+
+        lock = self.connect(self.proxy(lose_the_grant).url).lock(self.name, min_hold=3600)
+        self.assertRaises(latchkey.CancelledError, lock.try_acquire, LONG, cancel=cancel)
+        until(lambda: self.client.lock(self.name).try_acquire())
+
+    def test_a_waiter_manages_its_lease(self):
+        requests = []
+        self.connect(self.proxy(requests.append).url).lock(self.name).acquire()
+        self.assertIn(b"Latchkey-Managed-Lease: true", next(each for each in requests if b"/acquire" in each))
