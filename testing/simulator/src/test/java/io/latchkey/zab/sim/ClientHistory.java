@@ -77,7 +77,8 @@ final class ClientHistory {
                     () -> "request " + txn.originNumber() + " was committed twice or never requested");
             submission = request.submission();
             // A server submits for an HTTP lease, whose concurrent requests have no order.
-            boolean ordered = !submission.caller().equals(Caller.SERVER);
+            boolean ordered = !submission.caller().equals(Caller.SERVER)
+                    && !submission.caller().isDelegate();
             if (submission.sessionId() != 0 && ordered && !isOutOfSession(txn.txn())) {
                 Long last = lastSeq.put(submission.sessionId(), request.seq());
                 verdict.that(
@@ -97,7 +98,7 @@ final class ClientHistory {
             List<ErrorCode> opErrors = txn.txn() instanceof Txn.Failed failed ? failed.ops() : List.of();
             expectedResults.put(p.zxid(), model.apply(p.zxid(), submission, opErrors));
         }
-        sim.locks().onCommitted(p.zxid(), txn);
+        sim.locks().onCommitted(p.zxid(), txn, submission);
     }
 
     /** A late request from a connection whose session has moved or ended. It is rejected, and therefore harmless. */

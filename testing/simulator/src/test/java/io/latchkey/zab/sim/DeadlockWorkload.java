@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Applications in a ring, each of which holds its own lock while it waits indefinitely for the next one's. Only the
- * servers can end the resulting deadlocks, by failing a wait that allows it.
+ * Applications in a ring, each of which holds its own lock while it waits indefinitely for the next one's. The
+ * servers end the resulting deadlocks by failing a wait that allows it, but some dissolve at about the same time.
  */
 final class DeadlockWorkload implements Workload {
     static final String CHECKER = "Deadlocks";
@@ -93,6 +93,9 @@ final class DeadlockWorkload implements Workload {
         }
 
         private void acquireNext(Runnable releaseOwn) {
+            if (random.oneIn(2)) {
+                process.later(random.between(300, 800), releaseOwn);
+            }
             process.later(
                     random.between(1, 200),
                     () -> acquire(next, nextOptions, releaseNext -> {

@@ -5,10 +5,13 @@ import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.sim.LockQueues.Entry;
 import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Submission;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.Txn.TxnRecord;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +36,9 @@ final class LockHistory {
     private final WakeUps wakeUps;
     private final Set<SimHold> holds = new LinkedHashSet<>();
     private final Map<String, Tokens> tokens = new HashMap<>(); // granted last, by queue
-    private final Set<String> forceReleased = new HashSet<>(); // entries that their owners did not delete
-
-    private final Set<String> inCycle = new HashSet<>(); // entries that may be failed to break a deadlock
+    private final Set<String> forceReleased = new HashSet<>(); // entries that an operator has deleted
+    private final Set<Submission> ofOperators = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<Long, Runnable> deletionChecks = new HashMap<>(); // by session
     private final Map<Long, Long> stoppedMs = new HashMap<>(); // by session: the end of its stop time
 
     LockHistory(Simulation sim) {
@@ -62,30 +65,50 @@ final class LockHistory {
         return permits;
     }
 
-    // Committed transactions.
-
-    void onCommitted(long zxid, TxnRecord txn) {
-        queues.setZxid(zxid);
-        permits.onCommitted(zxid, txn.txn());
-        checkVictim(txn.txn());
-        minHolds.onCommitted(txn, sim.clock().nowMs());
-        onOps(zxid, txn, txn.txn());
-        minHolds.checkEnded(queues, forceReleased);
-        inCycle.addAll(queues.victimsInCycles());
+    void onForceRequested(Submission deletion) {
+        ofOperators.add(deletion);
     }
 
-    /** A transaction that stores the reason for breaking a deadlock must delete a wait that was part of one. */
-    private void checkVictim(Txn txn) {
-        if (txn instanceof Txn.Multi multi
-                && multi.ops().get(multi.ops().size() - 1) instanceof Txn.Create reason
-                && reason.path().startsWith(ReservedPath.DEADLOCKS)
-                && multi.ops().get(multi.ops().size() - 2) instanceof Txn.Delete victim) {
+    boolean isForceReleased(String entry) {
+        return forceReleased.contains(entry);
+    }
+
+    /** Adds a check of the deletions in an HTTP lease's name, which a server submits. */
+    void checkDeletionsOf(long session, Runnable check) {
+        deletionChecks.put(session, check);
+    }
+
+    // Committed transactions.
+
+    void onCommitted(long zxid, TxnRecord txn, Submission submission) {
+        if (ofOperators.remove(submission) && txn.txn() instanceof Txn.Delete forced) {
+            sim.rareStates().saw(RareState.PLACE_TAKEN_AWAY);
+            forceReleased.add(forced.path());
+        }
+        queues.setZxid(zxid);
+        permits.onCommitted(zxid, txn.txn());
+        minHolds.onCommitted(txn, submission.request(), sim.clock().nowMs());
+        onOps(zxid, txn, txn.txn());
+        minHolds.checkEnded(queues, forceReleased);
+    }
+
+    /** Apart from an operator, only the deadlock breaker may delete an entry that is not its own. */
+    private void checkDeletion(Entry entry, TxnRecord txn) {
+        if (txn.sessionId() == entry.session()) {
+            deletionChecks.getOrDefault(entry.session(), () -> {}).run();
+        } else {
+            boolean hasReason = txn.txn() instanceof Txn.Multi multi
+                    && multi.ops().stream()
+                            .anyMatch(
+                                    op -> op instanceof Txn.Create c && c.path().startsWith(ReservedPath.DEADLOCKS));
+            verdict.that(hasReason, "LockEntries", () -> "neither its owner nor an operator deleted " + entry);
             sim.rareStates().saw(RareState.DEADLOCK_BROKEN);
             verdict.that(
-                    inCycle.contains(victim.path()),
+                    queues.isVictimInCycle(entry),
                     DeadlockWorkload.CHECKER,
-                    () -> victim.path() + " was deleted, but did not allow that or was never in a cycle: " + queues);
+                    () -> entry.path() + " was deleted, but does not allow that or is not in a cycle: " + queues);
         }
+        checkNotHeld(entry.path());
     }
 
     private void onOps(long zxid, TxnRecord txn, Txn op) {
@@ -112,18 +135,18 @@ final class LockHistory {
             checkWriter(create.path(), GuardedWrite.token(create.data()));
         } else if (op instanceof Txn.Create create && LockQueues.isEntry(create.path())) {
             checkNew(create.path(), create.ephemeralOwner());
+            minHolds.onCreated(create.path());
             queues.add(create.path(), create.ephemeralOwner(), zxid, sim.clock().nowMs());
         } else if (op instanceof Txn.Delete delete) {
             Entry entry = queues.get(delete.path());
             if (entry != null) {
-                checkDelay(entry, byLeader);
-                queues.remove(entry);
-                if (txn.sessionId() != entry.session() && !entry.isTombstone()) {
-                    sim.rareStates().saw(RareState.PLACE_TAKEN_AWAY);
-                    forceReleased.add(entry.path());
-                } else {
-                    checkNotHeld(entry);
+                checkDelay(entry);
+                if (!entry.isTombstone() && !forceReleased.contains(entry.path())) {
+                    checkDeletion(entry, txn);
                 }
+                queues.remove(entry);
+            } else if (PermitHistory.isPermit(delete.path())) {
+                checkNotHeld(delete.path());
             }
         } else if (op instanceof Txn.SetData write && GuardedWrite.isValue(write.path())) {
             checkWriter(write.path(), GuardedWrite.token(write.data()));
@@ -131,7 +154,7 @@ final class LockHistory {
             checkNotHeld(close.id());
             List<String> retained =
                     close.delayed().stream().map(close.ephemerals()::get).toList();
-            if (byLeader) {
+            if (byLeader || close.expired()) {
                 checkRetained(close.id(), retained);
             }
             int tombstones = queues.close(
@@ -170,12 +193,12 @@ final class LockHistory {
     }
 
     /** The owner must invalidate its lease before it deletes the entry, whether or not another client waits. */
-    private void checkNotHeld(Entry entry) {
+    private void checkNotHeld(String entry) {
         for (SimHold hold : holds) {
             verdict.that(
-                    !hold.entries().contains(entry.path()) || !hold.isValid(),
+                    !hold.entries().contains(entry) || !hold.isValid(),
                     MUTUAL_EXCLUSION,
-                    () -> hold + " is valid for its owner, who has deleted its entry");
+                    () -> hold + " is valid for its owner, but its entry is deleted");
         }
     }
 
@@ -190,8 +213,8 @@ final class LockHistory {
         }
     }
 
-    private void checkDelay(Entry entry, boolean byLeader) {
-        if (entry.isTombstone() && byLeader) {
+    private void checkDelay(Entry entry) {
+        if (entry.isTombstone()) {
             long ms = sim.clock().nowMs() - entry.sinceMs();
             verdict.that(
                     ms >= LockDelay.ms(entry.path()),

@@ -42,7 +42,6 @@ final class LockQueues {
     private final Map<String, TreeMap<Long, Entry>> queues = new TreeMap<>(); // by order
     private final Map<String, Entry> entries = new HashMap<>(); // by path
     private final Map<Long, Set<Entry>> bySession = new HashMap<>();
-    private final List<String> victims = new ArrayList<>(); // paths of waits that may be failed
     private final Map<String, Long> lastRemovals = new HashMap<>(); // zxid by queue
     private long lastOrder;
     private long zxid;
@@ -80,9 +79,6 @@ final class LockQueues {
     /** Appends an entry. A reader that replaces a writer is placed directly after that writer instead. */
     void add(String path, long session, long czxid, long nowMs) {
         Entry writer = isShared(path) ? entries.get(path.replace(READER, WRITER)) : null;
-        if (path.contains(EntryName.VICTIM)) {
-            victims.add(path);
-        }
         lastOrder += 2;
         long order = writer == null ? lastOrder : writer.order + 1;
         Entry entry = new Entry(path, session, order, czxid, nowMs, false);
@@ -152,12 +148,9 @@ final class LockQueues {
         return null;
     }
 
-    /** Returns the waiting entries that allow being failed, and whose sessions wait for each other in a cycle. */
-    List<String> victimsInCycles() {
-        victims.removeIf(path -> !entries.containsKey(path));
-        return victims.stream()
-                .filter(path -> waitsFor(entries.get(path), entries.get(path).session, new HashSet<>()))
-                .toList();
+    /** Returns whether the entry allows being failed, and waits in a cycle of sessions now. */
+    boolean isVictimInCycle(Entry entry) {
+        return entry.path.contains(EntryName.VICTIM) && waitsFor(entry, entry.session, new HashSet<>());
     }
 
     private boolean waitsFor(Entry waiter, long session, Set<Long> visited) {

@@ -1,6 +1,8 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.LockDelay;
+import io.latchkey.zab.tree.MinHold;
+import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,13 +27,18 @@ final class MinHoldHistory {
         this.verdict = verdict;
     }
 
-    void onCommitted(Txn.TxnRecord txn, long realMs) {
+    void onCommitted(Txn.TxnRecord txn, Request request, long realMs) {
         nowMs += Math.max(txn.timeMs() - lastLeaderMs, realMs - lastRealMs);
         lastLeaderMs = txn.timeMs();
         lastRealMs = realMs;
-        if (txn.txn() instanceof Txn.SetAcl set) {
+        if (txn.txn() instanceof Txn.SetAcl set && MinHold.requestedBy(request) != null) {
             startedMs.putIfAbsent(set.path(), nowMs);
         }
+    }
+
+    /** A late HTTP request can create an entry with the name of an earlier one. */
+    void onCreated(String entry) {
+        startedMs.remove(entry);
     }
 
     boolean hasStarted(String entry) {

@@ -1,6 +1,7 @@
 package io.latchkey.zab.sim;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.NodeKind;
@@ -11,7 +12,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -183,11 +183,14 @@ public final class ReferenceModel {
     }
 
     /** Simulated clients change only their own minimum holds, so their keys always match. */
-    private String setMinHold(long session, String path, long ms) {
+    private String setAcl(long session, String path, @Nullable MinHoldRequest minHold) {
         Node node = nodes.get(path);
         if (node == null) {
             return Results.failed(ErrorCode.NO_NODE);
+        } else if (minHold == null) {
+            return Results.updated(node.version);
         }
+        long ms = minHold.ms();
         String entry = path.replace("/_d_", "/_c_");
         if (node.owner != session && !minHoldSinceMs.containsKey(entry)) {
             return Results.failed(ErrorCode.NO_AUTH);
@@ -255,15 +258,12 @@ public final class ReferenceModel {
                 return Results.failed(ErrorCode.NOT_EMPTY);
             }
             tree.put(r.path(), null);
-            if (node.owner == session && isInMinHold(r.path())) {
+            if (node.owner == session && r.version() == Request.ANY_VERSION && isInMinHold(r.path())) {
                 addTombstone(r.path(), tree);
             }
             return Results.DONE;
         } else if (request instanceof Request.SetAcl r) {
-            return setMinHold(
-                    session,
-                    r.path(),
-                    Objects.requireNonNull(MinHold.requestedBy(r)).ms());
+            return setAcl(session, r.path(), MinHold.requestedBy(r));
         } else if (request instanceof Request.Check r) {
             Node node = tree.get(r.path());
             return node == null || isVersionMismatch(r.version(), node) ? versionError(node) : Results.DONE;
@@ -408,6 +408,8 @@ public final class ReferenceModel {
         if (parent.owner != 0 || parent.kind == NodeKind.TOMBSTONE) {
             return Results.failed(ErrorCode.NO_CHILDREN_FOR_EPHEMERALS);
         }
+        minHoldSinceMs.remove(path); // A late HTTP request can reuse the name of an entry.
+        minHoldUntilMs.remove(path);
         tree.put(parentPath, parent.withCreate());
         NodeKind kind = r.mode().kind();
         tree.put(path, new Node(0, Results.number(r.data()), kind == NodeKind.EPHEMERAL ? session : 0, 0, kind));

@@ -267,6 +267,26 @@ enum ServerMutations implements SourceMutation {
             Runs.WITH_LOCKS,
             "a deadlock is broken by failing a wait that does not allow it",
             server("lock/DeadlockBreaker", "VICTIM.matcher(wait.entry()).matches()", "true")),
+    DISSOLVED_DEADLOCK_BROKEN(
+            Runs.WAITERS,
+            "a deadlock's victim is deleted although the cycle no longer exists",
+            server("lock/DeadlockBreaker", "new ArrayList<>(cycleChecks(deadlock))", "new ArrayList<>()")),
+    LIVE_WAITER_WITHDRAWN(
+            Runs.WAITERS,
+            "the entry of a managed lease is deleted after a disconnect",
+            server("http/locks/PendingLockRequest", "entry.mayBeHeld() || wanted.managed()", "entry.mayBeHeld()")),
+    WITHDRAWAL_NOT_CONTESTED(
+            Runs.WAITERS,
+            "a late HTTP request deletes the entry for which another request waits",
+            server("http/locks/PendingLockRequest", "|| isWithdrawalAnnounced(entry)", "")),
+    DEAD_WAITER_RENEWED(
+            Runs.WAITERS,
+            "a waiting request renews a managed lease",
+            server("http/locks/PendingLockRequest", "if (!wanted.managed()", "if (true")),
+    DELEGATE_RENEWS(
+            Runs.WAITERS,
+            "a server's write to the entry of a crashed client renews its lease",
+            runtime("leader/Primary", "&& !submission.caller().isDelegate()", "")),
     RELEASE_SPLIT(
             Runs.WITH_LOCKS,
             "a subscriber receives only part of a release",

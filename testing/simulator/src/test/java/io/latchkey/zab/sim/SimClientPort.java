@@ -3,6 +3,7 @@ package io.latchkey.zab.sim;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.http.locks.SimLockRoutes;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.server.replica.LocalTreeView;
@@ -42,6 +43,7 @@ final class SimClientPort {
     private final DeliveryTable deliveries;
     private final Set<SimConnection> connections = new LinkedHashSet<>();
     private @Nullable LocalTreeView httpView;
+    private @Nullable SimLockRoutes lockRoutes;
 
     SimClientPort(Simulation sim, SimNode node, SimRandom random) {
         vertx = new SimVertx(sim, node, random);
@@ -100,6 +102,8 @@ final class SimClientPort {
                 LocalTreeView view = LocalTreeView.attach(context, node.engine());
                 view.setEager(false);
                 httpView = view;
+                lockRoutes =
+                        new SimLockRoutes(view, node.engine(), new SessionIds(node.id(), new SplittableRandom(seed)));
                 return Future.succeededFuture();
             };
             failOnError(vertx.vertx().deployVerticle(httpLoop, new DeploymentOptions()));
@@ -113,6 +117,11 @@ final class SimClientPort {
             view.catchUp();
             request.accept(view);
         });
+    }
+
+    /** Use only {@linkplain #onHttpLoop on the HTTP event loop}. */
+    SimLockRoutes lockRoutes() {
+        return Objects.requireNonNull(lockRoutes, "this run has no lock clients");
     }
 
     private static void failOnError(Future<?> started) {

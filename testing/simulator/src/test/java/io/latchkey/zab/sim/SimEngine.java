@@ -177,6 +177,7 @@ final class SimEngine implements ZabServer {
     /** Deletes a lock's queue entry, as a forced release does. */
     void forceRelease(String entry) {
         Submission delete = Submission.ofServer(new Request.Delete(entry, Request.ANY_VERSION));
+        sim.locks().onForceRequested(delete);
         submit(delete, new ReplyTo(timeouts, entry));
     }
 

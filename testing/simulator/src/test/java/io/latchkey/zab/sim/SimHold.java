@@ -87,6 +87,19 @@ final class SimHold {
                 null);
     }
 
+    /** The hold of an HTTP client, which ends it with its own requests. */
+    static SimHold of(String entry, long token, long session, BooleanSupplier valid) {
+        return new SimHold(
+                List.of(entry),
+                new FencingToken(LockQueues.queue(entry), token),
+                session,
+                false,
+                valid,
+                new CompletableFuture<>(),
+                CompletableFuture::new,
+                null);
+    }
+
     List<String> entries() {
         return entries;
     }

@@ -24,7 +24,9 @@ import io.vertx.core.spi.transport.Transport;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -51,8 +53,10 @@ final class SimVertx {
     private final int lagMs;
     private final List<Listener> listeners = new ArrayList<>();
     private final VertxInternal vertx = implement(VertxInternal.class, this::callVertx);
+    private final Set<Long> timers = new HashSet<>();
     private Loop current;
     private int lastPort;
+    private long lastTimer;
 
     SimVertx(Simulation sim, SimNode node, SimRandom random) {
         this.node = node;
@@ -93,6 +97,7 @@ final class SimVertx {
             case "deployVerticle" -> deploy(arguments[0], (DeploymentOptions) arguments[1]);
             case "setPeriodic" -> current.schedule((Long) arguments[0], true, (Handler<Long>) arguments[1]);
             case "setTimer" -> current.schedule((Long) arguments[0], false, (Handler<Long>) arguments[1]);
+            case "cancelTimer" -> timers.remove((Long) arguments[0]);
             case "executeBlocking" -> current.executeBlocking((Callable<Object>) arguments[0]);
             case "createNetServer" -> netServer((NetServerOptions) arguments[0]);
             case "transport" ->
@@ -172,13 +177,20 @@ final class SimVertx {
         }
 
         private long schedule(long delayMs, boolean periodic, Handler<Long> handler) {
+            timers.add(++lastTimer);
+            fireAfter(delayMs, lastTimer, periodic, handler);
+            return lastTimer;
+        }
+
+        private void fireAfter(long delayMs, long timer, boolean periodic, Handler<Long> handler) {
             runAfter(delayMs, () -> {
-                handler.handle(0L);
-                if (periodic) {
-                    schedule(delayMs, true, handler);
+                if (periodic ? timers.contains(timer) : timers.remove(timer)) {
+                    handler.handle(timer);
+                    if (periodic) {
+                        fireAfter(delayMs, timer, true, handler);
+                    }
                 }
             });
-            return 0; // Timers end with the process and are never cancelled.
         }
 
         private Future<Object> executeBlocking(Callable<Object> work) {

@@ -134,6 +134,11 @@ final class Simulation {
         return plan.setup();
     }
 
+    /** Returns whether no fault has been injected into the cluster, or is planned before the final checks. */
+    boolean isFaultFree() {
+        return plan.plannedFaults().isEmpty() && clock.nowMs() < plan.faultMs();
+    }
+
     List<SimClient> clientList() {
         return clientList;
     }

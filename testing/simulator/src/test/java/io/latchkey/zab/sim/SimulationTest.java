@@ -39,6 +39,20 @@ class SimulationTest {
         });
     }
 
+    @Test
+    @Tag("e2e")
+    void http_waiters_withstand_lost_late_and_repeated_requests() {
+        for (long seed = 1; seed <= 3; seed++) {
+            run(SourceMutation.Runs.WAITERS.plan(seed));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void http_waiters_have_no_violation_for_new_seeds() {
+        Seeds.forLongRun(100).stream().forEach(seed -> run(SourceMutation.Runs.WAITERS.plan(seed)));
+    }
+
     @ParameterizedTest
     @EnumSource(FaultProfile.class)
     @Tag("e2e")

@@ -19,6 +19,8 @@ interface SourceMutation {
         WITH_LOCKS,
         /** Lock clients that mostly just renew their leases. */
         HOLDERS,
+        /** A minute in which only the lock clients and their requests suffer faults. */
+        WAITERS,
         /** Three servers whose only faults are leadership transfers. */
         TRANSFERS,
         /** Three servers whose only faults are pauses of the leader. */
@@ -37,6 +39,14 @@ interface SourceMutation {
                 case WITHOUT_LOCKS -> Plan.of(Setup.of(seed)).withLockers(List.of());
                 case WITH_LOCKS -> Plan.of(Setup.of(seed)).locked();
                 case HOLDERS -> Plan.of(Setup.of(seed)).withHolders();
+                case WAITERS ->
+                    new Plan(
+                            new Setup(seed, 3, FaultProfile.MIXED),
+                            60_000,
+                            List.of(),
+                            List.of(),
+                            List.of(0),
+                            Integer.MAX_VALUE);
                 case TRANSFERS -> only(seed, 6, Fault.TRANSFER);
                 case PAUSES -> only(seed, 4, Fault.PAUSE_LEADER);
                 case FLAPPING ->

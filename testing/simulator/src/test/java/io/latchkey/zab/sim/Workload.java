@@ -17,6 +17,7 @@ interface Workload {
         }
         workloads.add(new IdleHolders(sim));
         workloads.add(new HttpLeaseHolders(sim));
+        workloads.add(new HttpWaiters(sim));
         return workloads;
     }
 
