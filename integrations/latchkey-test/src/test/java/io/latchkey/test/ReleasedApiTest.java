@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Test;
 class ReleasedApiTest {
     @Test
     void no_released_api_is_removed() {
-        ApiBaseline.check("latchkey-test", PublicApi.of(Path.of("target/classes"), "io.latchkey.test"));
+        ApiBaseline.check(
+                "latchkey-test",
+                PublicApi.of(Path.of("target/classes"), "io.latchkey.test", "io.latchkey.test.spring"));
     }
 }
