@@ -61,6 +61,14 @@ groups:
           description: >-
             The cluster does not recover automatically. Do not delete any volume. The server logs show which server
             still has the data.
+      - alert: LatchkeyDataConflict
+        expr: latchkey_data_conflict == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          runbook_url: https://latchkey.invalid/blob/main/docs/run/runbook.md#latchkeydataconflict
+          summary: "The data of {{ $labels.instance }} conflicts with that of another server"
+          description: A data directory was restored, replaced or rolled back. Do not delete any volume before you have read /readyz?verbose.
       - alert: LatchkeyNotServing
         expr: latchkey_serving == 0 unless on (job, instance) latchkey_disk_hangs == 1
         for: 5m

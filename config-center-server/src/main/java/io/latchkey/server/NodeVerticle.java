@@ -104,7 +104,7 @@ public final class NodeVerticle extends VerticleBase {
     private final FeatureLevels features;
     private final Consumer<Throwable> onFatal;
     /** Closes whichever of the storage, the peers and the engine are open. */
-    private AutoCloseable close = () -> {};
+    private volatile AutoCloseable close = () -> {};
 
     /** Certificates of the ports that open before HTTP, keyed by settings prefix. */
     private final Map<String, ServerTls> certificates = new TreeMap<>();
@@ -199,6 +199,12 @@ public final class NodeVerticle extends VerticleBase {
 
     private Storage openStorage() throws IOException {
         Storage storage = machine.open(components.disk());
+        close = storage;
+        Path peerFeatures = config.dataDir().resolve("member-features");
+        if (machine.usesDataDir()) {
+            new MembershipCheck(config, components.engine().zab().quorum())
+                    .run(storage.identities().identity(), peerFeatures);
+        }
         String reason = run.past().lastDivergence();
         if (run.fromPeers() && reason != null) {
             storage.quarantine(reason);
@@ -209,14 +215,13 @@ public final class NodeVerticle extends VerticleBase {
                 return save;
             });
             MemberReportedValuesFile.attach(config.dataDir().resolve("member-limits"), capacity.reported(), writer);
-            MemberReportedValuesFile.attach(config.dataDir().resolve("member-features"), features.reported(), writer);
+            MemberReportedValuesFile.attach(peerFeatures, features.reported(), writer);
         }
         return storage;
     }
 
     /** Checks twice, because the kernel may still be closing the listeners of a server that has just stopped. */
     private Future<Storage> checkPorts(Storage storage) {
-        close = storage;
         Callable<Storage> check = () -> {
             PortCheck.run(config);
             return storage;

@@ -135,6 +135,17 @@ public final class EmbeddedNodes implements AutoCloseable {
         assertThat(fatal).as("fatal server errors").isEmpty();
     }
 
+    /** Waits for a fatal error that the test expects. */
+    Throwable awaitFatalError() throws TimeoutException {
+        Waiting.until("a server has failed", () -> !fatal.isEmpty());
+        return fatal.remove(0);
+    }
+
+    /** Returns the value of {@code peers.servers}. */
+    String servers() {
+        return servers;
+    }
+
     public NodeVerticle node(int id) {
         return nodes.get(id).verticle();
     }

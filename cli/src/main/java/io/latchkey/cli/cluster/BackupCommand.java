@@ -11,6 +11,7 @@ import io.latchkey.cli.support.PrintingCommand;
 import io.latchkey.server.backup.Backup;
 import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.server.settings.IoErrorMessages;
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.FilePermissions;
 import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.tree.DataTree;
@@ -297,7 +298,7 @@ public final class BackupCommand extends PrintingCommand {
             try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
                 channel.force(true);
             }
-            RetryingFileOps.move(unfinished, file);
+            DirectorySync.moveDurably(unfinished, file);
             return tree;
         }
 

@@ -1,6 +1,7 @@
 package io.latchkey.server.backup;
 
 import io.latchkey.zab.codec.TreeFormat;
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.RetryingFileOps;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.DiskStorage;
@@ -108,8 +109,8 @@ public final class ImportTarget {
         dataOwner.transferOwnership(List.of(data));
         logOwner.transferOwnership(List.of(log));
         // The order matters: a server does not start if it finds snapshots without a journal.
-        RetryingFileOps.move(data.resolve(SNAPSHOTS), dataDir.resolve(SNAPSHOTS));
-        RetryingFileOps.move(log.resolve(JOURNAL), logDir.resolve(JOURNAL));
+        DirectorySync.moveDurably(data.resolve(SNAPSHOTS), dataDir.resolve(SNAPSHOTS));
+        DirectorySync.moveDurably(log.resolve(JOURNAL), logDir.resolve(JOURNAL));
         delete(data);
         delete(log);
     }

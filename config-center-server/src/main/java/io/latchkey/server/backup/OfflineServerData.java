@@ -93,6 +93,11 @@ public record OfflineServerData(
         if (problem != null) {
             throw new IOException(problem + ". Use the data directory of another server");
         }
+        return replay(progress);
+    }
+
+    /** Like {@link #latestTree}, for the process that holds the directory. Stops at any corruption in the journal. */
+    public DataTree replay(ProgressListener progress) throws IOException {
         DataTree tree = newest(progress);
         try {
             for (Proposal proposal : journal.log()) {

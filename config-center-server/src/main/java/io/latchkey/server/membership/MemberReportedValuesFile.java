@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
@@ -43,6 +44,13 @@ public final class MemberReportedValuesFile {
         MemberReportedValuesFile cache = new MemberReportedValuesFile(file, values);
         cache.load();
         values.onChange(() -> writer.execute(cache::save));
+    }
+
+    /** Returns the IDs in the file. Blocks. */
+    public static Set<Integer> servers(Path file) {
+        MemberReportedValues values = new MemberReportedValues();
+        new MemberReportedValuesFile(file, values).load();
+        return values.all().keySet();
     }
 
     private void load() {

@@ -17,9 +17,10 @@ record ProtocolVersions(int min, int max) {
      *   <li>6 lets followers commit sooner; see {@link PeerTransport#IF_DURABLE_VERSION}.
      *   <li>7 introduces the members to joining servers.
      *   <li>8 sends gossip on request; see {@link GossipBarrier}.
+     *   <li>9 compares the data of the servers; see {@link PeerTransport#IDENTITY_VERSION}.
      * </ul>
      */
-    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 8);
+    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 9);
 
     /** The first version that supports member introductions. */
     static final int INTRODUCTION_VERSION = 7;

@@ -46,7 +46,7 @@ final class PortReport implements ServerReport {
 
     @Override
     public boolean readOnlyMode() {
-        return !view.state().serving() && server.config.rules().readOnly();
+        return !view.state().serving() && ReadOnlyMode.isAvailable(server);
     }
 
     @Override

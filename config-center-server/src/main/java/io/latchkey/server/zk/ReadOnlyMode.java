@@ -17,7 +17,14 @@ final class ReadOnlyMode {
     /** A session cannot be closed without a leader, so it remains until it times out. */
     private static final ClientRequest CLOSE_RESPONSE = new ClientRequest.RejectedRequest(ErrorCode.OK, true);
 
+    private static final ClientRequest DISCONNECT = new ClientRequest.RejectedRequest(ErrorCode.NOT_READ_ONLY, true);
+
     private ReadOnlyMode() {}
+
+    /** During a data conflict, the local data may not be the cluster's. */
+    static boolean isAvailable(ZkServer server) {
+        return server.config.rules().readOnly() && server.engine.dataConflict() == null;
+    }
 
     /**
      * Returns the client's existing session, or a new one known only to this server.
@@ -35,8 +42,10 @@ final class ReadOnlyMode {
     }
 
     /** Passes reads through and replaces all other requests with a rejection. */
-    static ClientRequest admit(ClientRequest request) {
-        if (request instanceof ClientRequest.CloseSession) {
+    static ClientRequest admit(ClientRequest request, ZkServer server) {
+        if (!isAvailable(server)) {
+            return DISCONNECT;
+        } else if (request instanceof ClientRequest.CloseSession) {
             return CLOSE_RESPONSE;
         } else if (request instanceof ClientRequest.Ping) {
             return new ClientRequest.Pong();

@@ -266,7 +266,7 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
      */
     private ClientRequest admit(ClientRequest request) {
         if (readOnly) {
-            return ReadOnlyMode.admit(request);
+            return ReadOnlyMode.admit(request, loop.server);
         }
         boolean refused =
                 request instanceof ClientRequest.Ordered r && loop.view().rejectsForLowDisk(r.request());

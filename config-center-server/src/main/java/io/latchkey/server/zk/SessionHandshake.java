@@ -47,8 +47,7 @@ final class SessionHandshake implements ReplyHandle {
             return;
         }
         ServerState server = loop.view().state();
-        if (!server.serving()
-                && !(request.acceptsReadOnly() && loop.server.config.rules().readOnly())) {
+        if (!server.serving() && !(request.acceptsReadOnly() && ReadOnlyMode.isAvailable(loop.server))) {
             connection.close("this server is not serving");
         } else if (request.lastZxidSeen() > loop.view().tree().zxid()) {
             clientIsAhead();

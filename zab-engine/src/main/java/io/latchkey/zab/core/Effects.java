@@ -35,5 +35,11 @@ public interface Effects {
     /** Reports that a quorum confirmed this server's leadership after {@code Zab.confirm} returned this round. */
     void confirmed(long round);
 
+    /**
+     * Reports that this server abandoned a leader whose history lacks the committed {@code zxid}. That requires a disk
+     * that was replaced or rolled back. The driver must take the link down, or the same leader may be elected again.
+     */
+    void leaderRejected(int leader, long zxid);
+
     void roleChanged(Role role, Phase phase, long epoch, int leader);
 }

@@ -219,7 +219,7 @@ final class Follower extends RoleState {
                 zab.epochs.ticket(), // The promise may stem from an earlier session and not be durable yet.
                 leader,
                 new AckEpoch(
-                        followerSession, zab.epochs.current(), history.epochEnds(), history.committed(), promised));
+                        followerSession, zab.epochs.current(), history.epochEnds(), zab.knownCommitted(), promised));
         enterPhase(Phase.SYNCHRONIZATION);
     }
 
@@ -231,7 +231,9 @@ final class Follower extends RoleState {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "TRUNC is the first synchronization message");
-        if (m.keepTo() != zab.history.last()) {
+        if (m.keepTo() < zab.knownCommitted()) {
+            rejectLeader();
+        } else if (m.keepTo() != zab.history.last()) {
             zab.history.truncateAfter(m.keepTo());
             zab.out.truncate(m.keepTo());
         }
@@ -243,9 +245,18 @@ final class Follower extends RoleState {
             return;
         }
         Invariants.that(phase == Phase.SYNCHRONIZATION && !synced, "SNAP is the first synchronization message");
+        if (m.zxid() < zab.knownCommitted()) {
+            rejectLeader();
+            return;
+        }
         zab.history.reset(m.zxid(), m.config());
         zab.out.install(m.zxid(), m.image());
         zab.out.restore(m.zxid(), m.image());
+    }
+
+    private void rejectLeader() {
+        zab.out.leaderRejected(leader, zab.knownCommitted());
+        zab.startElection();
     }
 
     @Override

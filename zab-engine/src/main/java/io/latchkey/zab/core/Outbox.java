@@ -143,6 +143,10 @@ public final class Outbox {
         outputs.add(new Effect.Reconfigured(config));
     }
 
+    void leaderRejected(int leader, long zxid) {
+        outputs.add(new Effect.LeaderRejected(leader, zxid));
+    }
+
     void confirmed(long round) {
         outputs.add(new Effect.Confirmed(round));
     }
@@ -254,6 +258,13 @@ public final class Outbox {
             @Override
             public void performOn(Effects e) {
                 e.reconfigured(config);
+            }
+        }
+
+        record LeaderRejected(int leader, long zxid) implements Effect {
+            @Override
+            public void performOn(Effects e) {
+                e.leaderRejected(leader, zxid);
             }
         }
 

@@ -21,12 +21,15 @@ sealed interface SyncPlan {
      * <p>A snapshot covers only what the leader knows to be committed. For the same reason, it replaces a long DIFF
      * only if the learner has nothing beyond that point.
      *
+     * <p>If the leader lacks the learner's committed zxid, the plan truncates below it, which the learner rejects.
+     *
      * @param epochEnds the last zxid of each of the learner's epochs above {@code committed}, in descending order
      * @param diffBytesMax {@link ZabConfig#diffBytesMax}
      */
     static SyncPlan of(List<Long> epochEnds, long committed, History leader, long diffBytesMax) {
         long common = common(epochEnds, committed, leader);
-        boolean snapshot = common < leader.floor() || leader.committedExceeds(diffBytesMax, common);
+        boolean snapshot =
+                common < leader.floor() || (common >= committed && leader.committedExceeds(diffBytesMax, common));
         return snapshot ? new Snapshot() : new Truncate(common);
     }
 
@@ -37,6 +40,6 @@ sealed interface SyncPlan {
                 return common;
             }
         }
-        return committed;
+        return leader.floorOf(committed);
     }
 }

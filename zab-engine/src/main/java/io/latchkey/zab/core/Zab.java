@@ -19,6 +19,7 @@ public final class Zab {
     final Epochs epochs;
     final History history;
     private final ConfigHistory configs;
+    private final long committedBeforeStart;
     private final boolean[] linked = new boolean[Member.ID_MAX + 1];
     private final boolean[] everLinked = new boolean[Member.ID_MAX + 1];
     private final boolean[] commitsIfDurable = new boolean[Member.ID_MAX + 1]; // As reported by onLinkUp.
@@ -37,6 +38,12 @@ public final class Zab {
 
     /** Starts an election with all links down. The outbox contains the initial effects. */
     public Zab(ZabConfig config, DurableState disk) {
+        this(config, disk, Zxid.NONE);
+    }
+
+    /** @param committedBeforeStart a zxid in the history that an earlier run knew to be committed */
+    public Zab(ZabConfig config, DurableState disk, long committedBeforeStart) {
+        this.committedBeforeStart = committedBeforeStart;
         this.config = config;
         out = new Outbox(config.self());
         epochs = new Epochs(out, disk.acceptedEpoch(), disk.currentEpoch(), disk.disk());
@@ -259,6 +266,11 @@ public final class Zab {
                 diskQuietTicks,
                 quorum(),
                 state.learners());
+    }
+
+    /** Returns the highest zxid known to be committed, which a restarted server may not have delivered again yet. */
+    long knownCommitted() {
+        return Math.max(committedBeforeStart, history.committed());
     }
 
     boolean isLinked(int peer) {

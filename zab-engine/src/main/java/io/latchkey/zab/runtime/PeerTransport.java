@@ -34,6 +34,9 @@ public interface PeerTransport extends TurnRunner, AutoCloseable {
      */
     int IF_DURABLE_VERSION = 6;
 
+    /** The first peer protocol version in which a link starts with the identity of each server's data. */
+    int IDENTITY_VERSION = 9;
+
     /** Returns a transport without peers, for a standalone server. */
     static PeerTransport none() {
         return new NoPeers();

@@ -72,6 +72,11 @@ public interface ZabServer extends AutoCloseable {
         return status().disk().low();
     }
 
+    /** Describes the connected peers whose data conflicts with this server's, or returns null if there are none. */
+    default @Nullable String dataConflict() {
+        return null;
+    }
+
     /** Returns whether so many voters have lost their disks that no election can succeed. */
     default boolean isQuorumLost() {
         return false;

@@ -24,8 +24,17 @@ public final class DataFiles {
     private final @Nullable Path journal;
     private final @Nullable Path snapshots;
     private final @Nullable String owningProcess;
+    private final Path dataDir;
+    private final Path logDir;
 
-    private DataFiles(@Nullable Path journal, @Nullable Path snapshots, @Nullable String owningProcess) {
+    private DataFiles(
+            Path dataDir,
+            Path logDir,
+            @Nullable Path journal,
+            @Nullable Path snapshots,
+            @Nullable String owningProcess) {
+        this.dataDir = dataDir;
+        this.logDir = logDir;
         this.journal = journal;
         this.snapshots = snapshots;
         this.owningProcess = owningProcess;
@@ -44,7 +53,12 @@ public final class DataFiles {
                     dataDir + " contains no journal or snapshots; specify a server's data directory (data.dir) or a "
                             + DataQuarantine.PREFIX + "<n> directory inside it");
         }
-        return new DataFiles(journal, snapshots, DataDir.owningProcess(dataDir).orElse(null));
+        return new DataFiles(
+                dataDir,
+                logDir,
+                journal,
+                snapshots,
+                DataDir.owningProcess(dataDir).orElse(null));
     }
 
     private static @Nullable Path existing(Path directory) {
@@ -97,10 +111,12 @@ public final class DataFiles {
     /** Describes what a recovery would reject or repair, or returns null if the files are intact. */
     public @Nullable String problem() throws IOException {
         try {
-            if (journal != null) {
-                JournalRecovery.of(new SegmentFiles(journal));
+            DiskIdentity identity = new DiskIdentity(dataDir, logDir);
+            String mismatch = identity.mismatch();
+            if (mismatch == null && journal != null) {
+                identity.check(JournalRecovery.of(new SegmentFiles(journal)));
             }
-            return null;
+            return mismatch;
         } catch (CorruptDataException | UnsupportedFormatException e) {
             return e.getMessage();
         }

@@ -1,5 +1,6 @@
 package io.latchkey.zab.storage;
 
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -40,13 +41,18 @@ final class DataQuarantine {
 
     /** @param logDir may be {@code dataDir} */
     DataQuarantine(Path dataDir, Path logDir) {
-        this(dataDir, logDir, Directories::moveDurably);
+        this(dataDir, logDir, DirectorySync::moveDurably);
     }
 
     DataQuarantine(Path dataDir, Path logDir, Mover mover) {
         this.dataDir = dataDir;
         this.logDir = logDir;
         this.mover = mover;
+    }
+
+    /** Returns whether a move was interrupted, so that only part of the data may be in place. */
+    boolean isUnfinished() {
+        return Files.exists(markerFile());
     }
 
     /** Returns whether any quarantined data exists. */

@@ -1,20 +1,16 @@
 package io.latchkey.zab.storage;
 
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.FilePermissions;
-import io.latchkey.zab.platform.Platform;
-import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Directory operations that java.nio lacks: private permissions and durable entries. */
 final class Directories {
@@ -61,31 +57,8 @@ final class Directories {
             // Another server created it concurrently, but its entry may not be durable yet.
         }
         if (parent != null) {
-            force(parent);
+            DirectorySync.force(parent);
         }
-    }
-
-    /** Fsyncs the directory's entries, where the platform supports it. */
-    static void force(Path directory) throws IOException {
-        if (!Platform.of(directory).supportsDirectorySync()) {
-            return;
-        }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
-
-    /** Renames durably, replacing any existing {@code to}. */
-    static void moveDurably(Path from, Path to) throws IOException {
-        RetryingFileOps.move(from, to);
-        force(parent(to));
-        if (!parent(to).equals(parent(from))) {
-            force(parent(from));
-        }
-    }
-
-    private static Path parent(Path path) {
-        return Objects.requireNonNull(path.getParent(), "a data file has a parent directory");
     }
 
     /** Returns the direct children, sorted by name. */

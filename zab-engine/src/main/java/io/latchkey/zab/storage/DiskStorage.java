@@ -32,6 +32,7 @@ public final class DiskStorage implements Storage {
     private final DataQuarantine quarantine;
     private SnapshotDir snapshots;
     private SegmentFiles segments;
+    private DiskIdentity identity;
     private @Nullable ChronicleJournal journal;
     private @Nullable JournalRepair repair;
 
@@ -43,24 +44,30 @@ public final class DiskStorage implements Storage {
         if (unfinished != null) {
             LOG.warn("finished an interrupted quarantine of corrupt files; they are now in {}", unfinished);
         }
-        this.snapshots = openSnapshots();
-        this.segments = openSegments();
+        openDirectories();
     }
 
-    private SnapshotDir openSnapshots() throws IOException {
-        return SnapshotDir.open(held.get(0).child(SNAPSHOTS));
-    }
-
-    private SegmentFiles openSegments() throws IOException {
-        return new SegmentFiles(held.get(held.size() - 1).child(JOURNAL));
+    /** Creates the journal's directory first, because snapshots without one indicate an unmounted disk. */
+    private void openDirectories() throws IOException {
+        segments = new SegmentFiles(held.get(held.size() - 1).child(JOURNAL));
+        snapshots = SnapshotDir.open(held.get(0).child(SNAPSHOTS));
+        identity = new DiskIdentity(config.dataDir(), config.logDir());
     }
 
     /**
      * Locks the directories, creating them if necessary.
      *
-     * @throws IOException if one is in use or not writable
+     * @throws IOException if one is in use or not writable, or if they do not belong together
      */
     public static DiskStorage open(DiskConfig config) throws IOException {
+        String mismatch = new DiskIdentity(config.dataDir(), config.logDir()).mismatch();
+        if (mismatch != null && !new DataQuarantine(config.dataDir(), config.logDir()).isUnfinished()) {
+            throw new IOException(mismatch);
+        }
+        return lock(config);
+    }
+
+    private static DiskStorage lock(DiskConfig config) throws IOException {
         List<DataDir> held = new ArrayList<>();
         try {
             held.add(DataDir.open(config.dataDir()));
@@ -86,7 +93,7 @@ public final class DiskStorage implements Storage {
      * @throws IOException on an I/O error, or if a server is using the data
      */
     public static Path retire(DiskConfig config, String reason) throws IOException {
-        try (DiskStorage storage = open(config)) {
+        try (DiskStorage storage = lock(config)) {
             return storage.quarantine.move(reason);
         }
     }
@@ -120,6 +127,7 @@ public final class DiskStorage implements Storage {
         JournalRecovery recovery = JournalRecovery.withLosses(segments);
         JournalReplayer fold = recovery.fold();
         checkJournalComplete(recovery);
+        identity.check(recovery);
         CorruptDataException damage = recovery.losses.firstCorruption();
         if (damage != null) {
             return recoverWithout(recovery, damage);
@@ -134,6 +142,7 @@ public final class DiskStorage implements Storage {
             // The snapshot is ahead of the journal. Record that later entries follow the snapshot.
             write(new JournalRecord.Install(snapshot), opened, fold);
         }
+        identity.begin(recovery.nextNumber());
         return fold.stateWith(snapshot);
     }
 
@@ -194,9 +203,9 @@ public final class DiskStorage implements Storage {
             journal = null;
         }
         repair = null;
+        identity.close();
         Path where = quarantine.move(reason);
-        snapshots = openSnapshots();
-        segments = openSegments();
+        openDirectories();
         LOG.warn(
                 "{}. All data of this server was quarantined in {}. The server starts empty and does not vote until"
                         + " it has caught up with the leader. Check the disk, then delete that directory",
@@ -279,11 +288,17 @@ public final class DiskStorage implements Storage {
     }
 
     @Override
+    public IdentityStore identities() {
+        return identity;
+    }
+
+    @Override
     public void close() throws IOException {
         try {
             if (journal != null) {
                 journal.close();
             }
+            identity.close();
         } finally {
             close(held);
         }

@@ -5,6 +5,7 @@ import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -105,6 +106,24 @@ final class JournalRecovery {
                 }
                 segments.add(new Segment(number, entry.getValue().base(), scan.position()));
             }
+        }
+        if (!segments.isEmpty()) {
+            checkFullSize(path(lastSegment().number()));
+        }
+        if (unfinishedSegment != null) {
+            checkFullSize(unfinishedSegment);
+        }
+    }
+
+    /**
+     * A segment's size is durable before it gets its name, and it is trimmed only after its successor has started. A
+     * power loss therefore never leaves a short segment at the end.
+     */
+    private void checkFullSize(Path segment) throws IOException {
+        long bytes = Files.size(segment);
+        if (!SegmentGeometry.isFileSize(bytes)) {
+            throw new CorruptDataException("the journal in " + files.directory + " is truncated or lost: "
+                    + segment.getFileName() + " has only " + bytes + " bytes, and no intact segment follows it");
         }
     }
 

@@ -21,6 +21,7 @@ public final class MemoryStorage implements Storage {
     private JournalReplayer forced = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.NONE);
     private final MemorySnapshots snapshots = new MemorySnapshots();
     private @Nullable MemoryJournal journal;
+    private volatile IdentityStore identities = new MemoryIdentity();
 
     /** Returns new, empty storage. */
     public static MemoryStorage empty() {
@@ -80,6 +81,7 @@ public final class MemoryStorage implements Storage {
             crash(0);
             forced = new JournalReplayer(Zxid.NONE, JournalRecord.Epochs.QUARANTINED);
             snapshots.purge(0);
+            identities = new MemoryIdentity();
         } finally {
             lock.unlock();
         }
@@ -109,6 +111,11 @@ public final class MemoryStorage implements Storage {
     }
 
     @Override
+    public IdentityStore identities() {
+        return identities;
+    }
+
+    @Override
     public void close() throws IOException {
         lock.lock();
         try {
@@ -118,6 +125,31 @@ public final class MemoryStorage implements Storage {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    private static final class MemoryIdentity implements IdentityStore {
+        private volatile ServerIdentity identity = ServerIdentity.NONE;
+        private volatile KnownCommits commits = KnownCommits.NONE;
+
+        @Override
+        public ServerIdentity identity() {
+            return identity;
+        }
+
+        @Override
+        public KnownCommits commits() {
+            return commits;
+        }
+
+        @Override
+        public void store(ServerIdentity next) {
+            identity = next;
+        }
+
+        @Override
+        public void store(KnownCommits next) {
+            commits = next;
         }
     }
 

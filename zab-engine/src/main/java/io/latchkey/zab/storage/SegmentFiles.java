@@ -1,5 +1,6 @@
 package io.latchkey.zab.storage;
 
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -120,6 +121,6 @@ final class SegmentFiles {
     }
 
     void force() throws IOException {
-        Directories.force(directory);
+        DirectorySync.force(directory);
     }
 }

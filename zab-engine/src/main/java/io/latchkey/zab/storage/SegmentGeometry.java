@@ -21,6 +21,12 @@ record SegmentGeometry(int blockBytes, int blocks) {
         return new SegmentGeometry(block, (int) Math.max(1, (config.segmentBytes() + block - 1) / block));
     }
 
+    /** Returns whether a segment of any geometry can have this size. */
+    static boolean isFileSize(long bytes) {
+        long quarter = Long.lowestOneBit(bytes);
+        return quarter >= BLOCK_BYTES_MIN / 4 && bytes > quarter && bytes / quarter % 4 == 1;
+    }
+
     long fileBytes() {
         return fileBytes(blocks);
     }

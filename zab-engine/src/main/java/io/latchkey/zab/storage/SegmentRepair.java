@@ -1,5 +1,6 @@
 package io.latchkey.zab.storage;
 
+import io.latchkey.zab.platform.DirectorySync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -25,7 +27,7 @@ final class SegmentRepair {
     private final DataQuarantine.Mover mover;
 
     SegmentRepair(SegmentFiles files) {
-        this(files, Directories::moveDurably);
+        this(files, DirectorySync::moveDurably);
     }
 
     SegmentRepair(SegmentFiles files, DataQuarantine.Mover mover) {
@@ -48,6 +50,8 @@ final class SegmentRepair {
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file), 1 << 16)) {
             copy(scan, gaps, lost, out);
             out.flush();
+            // Recovery treats a shorter last segment as truncated.
+            new ZeroFiller().fill(file, file.size(), Files.size(old));
             file.force(true);
         }
         mover.move(replacement, old);

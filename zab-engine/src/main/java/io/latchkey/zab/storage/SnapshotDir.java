@@ -1,5 +1,6 @@
 package io.latchkey.zab.storage;
 
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.platform.RetryingFileOps;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class SnapshotDir implements SnapshotStore {
         @Override
         public void publish() throws IOException {
             RetryingFileOps.move(path, file(zxid, ""));
-            Directories.force(directory);
+            DirectorySync.force(directory);
         }
 
         @Override
@@ -98,7 +99,7 @@ final class SnapshotDir implements SnapshotStore {
     Path quarantine(long zxid) throws IOException {
         Path quarantine = file(zxid, DAMAGED);
         RetryingFileOps.move(file(zxid, ""), quarantine);
-        Directories.force(directory);
+        DirectorySync.force(directory);
         return quarantine;
     }
 
@@ -108,7 +109,7 @@ final class SnapshotDir implements SnapshotStore {
         while (files.size() > keep) {
             RetryingFileOps.delete(files.pollFirstEntry().getValue());
         }
-        Directories.force(directory);
+        DirectorySync.force(directory);
     }
 
     private NavigableMap<Long, Path> files() throws IOException {

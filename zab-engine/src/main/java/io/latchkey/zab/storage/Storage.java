@@ -44,6 +44,9 @@ public interface Storage extends AutoCloseable {
 
     SnapshotStore snapshots();
 
+    /** Returns the store of the current data, which {@link #quarantine} replaces. */
+    IdentityStore identities();
+
     @Override
     void close() throws IOException;
 }

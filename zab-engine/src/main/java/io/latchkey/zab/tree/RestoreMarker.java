@@ -74,6 +74,12 @@ public final class RestoreMarker {
         return node == null ? null : node.stat();
     }
 
+    /** Returns the zxid of the data that the tree was restored from, or that of the tree if it was never restored. */
+    public static long sourceZxid(DataTree tree) {
+        ZNode node = tree.node(PATH);
+        return node == null ? tree.zxid() : lastSeen(node);
+    }
+
     private static long lastSeen(ZNode node) {
         byte[] zxid = node.data();
         return zxid == null || zxid.length < Long.BYTES ? 0 : (long) ZXID.get(zxid, 0);

@@ -79,6 +79,11 @@ final class EffectsText implements Effects {
     }
 
     @Override
+    public void leaderRejected(int leader, long zxid) {
+        lines.add("reject leader " + leader + " without " + Zxid.toString(zxid));
+    }
+
+    @Override
     public void confirmed(long round) {
         lines.add("confirmed " + round);
     }

@@ -34,6 +34,12 @@ class SyncPlanTest {
     }
 
     @Test
+    void commit_point_that_the_leader_never_had_is_not_common() {
+        assertThat(plan(zxid(2, 7))).isEqualTo(new SyncPlan.Truncate(zxid(1, 4)));
+        assertThat(plan(zxid(9, 1))).isEqualTo(new SyncPlan.Truncate(zxid(3, 2)));
+    }
+
+    @Test
     void learner_below_the_history_floor_gets_a_snapshot() {
         assertThat(plan(zxid(1, 1))).isEqualTo(new SyncPlan.Snapshot());
         assertThat(plan(Zxid.NONE)).isEqualTo(new SyncPlan.Snapshot());

@@ -3,6 +3,7 @@ package io.latchkey.zab.disk;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.storage.DiskSpace;
+import io.latchkey.zab.storage.IdentityStore;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.SnapshotStore;
@@ -41,6 +42,11 @@ final class UnsyncedStorage implements Storage {
     @Override
     public Journal journal() {
         return new Unsynced(storage.journal());
+    }
+
+    @Override
+    public IdentityStore identities() {
+        return storage.identities();
     }
 
     @Override

@@ -20,6 +20,7 @@ final class Disk {
     static final int RECORD_BYTES_MAX = 8 << 10;
 
     static final long SEGMENT_BYTES = 1 << 18;
+    static final int FILE_BYTES = 5 << 16;
 
     private Disk() {}
 

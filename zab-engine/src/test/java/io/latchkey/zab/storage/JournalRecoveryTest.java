@@ -50,8 +50,6 @@ class JournalRecoveryTest {
             Arrays.fill(torn, (int) cut, torn.length, (byte) 0);
             Files.write(file, torn);
             assertThat(recovered(dir).last()).as("zeros from %d", cut).isEqualTo(z(9));
-            Files.write(file, Arrays.copyOf(whole, (int) cut));
-            assertThat(recovered(dir).last()).as("file ends at %d", cut).isEqualTo(z(9));
         }
     }
 
@@ -147,7 +145,7 @@ class JournalRecoveryTest {
         server.killAfter(1, 10);
         Files.write(dir.resolve("journal/metadata.cq4t"), random(128 << 10, 1));
         Files.write(dir.resolve("journal/segment-00100002.zero"), new byte[5000]);
-        Files.write(dir.resolve("journal/segment-00100002.cq4"), new byte[300_000]);
+        Files.write(dir.resolve("journal/segment-00100002.cq4"), new byte[Disk.FILE_BYTES]);
         Files.write(dir.resolve("journal/notes.txt"), new byte[3]);
         reopenAndAppend(dir, 11, 11);
         assertThat(Disk.stateOf(dir).log()).hasSize(11);
@@ -158,7 +156,7 @@ class JournalRecoveryTest {
     @Test
     void new_segment_without_a_valid_header_is_ignored() throws IOException {
         server.killAfter(1, 10);
-        Files.write(dir.resolve("journal/segment-00100002.cq4"), random(300_000, 2));
+        Files.write(dir.resolve("journal/segment-00100002.cq4"), random(Disk.FILE_BYTES, 2));
         reopenAndAppend(dir, 11, 11);
         assertThat(Disk.stateOf(dir).log()).hasSize(11);
     }
@@ -220,14 +218,14 @@ class JournalRecoveryTest {
     void random_corruption_is_harmless_or_reported_with_the_file_name() throws IOException {
         server.stopAfter(1, 400, 1000);
         Map<Path, byte[]> before = contents(dir);
+        before.keySet().removeIf(file -> !file.getFileName().toString().startsWith(SegmentFiles.PREFIX));
         Path copy = root.resolve("copy");
         Files.createDirectories(copy.resolve("journal"));
         Random random = new Random(7);
         int rejected = 0;
         for (int i = 0; i < 300; i++) {
             Map.Entry<Path, byte[]> victim = before.entrySet().stream()
-                    .filter(e -> !e.getKey().toString().endsWith("4t"))
-                    .skip(random.nextInt(before.size() - 1))
+                    .skip(random.nextInt(before.size()))
                     .findFirst()
                     .orElseThrow();
             for (Map.Entry<Path, byte[]> entry : before.entrySet()) {

@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -132,12 +133,14 @@ class JournalVersionsTest {
         }
     }
 
-    /** Unpacks the segment that a server of this version wrote. */
+    /** Unpacks the segment that a server of this version wrote, and restores its preallocated zeros. */
     private Path installFixture(int version) throws IOException {
         Path journal = Files.createDirectories(dir.resolve("journal"));
         try (InputStream stored =
                 JournalVersionsTest.class.getResourceAsStream("/journal-version-" + version + ".gz")) {
-            return Files.write(journal.resolve("segment-00100001.sealed"), new GZIPInputStream(stored).readAllBytes());
+            return Files.write(
+                    journal.resolve("segment-00100001.sealed"),
+                    Arrays.copyOf(new GZIPInputStream(stored).readAllBytes(), Disk.FILE_BYTES));
         }
     }
 

@@ -32,6 +32,7 @@ final class ClusterWarnings {
         ClusterView cluster = loop.cluster();
         DataTree tree = loop.view().tree();
         add(loop.engine().isQuorumLost() ? "quorum-lost" : "replication", status.waitsFor());
+        add("replication", loop.engine().dataConflict());
         add("other", status.trouble());
         if (status.disk().low()) {
             add(

@@ -164,6 +164,10 @@ public final class MetricsRoutes {
                         "Deprecated alias of latchkey_data_quarantined.",
                         attention.isActive(ActiveAlerts.DAMAGED))
                 .gauge(
+                        "latchkey_data_conflict",
+                        "1 if the data of a connected server conflicts with that of this server.",
+                        loop.engine().dataConflict() != null)
+                .gauge(
                         "latchkey_quorum_lost",
                         "1 if so many servers have lost their data that no leader can be elected.",
                         loop.engine().isQuorumLost())

@@ -4,7 +4,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.backup.DirectoryOwner;
 import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.server.backup.ProgressListener;
-import io.latchkey.zab.platform.RetryingFileOps;
+import io.latchkey.zab.platform.DirectorySync;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.HiddenDefaultNodes;
@@ -76,7 +76,7 @@ public record OfflineExport(ProgressListener progress) {
             channel.force(true);
         }
         owner.transferOwnership(List.of(unfinished));
-        RetryingFileOps.move(unfinished, file);
+        DirectorySync.moveDurably(unfinished, file);
         return new ExportResult(
                 file, tree.zxid(), writer.nodeCount(), tree.sessions().size(), writer.ttlNodeCount());
     }

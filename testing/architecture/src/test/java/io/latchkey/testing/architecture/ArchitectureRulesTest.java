@@ -267,7 +267,7 @@ class ArchitectureRulesTest {
 
     /** The packages of {@code runtime}. Each may depend only on later ones and on the public interface. */
     private static final List<String> RUNTIME_LAYERS =
-            List.of("engine", "leader", "recovery", "peers", "snapshots", "log", "dispatch");
+            List.of("engine", "leader", "recovery", "identity", "peers", "snapshots", "log", "dispatch");
 
     @ArchTest
     static void runtime_packages_are_layered(JavaClasses all) {

@@ -3,6 +3,7 @@ package io.latchkey.testing.schedules;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.storage.DiskSpace;
+import io.latchkey.zab.storage.IdentityStore;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.SnapshotStore;
@@ -126,6 +127,11 @@ final class CheckedStorage implements Storage, Journal {
 
     @Override
     public void quarantine(String reason) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public IdentityStore identities() {
         throw new UnsupportedOperationException();
     }
 

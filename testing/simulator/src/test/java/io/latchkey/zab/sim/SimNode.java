@@ -2,6 +2,7 @@ package io.latchkey.zab.sim;
 
 import io.latchkey.zab.codec.QuorumNode;
 import io.latchkey.zab.core.Effects;
+import io.latchkey.zab.core.Invariants;
 import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Proposal;
@@ -503,6 +504,11 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
 
     @Override
     public void reconfigured(QuorumConfig latest) {}
+
+    @Override
+    public void leaderRejected(int leader, long zxid) {
+        Invariants.that(false, "a committed proposal is never truncated");
+    }
 
     @Override
     public void confirmed(long round) {

@@ -5,6 +5,8 @@ import io.latchkey.zab.runtime.EngineConfig;
 import io.latchkey.zab.runtime.EngineStatus.PastDivergences;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.identity.IdentityGate;
+import io.latchkey.zab.runtime.identity.IdentityRecorder;
 import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.SnapshotDownloads;
@@ -23,6 +25,8 @@ record EngineComponents(
         Inbox inbox,
         LogWriter log,
         PeerTransport peers,
+        IdentityGate gate,
+        IdentityRecorder identity,
         long startId,
         Primary primary,
         SnapshotManager snapshots,

@@ -17,6 +17,8 @@ import io.latchkey.zab.runtime.dispatch.Inbox;
 import io.latchkey.zab.runtime.dispatch.PeerFrameQueue;
 import io.latchkey.zab.runtime.dispatch.TurnBudget;
 import io.latchkey.zab.runtime.dispatch.TurnInput;
+import io.latchkey.zab.runtime.identity.IdentityGate;
+import io.latchkey.zab.runtime.identity.IdentityRecorder;
 import io.latchkey.zab.runtime.leader.LowDiskLeadershipTransfer;
 import io.latchkey.zab.runtime.log.JournalBatch;
 import io.latchkey.zab.runtime.log.LogWriter;
@@ -67,6 +69,8 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     private final PeerLinks links;
     final Replica replica;
     private final SnapshotManager snapshots;
+    private final IdentityGate gate;
+    private final IdentityRecorder identity;
     private final long logLagBytesMax;
     private final DeferredTurn clockTurn = new DeferredTurn(); // Confined to the ticker thread.
     private final EngineMetrics metrics;
@@ -87,9 +91,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         replica = new Replica(
                 parts.config(), zab, tree, parts.primary(), inbox, links, parts.startId(), this::onStateChange);
         snapshots = parts.snapshots();
+        gate = parts.gate();
+        identity = parts.identity();
         logLagBytesMax = 2 * parts.config().pendingBytesMax();
         lowDiskTransfer = new LowDiskLeadershipTransfer(parts.primary());
-        quorumMonitor = new QuorumMonitor(zab, parts.config());
+        quorumMonitor = new QuorumMonitor(zab, parts.config(), gate);
         roleChangeLogger = new RoleChangeLogger();
         metrics = new EngineMetrics(parts, replica.pendingSubmissions);
         statusHolder = new EngineStatusHolder(parts, metrics, quorumMonitor, replica.state());
@@ -149,6 +155,10 @@ final class EngineLoop implements Effects, LinkReader.Handler {
                     process();
                 }
             } while (problem == null && !input.closed);
+            if (problem == null) {
+                journal.flush();
+                identity.close(replica.tree());
+            }
         } catch (RuntimeException | Error e) { // Includes InvariantViolationError and Divergence.
             problem = e;
         }
@@ -217,6 +227,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         journal.flush();
         replica.publish();
         snapshots.maintain(replica.tree());
+        identity.maintain(replica.tree());
     }
 
     private void drain() {
@@ -245,6 +256,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         zab.limitHistory(Math.max(HISTORY_BYTES_MIN, replica.tree().dataBytes() / 2));
         replica.onTick();
         snapshots.onTick();
+        identity.onTick();
         quorumMonitor.onTick();
         answerStateRequest();
         lowDiskTransfer.onTick(logWriter.disk());
@@ -391,6 +403,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void deliver(Proposal committed) {
         links.flush(); // Let the peers proceed while this thread applies the transaction.
         journal.flush(); // Likewise for the disk.
+        identity.onCommitted(replica.tree().zxid(), committed.zxid());
         replica.deliver(committed);
         snapshots.onCommitted(committed.txnBytes());
         metrics.applied(committed.zxid());
@@ -405,6 +418,11 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void reconfigured(QuorumConfig config) {
         log.info("cluster membership is now {}", config);
         links.reconfigured(config);
+    }
+
+    @Override
+    public void leaderRejected(int leader, long zxid) {
+        gate.rejectLeader(leader, links.linkNumber(leader), zxid);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.latchkey.zab.core.Message;
 import io.latchkey.zab.core.Phase;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.runtime.EngineConfig;
+import io.latchkey.zab.runtime.identity.IdentityGate;
 import io.latchkey.zab.runtime.recovery.QuorumDiagnosis;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ final class QuorumMonitor {
     private static final int INTERVAL_MS = 5_000;
 
     private final Zab zab;
+    private final IdentityGate gate;
     private final int self;
     private final int intervalTicks;
     private final Map<Integer, Message.Notification> reports = new TreeMap<>();
@@ -24,7 +26,8 @@ final class QuorumMonitor {
     private @Nullable String message;
     private volatile boolean quorumLost;
 
-    QuorumMonitor(Zab zab, EngineConfig config) {
+    QuorumMonitor(Zab zab, EngineConfig config, IdentityGate gate) {
+        this.gate = gate;
         this.zab = zab;
         self = config.zab().self();
         intervalTicks = Math.max(1, INTERVAL_MS / config.tickMs());
@@ -43,7 +46,7 @@ final class QuorumMonitor {
             ticks = 0;
             message = null;
             quorumLost = false;
-        } else if (++ticks % intervalTicks == 0) {
+        } else if (++ticks % intervalTicks == 0 && gate.conflicts() == null) { // It would call the peer unreachable.
             reports.put(self, zab.candidacy());
             QuorumDiagnosis diagnosis = new QuorumDiagnosis(zab.quorum(), reports, zab.currentEpoch() > 0);
             String now = diagnosis.message();

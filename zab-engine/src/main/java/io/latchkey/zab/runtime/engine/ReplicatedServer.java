@@ -22,12 +22,15 @@ import io.latchkey.zab.runtime.ZabServer.ServerState;
 import io.latchkey.zab.runtime.ZabServer.Subscriber;
 import io.latchkey.zab.runtime.dispatch.EngineThreads;
 import io.latchkey.zab.runtime.dispatch.Inbox;
+import io.latchkey.zab.runtime.identity.IdentityGate;
+import io.latchkey.zab.runtime.identity.IdentityRecorder;
 import io.latchkey.zab.runtime.leader.Primary;
 import io.latchkey.zab.runtime.leader.TxnSizeLimit;
 import io.latchkey.zab.runtime.log.LogWriter;
 import io.latchkey.zab.runtime.peers.PeerCodec;
 import io.latchkey.zab.runtime.peers.SnapshotDownloads;
 import io.latchkey.zab.runtime.recovery.ClusterRestore;
+import io.latchkey.zab.runtime.recovery.OwnerCheck;
 import io.latchkey.zab.runtime.recovery.PeerRepair;
 import io.latchkey.zab.runtime.recovery.RecoveredState;
 import io.latchkey.zab.runtime.recovery.StartupExchange;
@@ -35,6 +38,7 @@ import io.latchkey.zab.runtime.snapshots.RateLimit;
 import io.latchkey.zab.runtime.snapshots.SnapshotManager;
 import io.latchkey.zab.runtime.snapshots.SnapshotWriter;
 import io.latchkey.zab.storage.MissingProposalsException;
+import io.latchkey.zab.storage.ServerIdentity;
 import io.latchkey.zab.storage.Storage;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
@@ -77,6 +81,7 @@ public final class ReplicatedServer implements ZabServer {
     private final List<WriteRule> rules;
     private final Consumer<Throwable> onFatal;
     private final Inbox inbox;
+    private final IdentityGate gate;
     private final ReentrantLock lifecycle = new ReentrantLock();
     private final CountDownLatch released = new CountDownLatch(1);
     private boolean started;
@@ -115,6 +120,8 @@ public final class ReplicatedServer implements ZabServer {
         this.environment = environment;
         this.rules = List.copyOf(rules);
         this.onFatal = onFatal;
+        gate = new IdentityGate(
+                environment.peers(), environment.storage().identities().identity());
         inbox = new Inbox(
                 config.pendingMax(), config.pendingBytesMax(), config.peerQueueBytesMax(), environment.peers());
     }
@@ -136,7 +143,13 @@ public final class ReplicatedServer implements ZabServer {
                 throw new IllegalStateException("the server is already started or closed");
             }
             started = true;
-            recover(backup);
+            ServerIdentity stored = environment.storage().identities().identity();
+            if (OwnerCheck.appliesTo(config.zab(), stored)) {
+                OwnerCheck owner = new OwnerCheck(config.zab(), stored, environment.peers(), gate);
+                startAfter(owner, "owner", () -> owner.await() ? () -> recover(backup) : null);
+            } else {
+                recover(backup);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "server " + config.zab().self() + " cannot recover its data: " + e.getMessage(), e);
@@ -152,7 +165,7 @@ public final class ReplicatedServer implements ZabServer {
             if (backup != null && ClusterRestore.appliesTo(config.zab(), local.disk())) {
                 ClusterRestore restore =
                         new ClusterRestore(config, environment.peers(), environment.storage(), backup, local);
-                startAfter(restore, "restore", restore::await);
+                startAfter(restore, "restore", () -> engineStart(restore.await()));
             } else {
                 startEngine(local);
             }
@@ -164,36 +177,52 @@ public final class ReplicatedServer implements ZabServer {
                     Math.max(REPAIR_BYTES_MIN, config.zab().diffBytesMax()));
             startAfter(peers, "repair", () -> switch (peers.await()) {
                 case OPEN -> null;
-                case FOUND -> repaired(peers.found());
-                case NEEDLESS -> emptied(lost);
+                case FOUND -> engineStart(repaired(peers.found()));
+                case NEEDLESS -> engineStart(emptied(lost));
             });
         }
     }
 
-    private interface PendingState {
-        /** Returns null if the server was closed first. */
-        @Nullable
-        RecoveredState await() throws IOException;
+    private interface StartupStep {
+        void run() throws IOException;
     }
 
-    private void startAfter(StartupExchange peers, String name, PendingState pending) {
+    private @Nullable StartupStep engineStart(@Nullable RecoveredState recovered) {
+        return recovered == null ? null : () -> startEngine(recovered);
+    }
+
+    private interface PendingStep {
+        /** Returns null if the server was closed first. */
+        @Nullable
+        StartupStep await() throws IOException;
+    }
+
+    private void startAfter(StartupExchange peers, String name, PendingStep pending) {
+        connect(peers);
         exchange = peers;
         Thread waiting = new Thread(
                 () -> awaitAndStart(pending),
                 "latchkey-" + name + "-" + config.zab().self());
         thread = waiting;
         waiting.start();
-        environment.peers().start(peers);
     }
 
-    /** Runs on a thread that exits when the engine thread starts. */
-    private void awaitAndStart(PendingState pending) {
+    private void connect(PeerTransport.Listener listener) {
+        if (exchange == null) {
+            gate.start(listener);
+        } else {
+            exchange.redirectTo(listener);
+        }
+    }
+
+    /** Runs on a thread that exits when the thread of the next step starts. */
+    private void awaitAndStart(PendingStep pending) {
         try {
-            RecoveredState recovered = pending.await();
+            StartupStep next = pending.await();
             lifecycle.lock();
             try {
-                if (recovered != null && !closed) {
-                    startEngine(recovered);
+                if (next != null && !closed) {
+                    next.run();
                 }
             } finally {
                 lifecycle.unlock();
@@ -238,7 +267,7 @@ public final class ReplicatedServer implements ZabServer {
                 new RateLimit(config.snapshotRates().writeBytesPerSecond(), System::nanoTime));
         logWriter = writer;
         snapshotWriter = snapshots;
-        Zab zab = new Zab(config.zab(), disk);
+        Zab zab = new Zab(config.zab(), disk, storage.identities().commits().zxid());
         TxnSizeLimit txnSizeLimit = new TxnSizeLimit(
                 Math.min(FORWARDED_BYTES_MAX, storage.journal().txnBytesMax()), environment.raisedTxnBytes());
         Primary primary = new Primary(
@@ -260,6 +289,9 @@ public final class ReplicatedServer implements ZabServer {
                         inbox,
                         writer,
                         environment.peers(),
+                        gate,
+                        new IdentityRecorder(
+                                zab, tree, writer, storage.identities(), gate, new SecureRandom().nextLong() | 1),
                         new SecureRandom().nextLong() >>> 2,
                         primary,
                         new SnapshotManager(config, zab, writer, snapshots, storage.snapshots()),
@@ -274,11 +306,7 @@ public final class ReplicatedServer implements ZabServer {
         writer.start();
         snapshots.start();
         engineThread.start();
-        if (exchange == null) {
-            environment.peers().start(inbox);
-        } else {
-            exchange.redirectTo(inbox);
-        }
+        connect(inbox);
         environment.ticker().start(engine::onClock);
     }
 
@@ -363,6 +391,11 @@ public final class ReplicatedServer implements ZabServer {
     public boolean isServing() {
         EngineLoop engine = loop;
         return engine != null && engine.status().state().serving() && engine.replica.publisher.isServingPublished();
+    }
+
+    @Override
+    public @Nullable String dataConflict() {
+        return gate.conflicts();
     }
 
     @Override

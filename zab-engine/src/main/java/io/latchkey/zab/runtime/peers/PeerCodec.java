@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes peer frames: {@code byte version, byte kind, int crc32c of all the rest, body}. TCP's checksum
@@ -57,6 +58,7 @@ public final class PeerCodec {
     static final int FETCH_PROPOSALS_RESPONSE = 24;
     static final int IDLE = 25;
     static final int COMMIT_IF_DURABLE = 26;
+    public static final int IDENTITY = 27;
     public static final int SNAPSHOT_RESUME = 40;
     static final int SNAPSHOT_TAIL = 41;
     static final int SNAPSHOT_ACK = 42;
@@ -200,6 +202,24 @@ public final class PeerCodec {
 
     /** @throws FormatException if the bytes are not a valid frame */
     public static PeerFrame decode(byte[] frame) {
+        verify(frame);
+        return decodeBody(frame[1], frame);
+    }
+
+    /**
+     * Returns the content of a frame that {@link #numbers(int, long...)} built, or null if it is of another kind.
+     *
+     * @throws FormatException if it is of that kind, but not valid
+     */
+    public static long @Nullable [] numbersOf(int kind, byte[] frame) {
+        if (frame.length < HEADER_BYTES || frame[1] != kind) {
+            return null;
+        }
+        verify(frame);
+        return numbers(frame);
+    }
+
+    private static void verify(byte[] frame) {
         if (frame.length < HEADER_BYTES) {
             throw new FormatException("a frame of " + frame.length + " bytes is too short");
         }
@@ -209,7 +229,6 @@ public final class PeerCodec {
         if ((int) INT.get(frame, 2) != checksum(frame)) {
             throw new FormatException("checksum mismatch in a frame of " + frame.length + " bytes");
         }
-        return decodeBody(frame[1], frame);
     }
 
     private static PeerFrame decodeBody(int kind, byte[] frame) {

@@ -3,6 +3,7 @@ package io.latchkey.zab.runtime.engine;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.storage.DiskSpace;
+import io.latchkey.zab.storage.IdentityStore;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.JournalRecord;
 import io.latchkey.zab.storage.MemoryStorage;
@@ -103,6 +104,11 @@ public final class FaultyStorage implements Storage {
                 journal.close();
             }
         };
+    }
+
+    @Override
+    public IdentityStore identities() {
+        return disk.identities();
     }
 
     @Override

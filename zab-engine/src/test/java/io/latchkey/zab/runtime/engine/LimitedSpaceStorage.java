@@ -3,6 +3,7 @@ package io.latchkey.zab.runtime.engine;
 import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.storage.DiskSpace;
+import io.latchkey.zab.storage.IdentityStore;
 import io.latchkey.zab.storage.Journal;
 import io.latchkey.zab.storage.SnapshotStore;
 import io.latchkey.zab.storage.Storage;
@@ -41,6 +42,11 @@ final class LimitedSpaceStorage implements Storage {
     @Override
     public Journal journal() {
         return disk.journal();
+    }
+
+    @Override
+    public IdentityStore identities() {
+        return disk.identities();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.latchkey.zab.runtime.engine;
 
 import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.peers.PeerCodec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +20,7 @@ public final class MemoryNetwork {
     private final Set<Pair> cuts = new HashSet<>();
     private final List<Tap> taps = new ArrayList<>();
     private long lastLink;
-    private int version = PeerTransport.IF_DURABLE_VERSION;
+    private int version = PeerTransport.IDENTITY_VERSION;
 
     /** Observes every frame that is sent. */
     public interface Tap {
@@ -184,7 +185,9 @@ public final class MemoryNetwork {
                 return;
             }
             for (byte[] frame : frames) {
-                taps.forEach(tap -> tap.onFrame(from, to, frame));
+                if (PeerCodec.numbersOf(PeerCodec.IDENTITY, frame) == null) { // taps observe the frames of the engine
+                    taps.forEach(tap -> tap.onFrame(from, to, frame));
+                }
                 target.run(listener -> {
                     if (isLink(from, to, link)) { // frames in flight are lost with their link
                         listener.onFrame(from, link, frame);

@@ -1,0 +1,102 @@
+package io.latchkey.zab.runtime.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.latchkey.zab.core.Proposal;
+import io.latchkey.zab.core.Zxid;
+import io.latchkey.zab.runtime.PeerTransport;
+import io.latchkey.zab.runtime.Waiting;
+import io.latchkey.zab.storage.JournalRecord;
+import io.latchkey.zab.storage.MemoryStorage;
+import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.RestoreMarker;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Server 2 returns with a disk that keeps its vote, but lacks a committed write. */
+class ConflictingHistoryTest {
+    private final TestEnsemble ensemble = new TestEnsemble(config -> TestEnsemble.withSnapshots(config, 20));
+
+    @AfterEach
+    void close() {
+        ensemble.close();
+    }
+
+    @Test
+    void restarted_server_rejects_a_truncation_by_an_earlier_release() throws IOException {
+        ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - 1);
+        long zxid = continueWithoutCommittedWrite();
+        assertKeeps(zxid);
+    }
+
+    @Test
+    void restarted_server_rejects_a_snapshot_that_skips_its_commit() throws IOException {
+        long zxid = continueWithoutCommittedWrite();
+        Waiting.until(() -> {
+            ensemble.requestUntilDone(ensemble.member(3), new Request.Sync());
+            return IntStream.of(2, 3)
+                    .allMatch(id -> ensemble.member(id).server().status().lastSnapshotZxid() > zxid);
+        });
+        assertKeeps(zxid);
+    }
+
+    @Test
+    void restored_server_of_an_earlier_release_is_not_followed() throws IOException {
+        ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - 1);
+        commitWithoutServer3();
+        replaceDiskOfServer2(1 + RestoreMarker.EPOCHS_AHEAD);
+        ensemble.start(2);
+        ensemble.start(3);
+        assertThat(awaitConflict(3)).contains("the data of server 2 was restored");
+
+        ensemble.start(1);
+        assertThat(ensemble.requestUntilDone(ensemble.member(3), new Request.Sync())
+                        .tree()
+                        .node("/kept"))
+                .isNotNull();
+        assertThat(ensemble.member(2).server().isServing()).isFalse();
+    }
+
+    private long commitWithoutServer3() {
+        ensemble.start();
+        ensemble.kill(3);
+        long zxid = ensemble.requestUntilDone(ensemble.member(1), Requests.create("/kept", ""))
+                .zxid();
+        Waiting.until(() -> ensemble.disk(1).identities().commits().zxid() >= zxid);
+        ensemble.kill(1);
+        ensemble.kill(2);
+        return zxid;
+    }
+
+    private long continueWithoutCommittedWrite() throws IOException {
+        long zxid = commitWithoutServer3();
+        replaceDiskOfServer2(ensemble.disk(1).recover().acceptedEpoch());
+        ensemble.start(2);
+        ensemble.requestUntilDone(ensemble.start(3), new Request.Sync());
+        return zxid;
+    }
+
+    private void replaceDiskOfServer2(long epoch) throws IOException {
+        ensemble.replaceDisk(2);
+        MemoryStorage disk = ensemble.disk(2);
+        disk.recover();
+        disk.journal().append(new JournalRecord.Epochs(epoch, epoch, 0));
+        disk.journal().force();
+    }
+
+    private void assertKeeps(long zxid) throws IOException {
+        ensemble.start(1);
+        assertThat(awaitConflict(1)).contains("lacks transaction " + Zxid.toString(zxid));
+        ensemble.kill(1);
+        assertThat(ensemble.disk(1).recover().log()).extracting(Proposal::zxid).contains(zxid);
+    }
+
+    private String awaitConflict(int id) {
+        ReplicatedServer server = ensemble.member(id).server();
+        Waiting.until(() -> server.dataConflict() != null || server.isServing());
+        assertThat(server.isServing()).isFalse();
+        return server.dataConflict();
+    }
+}
