@@ -14,7 +14,7 @@ import java.nio.file.Path;
  */
 record Build(Path sources, Path archive, Distribution servers) {
     /** The commit from which the rehearsal upgrades. */
-    static final String RELEASED = "4a5d4d47e";
+    static final String RELEASED = "8aeeb9e63";
 
     /** Nine processes share this machine, so they do without the optimizing compiler. */
     static final String JVM_OPTION = "-XX:TieredStopAtLevel=1";

@@ -17,6 +17,7 @@ enum Operation {
     DEPLOY(Impact.NONE),
     RESTART_SERVERS(Impact.NONE),
     REPLACE_SERVER(Impact.NONE),
+    MOVE_JOURNAL(Impact.NONE),
     RENEW_CERTIFICATES(Impact.NONE),
     BACK_UP(Impact.NONE),
     ROTATE_TOKEN(Impact.NONE),
@@ -27,6 +28,7 @@ enum Operation {
     REMOVE_LOCK_RULE(Impact.OUTAGE, "LatchkeyPermissionDenied"),
     FILL_DISK(Impact.INTERRUPTION, "LatchkeyDiskNearlyFull"),
     KILL_SERVER(Impact.INTERRUPTION, "LatchkeyMemberMissing"),
+    RESTORE_ONE_SERVER(Impact.INTERRUPTION, "LatchkeyDataConflict"),
     STOP_MAJORITY(Impact.OUTAGE, "LatchkeyNoLeader"),
     LOSE_TWO_DISKS(Impact.OUTAGE, "LatchkeyQuorumLost"),
     START_EMPTY(Impact.OUTAGE, "LatchkeyMetricsAbsent");

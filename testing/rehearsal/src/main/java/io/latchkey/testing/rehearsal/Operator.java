@@ -95,6 +95,7 @@ final class Operator {
                     startEmpty(List.of(target(servers)));
                     cluster.until("latchkey status");
                 }
+                case MOVE_JOURNAL -> moveJournal(target(servers));
                 case RENEW_CERTIFICATES -> renewCertificates();
                 case BACK_UP -> cluster.run("latchkey backup backups --keep 14");
                 case ROTATE_TOKEN -> {
@@ -108,6 +109,7 @@ final class Operator {
                 case REMOVE_LOCK_RULE -> removeLockRules(monitoring);
                 case FILL_DISK -> fillDisk(target(servers), monitoring);
                 case KILL_SERVER -> kill(target(servers), monitoring);
+                case RESTORE_ONE_SERVER -> restoreOneServer(target(servers), monitoring);
                 case STOP_MAJORITY -> stopMajority(servers.subList(0, 2), monitoring);
                 case LOSE_TWO_DISKS -> loseTwoDisks(servers.subList(0, 2), servers.get(2), monitoring);
                 case START_EMPTY -> loseDataAndRestore(monitoring);
@@ -189,8 +191,32 @@ final class Operator {
     private void erase(List<Integer> servers) throws IOException, InterruptedException {
         for (int id : servers) {
             cluster.stop(id, false);
-            cluster.run("rm -r server-" + id + "/disk/data");
+            cluster.run("cd server-" + id + "/disk && rm -r data && rm -rf log.*");
         }
+    }
+
+    private void moveJournal(int id) throws IOException, InterruptedException {
+        cluster.stop(id, false);
+        cluster.run("""
+                cd server-%d
+                target=$(mktemp -d "$PWD/disk/log.XXXXXX")
+                mv disk/*/journal "$target/"
+                sed -i -E "s|^(data: [^,}]*).*|\\1, logDir: '$target'}|" latchkey.yaml""".formatted(id));
+        cluster.start(List.of(id));
+        cluster.until("latchkey status");
+    }
+
+    private void restoreOneServer(int id, Monitoring monitoring) throws IOException, InterruptedException {
+        String file = "one-" + lastSize + ".backup";
+        cluster.run("latchkey backup " + file);
+        verify();
+        erase(List.of(id));
+        cluster.run("latchkey restore %s --config server-%d/latchkey.yaml".formatted(file, id));
+        cluster.launch(List.of(id));
+        cluster.until("latchkey status 2>&1 | grep 'data conflict'");
+        verifyDuringMishap();
+        monitoring.beforeRepair();
+        startEmpty(List.of(id));
     }
 
     private void renewCertificates() throws IOException, InterruptedException {
