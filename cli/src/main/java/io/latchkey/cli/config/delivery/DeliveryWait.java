@@ -90,9 +90,11 @@ public final class DeliveryWait {
         long start = System.nanoTime();
         KeyName name = change.target();
         JsonNode report = change.fetch(client, "");
-        long startMs = change.earlier()
-                ? System.currentTimeMillis()
-                : report.path("timeMs").asLong();
+        // The change may be old, so the latest time in the report is the best estimate of the servers' clock.
+        long startMs = report.path("clients")
+                .valueStream()
+                .mapToLong(instance -> instance.path("sinceMs").asLong())
+                .reduce(report.path("timeMs").asLong(), Math::max);
         if (strict && !report.has(UNCONFIRMED)) {
             throw new CliException(
                     "the change was published, but --strict cannot verify it: this server does not report"

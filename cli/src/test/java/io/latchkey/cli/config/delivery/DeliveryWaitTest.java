@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedCluster;
+import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigRelease;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
+import java.net.URI;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,5 +103,20 @@ class DeliveryWaitTest {
         assertRefused(put("full/pool", "bad"), "pool");
         assertApplied(put("full/pool", "good", "--strict"));
         assertThat(put("full/early", "bad").out()).contains("1 unconfirmed");
+    }
+
+    @Test
+    void the_reads_that_find_a_key_unchanged_are_linearizable() throws Exception {
+        Waiting.get(client.publish("reads/key", "1"));
+        List<String> queries = new ArrayList<>();
+        ApiClient api = new ApiClient(List.of(URI.create(cluster.api(2)))).withExchange((http, request, wait) -> {
+            queries.add(request.build().uri().getQuery());
+            return http.send(request.build(), BodyHandlers.ofString());
+        });
+
+        api.get("/namespaces/reads/keys/key");
+        api.get("/namespaces/reads/values?prefix=");
+
+        assertThat(queries).containsOnly("consistency=linearizable", "prefix=&consistency=linearizable");
     }
 }
