@@ -70,10 +70,11 @@ public final class DeliveryWait {
         if (timeout == null) {
             return;
         }
+        List<AwaitedChange> changes = AwaitedChange.of(client, name, keys, published);
         long start = System.nanoTime();
-        for (AwaitedChange change : AwaitedChange.of(client, name, keys, published)) {
+        for (AwaitedChange change : changes) {
             try {
-                await(client, change, timeout.minusNanos(System.nanoTime() - start), print, warn);
+                await(client, change, start, timeout, print, warn);
             } catch (CliException e) {
                 if (strict || !change.earlier() || e.exitCode() != ExitCode.NOT_FOUND) {
                     throw e;
@@ -84,10 +85,16 @@ public final class DeliveryWait {
         }
     }
 
+    /** @param start shared by all changes, so that the command waits only once for an offline instance */
     private void await(
-            ApiClient client, AwaitedChange change, Duration atMost, Consumer<String> print, Consumer<String> warn)
+            ApiClient client,
+            AwaitedChange change,
+            long start,
+            Duration atMost,
+            Consumer<String> print,
+            Consumer<String> warn)
             throws InterruptedException {
-        long start = System.nanoTime();
+        long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         KeyName name = change.target();
         JsonNode report = change.fetch(client, "");
         // The change may be old, so the latest time in the report is the best estimate of the servers' clock.
@@ -100,7 +107,6 @@ public final class DeliveryWait {
                     "the change was published, but --strict cannot verify it: this server does not report"
                             + " unconfirmed changes; upgrade the server or omit --strict");
         }
-        long waitedMs = 0;
         while (isInProgress(report, startMs + waitedMs) && waitedMs < atMost.toMillis()) {
             String next = DeliveryCommand.next(report, POLL_MS);
             report = client.awaitingNewToken(atMost.minusMillis(waitedMs), () -> change.fetch(client, next));

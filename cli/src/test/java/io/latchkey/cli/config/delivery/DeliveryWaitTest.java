@@ -2,6 +2,7 @@ package io.latchkey.cli.config.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedCluster;
 import io.latchkey.cli.support.ApiClient;
@@ -11,13 +12,17 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigRelease;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -85,6 +90,33 @@ class DeliveryWaitTest {
         assertRefused(put("retry/a", "bad", "--override", "-m", "incident"), "a");
         assertApplied(put("retry", file("b", "good"), file("c", "good"), "--strict"));
         assertApplied(put("retry/b", "good", "--strict"));
+    }
+
+    /** The scripted report lists an instance that has 1 ms left to reconnect. */
+    @Test
+    void an_offline_instance_is_awaited_once_for_all_keys() throws Exception {
+        List<String> queries = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String uri = exchange.getRequestURI().toString();
+            queries.add(uri);
+            byte[] response =
+                    """
+                    {"zxid": ZXID, "timeMs": 29999, "applied": 1, "offline": 1,
+                     "clients": [{"state": "applied"}, {"state": "offline", "sinceMs": 0}]}""".replace("ZXID", uri.contains("older") ? "1" : "2").getBytes(StandardCharsets.UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, response.length);
+            exchange.getResponseBody().write(response);
+            exchange.close();
+        });
+        server.start();
+        try {
+            String api = "--api=http://127.0.0.1:" + server.getAddress().getPort();
+            assertApplied(CliRun.of("put", api, "shop", file("older", "1"), file("newer", "1"), "--wait=300s"));
+        } finally {
+            server.stop(0);
+        }
+        assertThat(queries).filteredOn(uri -> uri.contains("delivery?zxid=1")).hasSize(1);
     }
 
     @Test
