@@ -70,6 +70,11 @@ public record ConfigSubscriber(
         return with(as.clientId(client), as, readable);
     }
 
+    public ConfigSubscriber withLabels(Map<String, String> now) {
+        return new ConfigSubscriber(
+                client, feed, namespace, prefix, application, instance, address, now, identity, readable);
+    }
+
     ConfigSubscriber with(long id, SubscriberIdentity as, Predicate<String> keys) {
         return new ConfigSubscriber(id, feed, namespace, prefix, application, instance, address, labels, as, keys);
     }

@@ -6,6 +6,7 @@ import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.DataTree;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -357,20 +358,24 @@ public final class DeliveryTable {
 
     /** Returns whether this subscription is connected to any server. */
     public boolean isConnected(ConfigSubscriber subscriber) {
-        return receipts(subscriber).anyMatch(receipt -> receipt.presence() == SubscriberPresence.CONNECTED);
+        return records(subscriber).anyMatch(entry -> entry.receipt().presence() == SubscriberPresence.CONNECTED);
     }
 
-    /** Returns the highest zxid that this subscription has acknowledged to any server, or 0. */
-    public long acknowledgedZxid(ConfigSubscriber subscriber) {
-        return receipts(subscriber).mapToLong(DeliveryAck::zxid).max().orElse(0);
+    /** Returns this subscription's record with the highest zxid on any server, preferring one with labels. */
+    public @Nullable SubscriberEntry latestAcknowledged(ConfigSubscriber subscriber) {
+        return records(subscriber)
+                .filter(entry -> entry.receipt().zxid() > 0)
+                .max(Comparator.comparingLong(
+                                (SubscriberEntry entry) -> entry.receipt().zxid())
+                        .thenComparingInt(entry -> entry.subscriber().labels().size()))
+                .orElse(null);
     }
 
-    private Stream<DeliveryAck> receipts(ConfigSubscriber subscriber) {
+    private Stream<SubscriberEntry> records(ConfigSubscriber subscriber) {
         return Stream.concat(
-                Stream.ofNullable(own.get(subscriber.id())).map(LocalSubscriber::receipt),
-                others.values().stream()
-                        .flatMap(known -> Stream.ofNullable(known.get(subscriber.id())))
-                        .map(SubscriberEntry::receipt));
+                Stream.ofNullable(own.get(subscriber.id()))
+                        .map(local -> new SubscriberEntry(local.subscriber(), local.receipt(), 0)),
+                others.values().stream().flatMap(known -> Stream.ofNullable(known.get(subscriber.id()))));
     }
 
     /** Returns this subscription as it was when it acknowledged exactly this zxid, or null if no server lists that. */

@@ -172,7 +172,9 @@ public final class ApolloAdapter implements CompatAdapter {
                 ip != null && (NetUtil.isValidIpV4Address(ip) || NetUtil.isValidIpV6Address(ip))
                         ? ip
                         : caller.address(),
-                label == null ? Map.of() : ClientDescriptor.labels(label.contains("=") ? label : "label=" + label));
+                label == null ? Map.of() : ClientDescriptor.labels(label.contains("=") ? label : "label=" + label),
+                ClientDescriptor.Listening.IF_POLLING,
+                false); // Apollo's client omits the label from its long polls.
     }
 
     private static String application(@Nullable String name) {

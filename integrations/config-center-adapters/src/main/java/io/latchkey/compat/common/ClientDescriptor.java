@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param address its address
  * @param labels additional labels, used for gray releases
  * @param listening whether it listens for changes to what it requests
+ * @param identifiedByLabels false if only some of its requests carry the labels
  */
 public record ClientDescriptor(
         AuthenticatedCaller caller,
         String application,
         String address,
         Map<String, String> labels,
-        Listening listening) {
+        Listening listening,
+        boolean identifiedByLabels) {
     /** Only a listening client can be rolled back, so no other client receives the values of a rollout. */
     public enum Listening {
         YES,
@@ -39,7 +41,7 @@ public record ClientDescriptor(
     /** Describes the client of an HTTP request. */
     public ClientDescriptor(
             AuthenticatedCaller caller, String application, String address, Map<String, String> labels) {
-        this(caller, application, address, labels, Listening.IF_POLLING);
+        this(caller, application, address, labels, Listening.IF_POLLING, true);
     }
 
     /** Parses {@code zone=a, rack=2}, ignoring entries without {@code =}. */
@@ -58,7 +60,8 @@ public record ClientDescriptor(
 
     /** Returns this client as a subscriber of the namespace. */
     public ConfigSubscriber asSubscriber(String namespace) {
-        String principal = application + "\n" + address + "\n" + new TreeMap<>(labels);
+        String principal =
+                application + "\n" + address + "\n" + (identifiedByLabels ? new TreeMap<>(labels) : Map.of());
         UUID id = UUID.nameUUIDFromBytes(principal.getBytes(StandardCharsets.UTF_8));
         return new ConfigSubscriber(
                         id.getMostSignificantBits(),

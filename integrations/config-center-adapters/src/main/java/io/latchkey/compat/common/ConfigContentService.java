@@ -321,7 +321,12 @@ public final class ConfigContentService {
     public ClientDescriptor reauthorize(ClientDescriptor requester, DataTree tree) {
         AuthenticatedCaller now = requester.caller().with(access.of(tree));
         return new ClientDescriptor(
-                now, requester.application(), requester.address(), requester.labels(), requester.listening());
+                now,
+                requester.application(),
+                requester.address(),
+                requester.labels(),
+                requester.listening(),
+                requester.identifiedByLabels());
     }
 
     /** Returns one client's view of a namespace, including its gray values, or null if the namespace does not exist. */

@@ -3,6 +3,7 @@ package io.latchkey.compat.common;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.delivery.ConfigSubscriber;
 import io.latchkey.server.delivery.DeliveryTable;
+import io.latchkey.server.delivery.SubscriberEntry;
 import io.latchkey.server.delivery.SubscriptionCharge;
 import java.util.List;
 import java.util.Map;
@@ -68,13 +69,19 @@ public final class PollingClients {
 
     /**
      * Records activity from a client whose state is unchanged. It may have read its values from another server, whose
-     * record will expire, so this server adopts that position.
+     * record will expire, so this server adopts the position and the labels of that read.
      *
      * @param zxid used only if no server knows the client's position
      */
     public void touchOrRegister(ConfigSubscriber subscriber, long zxid) {
-        long known = isPolling(subscriber) ? deliveries.acknowledgedZxid(subscriber) : 0;
-        acknowledge(subscriber, known > 0 ? known : zxid);
+        SubscriberEntry known = isPolling(subscriber) ? deliveries.latestAcknowledged(subscriber) : null;
+        if (known == null) {
+            acknowledge(subscriber, zxid);
+        } else {
+            acknowledge(
+                    subscriber.withLabels(known.subscriber().labels()),
+                    known.receipt().zxid());
+        }
     }
 
     /** Records that the client has unsubscribed. Another client with the same name reappears with its next poll. */

@@ -148,7 +148,8 @@ record GrpcRequestHandler(
                         headers.getOrDefault("Client-AppName", "unknown"),
                         authenticated.address(),
                         call.client().labels,
-                        call.listening()));
+                        call.listening(),
+                        true));
     }
 
     private static JsonObject rejection(Throwable failure, boolean reading) {

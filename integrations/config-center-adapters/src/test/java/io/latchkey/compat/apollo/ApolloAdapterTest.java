@@ -258,6 +258,31 @@ class ApolloAdapterTest {
     }
 
     @Test
+    void delivery_status_follows_a_client_whose_long_polls_omit_its_label() {
+        server.publish("labelled", "x", "1");
+        only(poll("labelled", "application", -1));
+        read("labelled/default/application?label=try");
+        assertThat(states("labelled")).containsExactly("applied");
+
+        server.post("/api/v1/namespaces/labelled/gray", new JsonObject("""
+                {"labels": {"label": "try"}, "changes": [{"key": "x", "value": "2"}]}"""));
+        read("labelled/default/application?label=try");
+        only(poll("labelled", "application", -1));
+        assertThat(states("labelled")).containsExactly("gray");
+
+        read("labelled/default/application"); // It has restarted without the label.
+        assertThat(states("labelled")).containsExactly("applied");
+    }
+
+    private static List<String> states(String namespace) {
+        return HttpTestServer.json(server.get("/api/v1/namespaces/" + namespace + "/delivery"))
+                .getJsonArray("clients")
+                .stream()
+                .map(client -> ((JsonObject) client).getString("state"))
+                .toList();
+    }
+
+    @Test
     void service_discovery_returns_the_host_that_the_client_used() {
         HttpResponse<String> response = server.get("/apollo/services/config?appId=shop&ip=10.0.0.1");
         assertThat(new JsonArray(response.body()).getJsonObject(0).getString("homepageUrl"))
