@@ -113,7 +113,7 @@ export class Cluster {
         server = url;
       }
       return await this.#authenticated(request, (each, token) =>
-        this.transport.exchange(server, each, token, deadline.signal),
+        this.transport.exchange(server, each, token, deadline.signal, () => request.sliding && timer.refresh()),
       );
     } catch (e) {
       signal?.throwIfAborted();

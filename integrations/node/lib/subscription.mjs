@@ -123,7 +123,8 @@ export class Subscription {
   }
 
   async #page(fields, timeout, signal) {
-    const send = (request) => this.#context.cluster.attempt(request, timeout, signal);
+    // A page can take long on a slow link.
+    const send = (request) => this.#context.cluster.attempt({ ...request, sliding: true }, timeout, signal);
     if (!this.#omitted.length) return send(this.#request(fields));
     try {
       return await send(this.#request({ ...fields, held: this.#omitted }));

@@ -37,8 +37,9 @@ function parseResponse(server, status, location, text) {
 
 /**
  * Sends a request to one server, once.
- * @typedef {{method: string, path: string, body?: object, headers?: object, once?: boolean, binding?: Binding}} Request
- *   `once` marks it as not idempotent
+ * @typedef {{method: string, path: string, body?: object, headers?: object, once?: boolean, binding?: Binding,
+ *   sliding?: boolean}} Request
+ *   `once` marks it as not idempotent. With `sliding`, each part of the response restarts the timeout
  */
 export class Transport {
   /** @type {Map<string, {index: number, address?: LookupAddress}>} the address that works, by server */
@@ -61,8 +62,8 @@ export class Transport {
   }
 
   /** @param {Request} request */
-  exchange(server, request, token, signal) {
-    return this.#onAnyAddress(server, signal, (via) => this.#exchange(server, request, token, via));
+  exchange(server, request, token, signal, onProgress) {
+    return this.#onAnyAddress(server, signal, (via) => this.#exchange(server, request, token, via, onProgress));
   }
 
   /** Returns the HTTP URL of a server, which its client port reports. */
@@ -105,7 +106,7 @@ export class Transport {
   }
 
   /** @param {Request} request */
-  async #exchange(server, request, token, { signal, lookup }) {
+  async #exchange(server, request, token, { signal, lookup }, onProgress) {
     const { method, path, body } = request;
     /** @type {Record<string, string>} */
     const headers = { Accept: "application/json", "User-Agent": "latchkey-node", ...request.headers };
@@ -132,7 +133,10 @@ export class Transport {
     try {
       outgoing.end(body && JSON.stringify(body));
       [response] = await once(outgoing, "response");
-      for await (const chunk of response.setEncoding("utf8")) text += chunk;
+      for await (const chunk of response.setEncoding("utf8")) {
+        text += chunk;
+        onProgress?.();
+      }
     } catch (e) {
       outgoing.destroy();
       const untrusted = /CERT|SELF_SIGNED|ISSUER|LEAF/.test(e.code) && !/ALERT/.test(e.code);

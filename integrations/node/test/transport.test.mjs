@@ -1,6 +1,7 @@
 // Tests connections.
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import http from "node:http";
 import net from "node:net";
 import { api, jsonResponse, runInstance, scenario, status, until } from "./support.mjs";
 
@@ -26,6 +27,24 @@ scenario("a heartbeat needs no new connection", async ({ name, connect, proxy })
   await connect(url, { sessionTimeout: 10_000 }).lock(name).acquire();
   await until(() => heartbeat);
   assert.ok(opened.has(heartbeat));
+});
+
+scenario("a view loads a page that takes longer than its timeout", async ({ name, connect }) => {
+  const page = { reset: true, cursor: "1", changes: [{ key: "key", value: "1", encoding: "utf-8", version: 1 }] };
+  const server = http.createServer().once("request", (_request, response) => {
+    const rest = [...JSON.stringify(page)];
+    const link = setInterval(() => (rest.length ? response.write(rest.shift()) : response.end()), 3_500 / rest.length);
+    response.on("close", () => clearInterval(link));
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  try {
+    const view = connect(`http://127.0.0.1:${server.address().port}`).view(name);
+    await until(() => view.state !== "LOADING" || view.failure);
+    assert.equal(view.get("key", ""), "1");
+  } finally {
+    server.close();
+    server.closeAllConnections();
+  }
 });
 
 scenario("an idle connection expires", async ({ name, connect }) => {

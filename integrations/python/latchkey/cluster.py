@@ -96,7 +96,7 @@ class _Cluster:
 
     def attempt(self, request: _Request, timeout: float, cancelled: _Cancelled, expect_timeout: bool = False) -> Any:
         """Sends a request to the current server. After a failure, the next request uses another server."""
-        deadline = _Deadline(timeout, cancelled)
+        deadline = _Deadline(timeout, cancelled, request.sliding)
         server = self.servers[0]
         try:
             if server.startswith(_CLIENT_PORT):

@@ -30,10 +30,15 @@ def _cancelled_by(event: Optional[threading.Event]) -> _Cancelled:
 class _Deadline:
     """Bounds all steps of an operation by one point in time, and makes them cancellable."""
 
-    def __init__(self, timeout: float, cancelled: _Cancelled) -> None:
+    def __init__(self, timeout: float, cancelled: _Cancelled, sliding: bool = False) -> None:
         self._end = time.monotonic() + timeout
         self._timeout = timeout
         self._cancelled = cancelled
+        self._sliding = sliding
+
+    def on_progress(self) -> None:
+        if self._sliding:
+            self._end = time.monotonic() + self._timeout
 
     def slice(self) -> float:
         """Returns how long the next step may block. Raises if the operation must stop."""

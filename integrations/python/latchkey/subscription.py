@@ -119,8 +119,9 @@ class _Subscription:
 
     def _page(self, fields: Dict[str, Any], timeout: float, cancelled: _Cancelled) -> Any:
         def send(**extra: Any) -> Any:
+            request = self._request({**fields, **extra})._replace(sliding=True)  # a page can take long on a slow link
             try:
-                page = self._client._cluster.attempt(self._request({**fields, **extra}), timeout, cancelled)
+                page = self._client._cluster.attempt(request, timeout, cancelled)
             except CancelledError:  # the request may have reached the server
                 self._leave_timeout = self._leave_timeout or _CLEANUP_TIMEOUT / 4
                 raise

@@ -108,7 +108,9 @@ class _Connection(io.RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int:
-        return self._blocking(lambda sock: sock.recv_into(buffer))
+        count = self._blocking(lambda sock: sock.recv_into(buffer))
+        self._deadline.on_progress()
+        return count
 
     def makefile(self, _mode: str) -> Any:
         """Lets http.client.HTTPResponse read from this connection."""
@@ -201,6 +203,7 @@ class _Request(NamedTuple):
     idempotent: bool = True
     binding: Optional[_Binding] = None
     headers: Tuple[str, ...] = ()
+    sliding: bool = False  # whether each part of the response restarts the timeout
 
 
 class _Transport:

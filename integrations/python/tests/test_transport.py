@@ -3,7 +3,9 @@
 import socket
 import time
 from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
 
+from latchkey import concurrency, transport
 from support import LONG, UNAVAILABLE, Base, json_response, until
 
 
@@ -37,6 +39,20 @@ class ConnectionTest(Base):
                 self.assertIsNone(read.result())
                 self.assertEqual(request.read(), b"")
                 self.assertGreaterEqual(time.monotonic() - start, 1)
+
+    def test_a_view_loads_a_page_that_takes_longer_than_any_timeout(self):
+        self.client.publish(self.key, "x" * 100_000)
+        clock, receive = mock.Mock(**{"monotonic.return_value": 0}), transport._Connection.readinto
+
+        def one_kilobyte_per_second(connection, buffer):
+            clock.monotonic.return_value += 1
+            return receive(connection, memoryview(buffer)[:1000])
+
+        slow_link = mock.patch.object(transport._Connection, "readinto", one_kilobyte_per_second)
+        with slow_link, mock.patch.object(concurrency, "time", clock):
+            view = self.client.view(self.name)
+            until(lambda: view.state != "LOADING" or view.failure)
+            self.assertEqual(len(view.get("key", "")), 100_000)
 
     def test_a_heartbeat_needs_no_new_connection(self):
         heartbeats = []
