@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  * therefore announces the deletion by rewriting the entry's ACL, and any waiting request then takes the entry over.
  *
  * <p>With a {@linkplain LockParameters#managed managed} lease, a request neither deletes the entry nor keeps the lease
- * alive. The entry then lasts exactly as long as the client's heartbeats.
+ * alive. The entry then lasts exactly as long as the client's heartbeats, unless the lease is revoked.
  */
 public final class PendingLockRequest {
     /** How long an entry is kept after its client disconnects, in case it reconnects. */
@@ -456,7 +456,8 @@ public final class PendingLockRequest {
      * not block others.
      */
     private Future<Void> retainAfterDisconnect(Session session, QueueEntry entry) {
-        if (entry.mayBeHeld() || wanted.managed()) {
+        boolean leftToClient = wanted.managed() && !(revoked && sessions.isBoundToCaller(session));
+        if (entry.mayBeHeld() || leftToClient) {
             return Future.succeededFuture();
         }
         Promise<Void> gone = Promise.promise();

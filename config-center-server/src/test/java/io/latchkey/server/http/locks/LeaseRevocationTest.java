@@ -68,13 +68,18 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
     }
 
     /** Queues a request behind the administrator's lock, on a connection that the test controls. */
-    private Socket waitFor(String lock, String authorization, String lease) throws Exception {
+    private Socket waitFor(String lock, String authorization, String lease, boolean managed) throws Exception {
         assertThat(acquire(admin, lease(admin, LONG_MS), lock)).isEqualTo(200);
-        String body = new JsonObject().put("lease", lease).put("waitMs", 45_000).encode();
+        String body = new JsonObject()
+                .put("lease", lease)
+                .put("attempt", "1")
+                .put("waitMs", 45_000)
+                .encode();
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
         socket.getOutputStream()
                 .write(("POST /api/v1/locks/acquire/" + lock + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: "
                                 + authorization
+                                + "\r\n" + LockParameters.MANAGED_LEASE + ": " + managed
                                 + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length()
                                 + "\r\n\r\n" + body)
                         .getBytes(UTF_8));
@@ -113,6 +118,27 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
         assertThat(keepAlive(createUserWithRules("first", "lock shop/"), old.encode()))
                 .isEqualTo(200);
         assertThat(keepAlive(admin, old.encode())).isEqualTo(403);
+    }
+
+    /** The leader's periodic sweep does not remove an entry that has reached the head of its queue. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void revoked_waiter_does_not_block_a_lock_that_is_released_right_afterwards(boolean managed) throws Exception {
+        String name = "next-" + managed;
+        String user = createUserWithRules(name, "lock shop/");
+        String lease = lease(user, LONG_MS);
+        long session = Objects.requireNonNull(LeaseCredentials.decode(lease)).sessionId();
+        String queue = "/locks/shop/" + name;
+
+        try (Socket waiting = waitFor("shop/" + name, user, lease, managed)) {
+            String holder = server.tree().queue(queue).names().get(0);
+            setDisabled(name, true);
+            assertThat(readResponse(waiting)).contains(" 410 ");
+            server.submit(new Request.Delete(queue + "/" + holder, Request.ANY_VERSION));
+
+            Waiting.until("the waiter leaves the queue", () -> queueSize("shop/" + name) == 0);
+            assertThat(server.tree().session(session)).as("the unexpired lease").isNotNull();
+        }
     }
 
     @Test
@@ -166,7 +192,7 @@ class LeaseRevocationTest extends AuthenticatedServerTestBase {
         String lease = lease(user, SHORT_MS);
         assertThat(acquire(user, lease, "shop/" + name)).isEqualTo(200);
 
-        try (Socket waiting = waitFor("shop/awaited-" + name, user, lease)) {
+        try (Socket waiting = waitFor("shop/awaited-" + name, user, lease, false)) {
             long renewed = System.nanoTime();
             assertThat(keepAlive(user, lease)).isEqualTo(200);
             setDisabled(name, true);

@@ -274,7 +274,7 @@ enum ServerMutations implements SourceMutation {
     LIVE_WAITER_WITHDRAWN(
             Runs.WAITERS,
             "the entry of a managed lease is deleted after a disconnect",
-            server("http/locks/PendingLockRequest", "entry.mayBeHeld() || wanted.managed()", "entry.mayBeHeld()")),
+            server("http/locks/PendingLockRequest", "entry.mayBeHeld() || leftToClient", "entry.mayBeHeld()")),
     WITHDRAWAL_NOT_CONTESTED(
             Runs.WAITERS,
             "a late HTTP request deletes the entry for which another request waits",
