@@ -134,7 +134,8 @@ final class CommandProcesses {
                                 && read(each, "environ").contains(variable));
     }
 
-    private static String session(ProcessHandle process) {
+    /** Returns the ID of the Unix session, or an empty string if it is unknown. */
+    static String session(ProcessHandle process) {
         String stat = read(process, "stat");
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).split(" ", -1);
         return fields.length > SESSION_FIELD ? fields[SESSION_FIELD] : "";

@@ -329,6 +329,8 @@ public final class LockedProcessRunner implements AutoCloseable {
         static final String OVER = "over";
 
         private static final String SCRIPT = "keeper-watch.sh";
+        /** Leaves the job's process group, whose SIGKILL would end the watchdog but can miss the command's processes. */
+        private static final String DETACH = "command -v setsid && exec setsid \"$@\"; exec \"$@\"";
 
         /**
          * Starts the watchdog before the command.
@@ -338,25 +340,27 @@ public final class LockedProcessRunner implements AutoCloseable {
         static Watchdog start(Duration killAfter, String runId) {
             String seconds = Long.toString(Math.max(1, killAfter.toSeconds()));
             try {
-                return new Watchdog(new ProcessBuilder(
-                                Platform.current().hasShell()
-                                        ? shellCommand(seconds, runId)
-                                        : javaCommand(seconds, runId))
-                        .redirectOutput(Redirect.DISCARD)
-                        .redirectError(Redirect.DISCARD)
-                        .start());
+                ProcessBuilder builder = Platform.current().hasShell()
+                        ? new ProcessBuilder(shellCommand(seconds, runId))
+                        : new ProcessBuilder(javaCommand(seconds, runId)).redirectOutput(Redirect.DISCARD);
+                Process started = builder.redirectError(Redirect.DISCARD).start();
+                try (InputStream output = started.getInputStream()) {
+                    output.readAllBytes(); // The script closes it once the job's signals cannot end it.
+                }
+                return new Watchdog(started);
             } catch (IOException e) {
                 throw new CliException("cannot start the watchdog process for the command: " + e.getMessage());
             }
         }
 
-        private static List<String> shellCommand(String seconds, String runId) throws IOException {
+        static List<String> shellCommand(String seconds, String runId) throws IOException {
             try (InputStream script = Watchdog.class.getResourceAsStream(SCRIPT)) {
                 if (script == null) {
                     throw new IllegalStateException("resource " + SCRIPT + " is missing from the jar");
                 }
                 String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
-                return List.of("sh", "-c", text, "latchkey-watch", seconds, runId);
+                String session = CommandProcesses.session(ProcessHandle.current());
+                return List.of("sh", "-c", DETACH, "sh", "sh", "-c", text, "latchkey-watch", seconds, runId, session);
             }
         }
 

@@ -1,9 +1,10 @@
 # shellcheck shell=sh disable=SC2046,SC2086 # PID lists are split on purpose
 # Reads a command's PID from standard input. If the input closes without the line "over", terminates the command's processes.
 # A further line lists processes whose grace period has already started, and which are killed immediately.
-# $1: grace period before SIGKILL, in seconds. $2: the ID in the marker variable (see CommandProcesses).
+# $1: grace period before SIGKILL, in seconds. $2: the ID in the marker variable (see CommandProcesses). $3: the command's session.
 trap '' INT TERM HUP QUIT
-grace=$1 marker=_LATCHKEY_RUN_$2= pids=''
+exec >/dev/null # The command can start now.
+grace=$1 marker=_LATCHKEY_RUN_$2= session=$3 pids=''
 while read -r line; do
   [ "$line" != over ] || exit
   [ -z "$pids" ] || grace=0
@@ -23,16 +24,13 @@ processes() {
   done
 }
 
-# Prints the processes of this session that have the marker.
+# Prints the processes of the command's session that have the marker.
 marked() {
-  session='' files=''
-  for each in $list; do
-    case $each in "$$":*) session=${each##*:} ;; esac
-  done
-  [ -n "$session" ] || return
+  files=''
   for each in $list; do
     case $each in *:"$session") files="$files /proc/${each%%:*}/environ" ;; esac
   done
+  [ -n "$files" ] || return
   grep -ls "$marker" $files | while IFS=/ read -r _ _ pid _; do echo "$pid"; done
 }
 

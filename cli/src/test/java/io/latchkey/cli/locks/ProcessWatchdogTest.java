@@ -64,8 +64,7 @@ class ProcessWatchdogTest {
         builder.environment().put(CommandProcesses.marker(runId), "1");
         Process command = builder.start();
         assertThat(command.inputReader().readLine()).isEqualTo("started");
-        List<String> watchdog =
-                shell ? List.of("sh", "-c", script(), "watch", "3", runId) : Watchdog.javaCommand("3", runId);
+        List<String> watchdog = shell ? Watchdog.shellCommand("3", runId) : Watchdog.javaCommand("3", runId);
         try (var stdin = new ProcessBuilder(watchdog).start().outputWriter()) {
             stdin.write(command.pid() + "\n");
         }

@@ -168,6 +168,31 @@ class LockCommandsIT {
         }
     }
 
+    /** {@code timeout} moves the worker to another process group, which a signal for the job does not reach. */
+    @Test
+    void watchdog_survives_sigkill_for_the_whole_job() throws Exception {
+        String worker = "echo work=$$; kill -9 -$0; exec " + Shell.RUN_UNTIL_KILLED;
+        String wrapper = "timeout 600 sh -c \"$0\" $PPID; true";
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1));
+                Program holder = shell.startInScript(
+                        "exec setsid \"$@\"",
+                        "lock",
+                        "it/group",
+                        "--session",
+                        "4s",
+                        "--kill-after",
+                        "1s",
+                        "--",
+                        "sh",
+                        "-c",
+                        wrapper,
+                        worker)) {
+            Optional<ProcessHandle> work = worker(holder);
+            client.lock("it/group").acquire().close();
+            assertThat(killIfRunning(work)).isFalse();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"env, exit 0", "env, exit 255", "setsid, kill $$"})
     void process_continues_after_a_normal_exit_or_as_a_daemon(String launcher, String end) throws Exception {
