@@ -40,7 +40,9 @@ record MembershipCheck(ServerConfig config, QuorumConfig configured) {
                 : !preservesQuorums(members, ServerIdentity.weightsOf(configured));
         // After a downgrade, the history can be ahead of the identity.
         if (members.size() > 1 && unsafe && !overridesSettings(readTree())) {
-            throw rejection("server " + stored.server() + " of a cluster with the members " + members.keySet(), "");
+            throw rejection(
+                    "server " + stored.server() + " of a cluster with the members " + members.keySet(),
+                    ". If members were removed while this server was down, start it once with the previous list");
         }
     }
 

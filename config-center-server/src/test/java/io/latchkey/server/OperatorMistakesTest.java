@@ -72,7 +72,7 @@ class OperatorMistakesTest {
                 Outcome.REFUSES, "lists [2]", t -> t.wrong.put(Settings.PEERS_SERVERS, "2=127.0.0.1:" + Ports.free())),
         NEW_LOG_DIR(
                 Outcome.REFUSES,
-                "run 'mv ",
+                "run 'mkdir -p ",
                 t -> t.wrong.put(Settings.LOG_DIR, t.logDir().toString())),
         UNMOUNTED_JOURNAL(Outcome.REFUSES, "Mount the journal's disk", t -> {
             t.useCopyOfJournal();
@@ -90,7 +90,11 @@ class OperatorMistakesTest {
             t.wrong.put(Settings.PEERS_SERVERS, t.nodes.servers() + ",4=127.0.0.1:" + Ports.free());
         }),
         OTHER_CLUSTER(Outcome.CONFLICTS, "belongs to cluster", OperatorMistakesTest::installOtherCluster),
-        OLDER_COPY(Outcome.UNDETECTED, "knows to be committed", t -> t.install(t.older(MISTAKEN), MISTAKEN));
+        OTHER_CLUSTER_OF_AN_EARLIER_RELEASE(Outcome.CONFLICTS, "data conflict", t -> {
+            t.installOtherCluster();
+            t.removeIdentity(MISTAKEN);
+        }),
+        OLDER_COPY(Outcome.UNDETECTED, "transaction ", t -> t.install(t.older(MISTAKEN), MISTAKEN));
 
         final Outcome outcome;
         final String message;
@@ -161,6 +165,7 @@ class OperatorMistakesTest {
         apply(mistake);
         if (mistake.outcome == Outcome.UNDETECTED) {
             nodes.awaitAll();
+            nodes.connect(3).close();
             start(1);
             assertConflict(1, mistake.message);
             stop(1);
@@ -201,6 +206,17 @@ class OperatorMistakesTest {
         for (int id = 1; id <= 3; id++) {
             assertIntact(id);
         }
+    }
+
+    @Test
+    void empty_server_that_lists_only_itself_stops_serving() throws Exception {
+        stop(1);
+        moveAside(data(1));
+        nodes.start(1, data(1), Map.of(Settings.PEERS_SERVERS, nodes.servers().split(",")[0]));
+        Waiting.until(
+                "the server has stepped down",
+                () -> engine(1).dataConflict() != null && !engine(1).isServing());
+        assertIntact(3);
     }
 
     @Test

@@ -145,8 +145,14 @@ public final class BackupCommand extends PrintingCommand {
             }
             return download.hasHeader(Backup.CONFIRM_HEADER);
         }
+        OfflineServerData data = OfflineServerData.read(dataDir, logDir);
+        DataTree tree = data.latestTree(this::printNote, false);
+        String lostTail = data.files().problem();
+        if (lostTail != null) {
+            printNote("WARNING: this backup may lack acknowledged writes: " + lostTail);
+        }
         try (OutputStream out = new BufferedOutputStream(opener.open())) {
-            Backup.write(OfflineServerData.read(dataDir, logDir).latestTree(this::printNote), out);
+            Backup.write(tree, out);
         }
         return false;
     }

@@ -84,12 +84,17 @@ public record OfflineServerData(
      * @throws IOException with the reason and the fix
      */
     public DataTree latestTree(ProgressListener progress) throws IOException {
+        return latestTree(progress, true);
+    }
+
+    /** @param complete false to accept a journal that has lost its end, which may still be the only copy */
+    public DataTree latestTree(ProgressListener progress, boolean complete) throws IOException {
         if (lockHolder != null) {
             throw new IOException(
                     directory + " is in use by process " + lockHolder
                             + "; stop that server first. Other servers can keep running, but their later writes are not included");
         }
-        String problem = files.problem();
+        String problem = files.problem(complete);
         if (problem != null) {
             throw new IOException(problem + ". Use the data directory of another server");
         }

@@ -31,6 +31,7 @@ public final class Zab {
             new long[Member.ID_MAX + 1]; // Per peer, its last session with this server on the current link.
     private QuorumConfig announcedConfig;
     private RoleState state;
+    private boolean outnumbered;
     private long round;
     private long sessionCounter;
     private long ignored;
@@ -85,6 +86,18 @@ public final class Zab {
         linked[peer] = false;
         lastPeerSessions[peer] = 0;
         state.onLinkDown(peer);
+    }
+
+    /**
+     * Reports how many connected peers have conflicting data. Hiding them does not stop a server that is a quorum alone,
+     * so it stops leading once they outnumber it, until none is left.
+     */
+    public void onConflictingPeers(long count) {
+        boolean now = outnumbered ? count > 0 : count > 1 && quorum().isQuorum(m -> m.id() == config.self());
+        if (now != outnumbered) {
+            outnumbered = now;
+            startElection();
+        }
     }
 
     public void onMessage(int from, Message m) {
@@ -316,7 +329,7 @@ public final class Zab {
     }
 
     private boolean isEligibleToLead() {
-        return mayLead() && !isDiskStalled();
+        return mayLead() && !isDiskStalled() && !outnumbered;
     }
 
     /** Records the accepted epoch that a server reported. */

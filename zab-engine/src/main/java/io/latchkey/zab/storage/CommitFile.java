@@ -40,14 +40,16 @@ final class CommitFile implements AutoCloseable {
         if (page.getInt() != checksum(page) || page.getShort() != VERSION) {
             return KnownCommits.NONE;
         }
-        long[] numbers = new long[1 + 2 * Math.min(page.getChar(), KnownCommits.GAPS_MAX)];
+        long[] numbers = new long[2 + 2 * Math.min(page.getChar(), 2 * KnownCommits.EPOCHS_MAX)];
         page.asLongBuffer().get(numbers);
         return KnownCommits.of(numbers);
     }
 
     void write(KnownCommits commits) throws IOException {
         ByteBuffer page = ByteBuffer.allocate(BYTES).putInt(0).putShort(VERSION);
-        page.putShort((short) commits.gaps().size()).asLongBuffer().put(commits.toNumbers());
+        page.putShort((short) (commits.gaps().size() + commits.firsts().size()))
+                .asLongBuffer()
+                .put(commits.toNumbers());
         page.putInt(0, checksum(page)).clear();
         while (page.hasRemaining()) {
             file.write(page, page.position());

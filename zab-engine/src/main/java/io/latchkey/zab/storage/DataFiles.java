@@ -110,11 +110,19 @@ public final class DataFiles {
 
     /** Describes what a recovery would reject or repair, or returns null if the files are intact. */
     public @Nullable String problem() throws IOException {
+        return problem(true);
+    }
+
+    /** @param includingTail whether to report a journal that is intact, but ends too early */
+    public @Nullable String problem(boolean includingTail) throws IOException {
         try {
             DiskIdentity identity = new DiskIdentity(dataDir, logDir);
             String mismatch = identity.mismatch();
             if (mismatch == null && journal != null) {
-                identity.check(JournalRecovery.of(new SegmentFiles(journal)));
+                JournalRecovery recovery = JournalRecovery.of(new SegmentFiles(journal));
+                if (includingTail) {
+                    identity.check(recovery);
+                }
             }
             return mismatch;
         } catch (CorruptDataException | UnsupportedFormatException e) {

@@ -43,7 +43,7 @@ final class DiskIdentity implements IdentityStore, AutoCloseable {
         return difference == null
                 ? null
                 : difference + ". Nothing was changed. If the data is lost, run '" + moveAside()
-                        + "'; the server then starts empty, and copies the data from its cluster if it has one";
+                        + "'; the server then starts empty, and copies the data from the other servers in peers.servers";
     }
 
     private @Nullable String difference() throws IOException {
@@ -55,7 +55,8 @@ final class DiskIdentity implements IdentityStore, AutoCloseable {
         if (!hasSegments(journal)) {
             if (!wasSeparate && hasSegments(inDataDir)) {
                 return "data.logDir is " + logDir + ", but the journal is in " + dataDir
-                        + ". Unset data.logDir, or run 'mv " + inDataDir + " " + logDir + "/'";
+                        + ". Unset data.logDir, or run 'mkdir -p " + logDir + " && mv " + inDataDir + " "
+                        + logDir.resolve(DiskStorage.JOURNAL) + "' as the server's user";
             }
             // A journal that disappeared from its own data directory is corruption, which recovery handles.
             boolean expected = ofSnapshots == null
@@ -100,7 +101,8 @@ final class DiskIdentity implements IdentityStore, AutoCloseable {
     }
 
     /** Verifies that the journal contains everything that was durable when these files were written. */
-    void check(JournalRecovery recovery) throws CorruptDataException {
+    void check(JournalRecovery recovery) throws IOException {
+        recovery.checkFullSize();
         String truncated = "the journal in " + journal + " is truncated or lost: ";
         if (current == null && Files.exists(snapshots.resolve(IdentityFile.NAME))) {
             throw new CorruptDataException("no identity file in " + snapshots + " or " + journal + " is intact");

@@ -107,6 +107,13 @@ final class JournalRecovery {
                 segments.add(new Segment(number, entry.getValue().base(), scan.position()));
             }
         }
+    }
+
+    /**
+     * A segment's size is durable before it gets its name, and it is trimmed only after its successor has started. A
+     * power loss therefore never leaves a short segment at the end.
+     */
+    void checkFullSize() throws IOException {
         if (!segments.isEmpty()) {
             checkFullSize(path(lastSegment().number()));
         }
@@ -115,10 +122,6 @@ final class JournalRecovery {
         }
     }
 
-    /**
-     * A segment's size is durable before it gets its name, and it is trimmed only after its successor has started. A
-     * power loss therefore never leaves a short segment at the end.
-     */
     private void checkFullSize(Path segment) throws IOException {
         long bytes = Files.size(segment);
         if (!SegmentGeometry.isFileSize(bytes)) {

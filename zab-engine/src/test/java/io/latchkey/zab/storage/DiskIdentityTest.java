@@ -126,8 +126,9 @@ class DiskIdentityTest {
     @Test
     void only_the_latest_epoch_changes_are_stored() throws IOException {
         KnownCommits commits = KnownCommits.NONE;
-        for (int epoch = 1; epoch <= KnownCommits.GAPS_MAX + 1; epoch++) {
-            commits = commits.withEpochAfter(Zxid.of(epoch, 5), epoch + 1);
+        for (int epoch = 1; epoch <= KnownCommits.EPOCHS_MAX + 1; epoch++) {
+            commits = commits.withEpochAfter(Zxid.of(epoch, 5), epoch + 1)
+                    .withProposalAfter(Zxid.NONE, Disk.proposal(Zxid.of(epoch, 1), 20));
         }
         new CommitFile(root, commits).close();
         assertThat(CommitFile.read(root)).isEqualTo(commits);
@@ -142,6 +143,9 @@ class DiskIdentityTest {
 
     private void assertCorrupt(String message) throws IOException {
         assertThat(DataFiles.of(dir, dir).problem()).contains(message);
+        assertThat(DataFiles.of(dir, dir).problem(false))
+                .as("obstacle to a backup")
+                .isNull();
         StoppedServer.assertRejected(dir).withMessageContaining(message);
     }
 

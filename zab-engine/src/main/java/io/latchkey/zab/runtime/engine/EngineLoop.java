@@ -257,6 +257,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
         replica.onTick();
         snapshots.onTick();
         identity.onTick();
+        zab.onConflictingPeers(gate.conflictCount());
         quorumMonitor.onTick();
         answerStateRequest();
         lowDiskTransfer.onTick(logWriter.disk());
@@ -403,7 +404,7 @@ final class EngineLoop implements Effects, LinkReader.Handler {
     public void deliver(Proposal committed) {
         links.flush(); // Let the peers proceed while this thread applies the transaction.
         journal.flush(); // Likewise for the disk.
-        identity.onCommitted(replica.tree().zxid(), committed.zxid());
+        identity.onCommitted(replica.tree().zxid(), committed);
         replica.deliver(committed);
         snapshots.onCommitted(committed.txnBytes());
         metrics.applied(committed.zxid());

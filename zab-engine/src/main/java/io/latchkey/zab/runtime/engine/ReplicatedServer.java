@@ -291,7 +291,7 @@ public final class ReplicatedServer implements ZabServer {
                         environment.peers(),
                         gate,
                         new IdentityRecorder(
-                                zab, tree, writer, storage.identities(), gate, new SecureRandom().nextLong() | 1),
+                                zab, tree, disk, writer, storage.identities(), gate, new SecureRandom().nextLong() | 1),
                         new SecureRandom().nextLong() >>> 2,
                         primary,
                         new SnapshotManager(config, zab, writer, snapshots, storage.snapshots()),

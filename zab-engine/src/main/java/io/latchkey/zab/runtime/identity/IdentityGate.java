@@ -23,9 +23,13 @@ import org.slf4j.LoggerFactory;
 public final class IdentityGate implements PeerTransport.Listener {
     private static final Logger log = LoggerFactory.getLogger(IdentityGate.class);
 
+    /** How to rejoin a cluster without the local data. Either directory can be a mount point. */
+    public static final String START_EMPTY = "stop the process, run 'mv DATA_DIR/snapshots LOG_DIR/journal ELSEWHERE/',"
+            + " check that peers.servers lists all members, and start it again";
+
     private static final String REMEDY = ". These servers do not replicate with each other, and each keeps its data."
-            + " Stop the server with the wrong data, run 'mv DIR DIR.old' for its data.dir and data.logDir, and start"
-            + " it. To use that data instead, save it with 'latchkey backup FILE --without-leader', and run"
+            + " On the server with the wrong data, " + START_EMPTY
+            + ". To use that data instead, save it with 'latchkey backup FILE --without-leader', and run"
             + " 'latchkey restore FILE --replace' on all servers";
 
     private static final class Link {
@@ -53,7 +57,7 @@ public final class IdentityGate implements PeerTransport.Listener {
     /** @param stored the identity before recovery */
     public IdentityGate(PeerTransport transport, ServerIdentity stored) {
         this.transport = transport;
-        own = new IdentityReport(stored.server(), stored.cluster(), false, 0, 0, KnownCommits.NONE);
+        own = new IdentityReport(stored.server(), stored.cluster(), false, false, 0, 0, KnownCommits.NONE);
     }
 
     /** Returns the current conflicts and their remedy, or null if there are none. */
@@ -86,6 +90,10 @@ public final class IdentityGate implements PeerTransport.Listener {
         }
     }
 
+    public long conflictCount() {
+        return links.values().stream().filter(link -> link.conflict != null).count();
+    }
+
     IdentityReport own() {
         return own;
     }
@@ -102,8 +110,8 @@ public final class IdentityGate implements PeerTransport.Listener {
         lock.lock();
         try {
             boolean send = next.cluster() != own.cluster()
-                    || next.servedEpoch() != own.servedEpoch()
-                    || !next.commits().gaps().equals(own.commits().gaps());
+                    || next.servingEpoch() != own.servingEpoch()
+                    || !next.commits().hasSameEpochs(own.commits());
             own = next;
             if (send) {
                 for (Link link : links.values()) {

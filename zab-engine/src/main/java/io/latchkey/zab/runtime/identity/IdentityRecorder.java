@@ -1,7 +1,9 @@
 package io.latchkey.zab.runtime.identity;
 
 import io.latchkey.zab.codec.QuorumNode;
+import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Phase;
+import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.QuorumConfig;
 import io.latchkey.zab.core.Zab;
 import io.latchkey.zab.core.ZabStatus;
@@ -37,16 +39,23 @@ public final class IdentityRecorder {
     private final AtomicBoolean storing = new AtomicBoolean();
     private ServerIdentity identity;
     private KnownCommits commits;
-    private long servedEpoch;
+    private long servingEpoch;
     private int ticks;
     private boolean due;
 
     /**
      * @param tree the recovered tree
+     * @param disk the recovered journal
      * @param unusedClusterId a random value other than 0
      */
     public IdentityRecorder(
-            Zab zab, DataTree tree, LogWriter log, IdentityStore store, IdentityGate gate, long unusedClusterId) {
+            Zab zab,
+            DataTree tree,
+            DurableState disk,
+            LogWriter log,
+            IdentityStore store,
+            IdentityGate gate,
+            long unusedClusterId) {
         this.self = zab.status().self();
         this.zab = zab;
         this.log = log;
@@ -55,6 +64,11 @@ public final class IdentityRecorder {
         this.unusedClusterId = unusedClusterId;
         identity = store.identity();
         commits = store.commits().upTo(tree.zxid());
+        long previous = disk.floor();
+        for (Proposal proposal : disk.log()) {
+            commits = commits.withProposalAfter(previous, proposal);
+            previous = proposal.zxid();
+        }
         restored = RestoreMarker.firstRequest(tree) != null && zab.history().last() == tree.zxid();
         if (restored) {
             commits = commits.withEpochAfter(RestoreMarker.sourceZxid(tree), Zxid.epoch(tree.zxid()));
@@ -63,8 +77,8 @@ public final class IdentityRecorder {
     }
 
     /** Handles a delivered transaction and its predecessor. */
-    public void onCommitted(long previous, long zxid) {
-        commits = commits.withEpochAfter(previous, Zxid.epoch(zxid));
+    public void onCommitted(long previous, Proposal next) {
+        commits = commits.withEpochAfter(previous, Zxid.epoch(next.zxid())).withProposalAfter(previous, next);
     }
 
     public void onTick() {
@@ -74,19 +88,19 @@ public final class IdentityRecorder {
     /** Records what has changed. The turn's journal writes must already be queued. */
     public void maintain(DataTree tree) {
         boolean serving = zab.phase() == Phase.BROADCAST;
-        boolean newEpoch = serving && servedEpoch != zab.currentEpoch();
-        if (!(due || newEpoch) || storing.get()) { // One at a time, because the disk may stall.
+        long epoch = serving ? zab.currentEpoch() : 0;
+        if ((!due && epoch == servingEpoch) || storing.get()) { // One at a time, because the disk may stall.
             return;
         }
         due = false;
         ServerIdentity before = identity;
         commits = commits.upTo(tree.zxid());
+        servingEpoch = epoch;
         if (serving) {
-            servedEpoch = zab.currentEpoch();
-            commits = commits.withEpochAfter(tree.zxid(), servedEpoch);
+            commits = commits.withEpochAfter(tree.zxid(), servingEpoch);
             IdentityReport leader = reportInEpoch(zab.leader());
             if (leader != null) { // A snapshot does not reveal the epochs that it covers.
-                commits = commits.withGaps(leader.commits().gaps());
+                commits = commits.withEpochsOf(leader.commits());
             }
             identity = servingIdentity(QuorumNode.of(tree));
         }
@@ -144,16 +158,17 @@ public final class IdentityRecorder {
 
     private @Nullable IdentityReport reportInEpoch(int peer) {
         IdentityReport report = gate.reportOf(peer);
-        return report != null && report.servedEpoch() == servedEpoch ? report : null;
+        return report != null && report.servingEpoch() == servingEpoch ? report : null;
     }
 
     private IdentityReport report() {
         return new IdentityReport(
                 gate.own().owner(),
                 identity.cluster(),
+                identity.server() == 0,
                 restored && identity.server() == 0,
                 zab.currentEpoch() > 0 ? zab.acceptedEpoch() : 0,
-                servedEpoch,
+                servingEpoch,
                 commits);
     }
 }

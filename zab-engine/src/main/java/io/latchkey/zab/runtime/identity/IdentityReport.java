@@ -16,16 +16,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the server that the directory belonged to at startup, or 0 if that is unknown
  * @param cluster the durable cluster ID, or 0 if there is none
- * @param restored whether the data was restored or imported, and has not served since
+ * @param unrecorded whether the data has never served under a release that records its identity
+ * @param restored whether such data comes from a restore or an import, and has not changed since
  * @param acceptedEpoch 0 if the server has no history
- * @param servedEpoch the last epoch in which the server has served since it started, or 0
+ * @param servingEpoch the epoch in which the server serves, or 0
  */
 record IdentityReport(
-        int owner, long cluster, boolean restored, long acceptedEpoch, long servedEpoch, KnownCommits commits) {
+        int owner,
+        long cluster,
+        boolean unrecorded,
+        boolean restored,
+        long acceptedEpoch,
+        long servingEpoch,
+        KnownCommits commits) {
     /** Less than a restore adds to the epoch, and more than the epochs of two restored servers differ. */
     private static final long RESTORE_EPOCHS_MIN = RestoreMarker.EPOCHS_AHEAD * 3 / 4;
 
-    private static final int FIELDS = 5;
+    private static final int FIELDS = 6;
 
     /** Returns what the first frame of an earlier release reveals. */
     static IdentityReport ofEarlierRelease(PeerFrame first) {
@@ -36,7 +43,7 @@ record IdentityReport(
                 && (vote.acceptedEpoch() > 1 || vote.disk() == 0)) {
             epoch = vote.acceptedEpoch();
         }
-        return new IdentityReport(0, 0, false, epoch, 0, KnownCommits.NONE);
+        return new IdentityReport(0, 0, false, false, epoch, 0, KnownCommits.NONE);
     }
 
     /**
@@ -49,15 +56,22 @@ record IdentityReport(
         if (n == null) {
             return null;
         }
-        if (n.length <= FIELDS || (n.length - FIELDS) % 2 == 0) {
+        if (n.length <= FIELDS || (n.length - FIELDS) % 2 != 0) {
             throw new FormatException("an identity report cannot have " + n.length + " numbers");
         }
         return new IdentityReport(
-                (int) n[0], n[1], n[2] != 0, n[3], n[4], KnownCommits.of(Arrays.copyOfRange(n, FIELDS, n.length)));
+                (int) n[0],
+                n[1],
+                n[2] != 0,
+                n[3] != 0,
+                n[4],
+                n[5],
+                KnownCommits.of(Arrays.copyOfRange(n, FIELDS, n.length)));
     }
 
     byte[] encode() {
-        LongStream fields = LongStream.of(owner, cluster, restored ? 1 : 0, acceptedEpoch, servedEpoch);
+        LongStream fields =
+                LongStream.of(owner, cluster, unrecorded ? 1 : 0, restored ? 1 : 0, acceptedEpoch, servingEpoch);
         return PeerCodec.numbers(
                 PeerCodec.IDENTITY,
                 LongStream.concat(fields, LongStream.of(commits.toNumbers())).toArray());
@@ -88,7 +102,26 @@ record IdentityReport(
             return lacks(name, missingThere, "this server");
         }
         long missingHere = other.commits.missingFrom(commits);
-        return missingHere == Zxid.NONE ? null : lacks("this server", missingHere, name);
+        if (missingHere != Zxid.NONE) {
+            return lacks("this server", missingHere, name);
+        }
+        long different = commits.differsFrom(other.commits);
+        if (different != Zxid.NONE) {
+            return "transaction " + Zxid.toString(different) + " differs between " + name + " and this server";
+        }
+        if (!admitted && (isUnverifiedFor(other) || other.isUnverifiedFor(this))) {
+            return "the data of " + (cluster == 0 ? "this server" : name) + " has no cluster ID, so it can join only"
+                    + " a running cluster that is not behind it; start the other members";
+        }
+        return null;
+    }
+
+    /** Such data may come from another cluster of an earlier release, so it must not decide an election. */
+    private boolean isUnverifiedFor(IdentityReport member) {
+        return unrecorded
+                && member.cluster != 0
+                && acceptedEpoch > member.servingEpoch
+                && !commits.sharesTransactionWith(member.commits);
     }
 
     /** A cluster gets its ID after all its members have served, so data that never served came later. */

@@ -40,8 +40,8 @@ public final class OwnerCheck extends StartupExchange {
 
     private static String mismatch(ZabConfig config, ServerIdentity stored) {
         return "the data directory belongs to server " + stored.server() + ", but this is server " + config.self()
-                + ". Its data was not changed. If the ID is wrong, set 'id: " + stored.server() + "'. Otherwise run"
-                + " 'mv DIR DIR.old' for data.dir and data.logDir; the server then copies the data from the leader";
+                + ". Its data was not changed. If the ID is wrong, set 'id: " + stored.server() + "'. Otherwise "
+                + IdentityGate.START_EMPTY;
     }
 
     /**

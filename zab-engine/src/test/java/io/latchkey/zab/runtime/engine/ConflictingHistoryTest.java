@@ -2,12 +2,15 @@ package io.latchkey.zab.runtime.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.zab.core.DurableState;
 import io.latchkey.zab.core.Proposal;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.runtime.PeerTransport;
 import io.latchkey.zab.runtime.Waiting;
 import io.latchkey.zab.storage.JournalRecord;
+import io.latchkey.zab.storage.KnownCommits;
 import io.latchkey.zab.storage.MemoryStorage;
+import io.latchkey.zab.storage.ServerIdentity;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
 import java.io.IOException;
@@ -19,6 +22,8 @@ import org.junit.jupiter.api.Test;
 class ConflictingHistoryTest {
     private final TestEnsemble ensemble = new TestEnsemble(config -> TestEnsemble.withSnapshots(config, 20));
 
+    private boolean earlierRelease;
+
     @AfterEach
     void close() {
         ensemble.close();
@@ -26,7 +31,7 @@ class ConflictingHistoryTest {
 
     @Test
     void restarted_server_rejects_a_truncation_by_an_earlier_release() throws IOException {
-        ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - 1);
+        earlierRelease = true;
         long zxid = continueWithoutCommittedWrite();
         assertKeeps(zxid);
     }
@@ -44,7 +49,7 @@ class ConflictingHistoryTest {
 
     @Test
     void restored_server_of_an_earlier_release_is_not_followed() throws IOException {
-        ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - 1);
+        earlierRelease = true;
         commitWithoutServer3();
         replaceDiskOfServer2(1 + RestoreMarker.EPOCHS_AHEAD);
         ensemble.start(2);
@@ -59,8 +64,40 @@ class ConflictingHistoryTest {
         assertThat(ensemble.member(2).server().isServing()).isFalse();
     }
 
+    @Test
+    void history_that_reuses_a_zxid_is_rejected() throws IOException {
+        commitWithoutServer3();
+        DurableState intact = ensemble.disk(1).recover();
+        Proposal first = intact.log().get(0);
+        replaceDiskOfServer2(intact.acceptedEpoch());
+        ensemble.disk(2)
+                .identities()
+                .store(KnownCommits.NONE.withProposalAfter(Zxid.NONE, new Proposal(first.zxid(), new byte[1])));
+        ensemble.start(1);
+        ensemble.start(2);
+        assertThat(awaitConflict(1)).contains("transaction " + Zxid.toString(first.zxid()) + " differs");
+    }
+
+    @Test
+    void data_without_an_identity_joins_only_a_running_cluster() throws IOException {
+        commitWithoutServer3();
+        replaceDiskOfServer2(1);
+        ensemble.start(2);
+        ensemble.start(3);
+        assertThat(awaitConflict(3)).contains("has no cluster ID");
+
+        ensemble.start(1);
+        assertThat(ensemble.requestUntilDone(ensemble.member(2), new Request.Sync())
+                        .tree()
+                        .node("/kept"))
+                .isNotNull();
+    }
+
     private long commitWithoutServer3() {
+        ensemble.network.setPeerVersion(PeerTransport.IDENTITY_VERSION - (earlierRelease ? 1 : 0));
         ensemble.start();
+        Waiting.until(
+                () -> earlierRelease || ensemble.disk(3).identities().identity().cluster() != 0);
         ensemble.kill(3);
         long zxid = ensemble.requestUntilDone(ensemble.member(1), Requests.create("/kept", ""))
                 .zxid();
@@ -72,7 +109,9 @@ class ConflictingHistoryTest {
 
     private long continueWithoutCommittedWrite() throws IOException {
         long zxid = commitWithoutServer3();
+        ServerIdentity own = ensemble.disk(2).identities().identity();
         replaceDiskOfServer2(ensemble.disk(1).recover().acceptedEpoch());
+        ensemble.disk(2).identities().store(own);
         ensemble.start(2);
         ensemble.requestUntilDone(ensemble.start(3), new Request.Sync());
         return zxid;
