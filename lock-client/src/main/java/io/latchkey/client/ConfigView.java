@@ -74,6 +74,15 @@ public interface ConfigView extends AutoCloseable {
      */
     ConfigView ready(Duration atMost) throws InterruptedException;
 
+    /**
+     * Like {@link #ready}, but without a local snapshot it keeps waiting while the transfer makes progress.
+     *
+     * @param interval the wait fails after one such interval without progress
+     */
+    default ConfigView readyUnlessStalled(Duration interval) throws InterruptedException {
+        return ready(interval);
+    }
+
     /** Returns a {@code CompletionStage} that completes on the client's executor after the initial load. */
     CompletionStage<Void> readyAsync();
 

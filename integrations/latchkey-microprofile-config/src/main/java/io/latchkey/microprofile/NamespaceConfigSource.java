@@ -107,7 +107,7 @@ final class NamespaceConfigSource implements ConfigSource, AutoCloseable {
     private void readFirst() {
         ConfigView view = follow(ConfigClient.connect(options));
         try {
-            read(view.ready(options.requestTimeout()));
+            read(view.readyUnlessStalled(options.requestTimeout()));
             view.grayKeys().stream()
                     .filter(key -> key.endsWith(KeyProperties.FILE))
                     .forEach(key -> compareWithPublished(view, key));

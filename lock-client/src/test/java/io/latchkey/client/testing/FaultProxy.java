@@ -16,6 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** A frame-aware TCP proxy that injects network faults between client and server. */
@@ -62,6 +63,7 @@ public final class FaultProxy implements AutoCloseable {
     private volatile boolean refusingConnections;
     private volatile boolean hidingExtension;
     private volatile boolean swallowing;
+    private volatile long nanosPerByte;
     private final AtomicBoolean cutsAfterEvent = new AtomicBoolean();
 
     public FaultProxy(int serverPort) {
@@ -149,6 +151,11 @@ public final class FaultProxy implements AutoCloseable {
     /** Returns whether the request to hold has arrived. */
     public boolean held() {
         return holdRequest.get() == NOTHING;
+    }
+
+    /** Limits each direction of each framed connection. */
+    public void limitBandwidth(int bytesPerSecond) {
+        nanosPerByte = 1_000_000_000L / bytesPerSecond;
     }
 
     /** Drops all watch events from now on. */
@@ -312,6 +319,7 @@ public final class FaultProxy implements AutoCloseable {
                 while (true) {
                     byte[] frame = new byte[in.readInt()];
                     in.readFully(frame);
+                    LockSupport.parkNanos(nanosPerByte * frame.length);
                     passOrWait();
                     if (!up && swallowing && Frames.intAt(frame, 0) == EVENT) {
                         continue;

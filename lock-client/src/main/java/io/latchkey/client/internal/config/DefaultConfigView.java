@@ -182,7 +182,13 @@ public final class DefaultConfigView implements ConfigView {
 
     @Override
     public ConfigView ready(Duration atMost) throws InterruptedException {
-        initialLoad.await(atMost);
+        initialLoad.await(atMost, false);
+        return this;
+    }
+
+    @Override
+    public ConfigView readyUnlessStalled(Duration interval) throws InterruptedException {
+        initialLoad.await(interval, true);
         return this;
     }
 

@@ -67,24 +67,36 @@ final class InitialLoad {
         return saved != null;
     }
 
-    /** See {@link ConfigView#ready}. */
-    void await(Duration atMost) throws InterruptedException {
-        core.checkMayBlock();
+    /** Returns false if the wait timed out, and no local snapshot can replace the values. */
+    private boolean awaitOnce(Duration atMost) throws InterruptedException {
         CompletableFuture<Void> waited =
                 denialReported ? store.ready.copy() : store.ready.acceptEither(staleness.firstDenial(), nothing -> {});
         try {
             core.await(waited.orTimeout(atMost.toMillis(), TimeUnit.MILLISECONDS));
         } catch (RuntimeException e) {
-            if (e.getCause() instanceof TimeoutException && !staleness.isWithheld() && loadSnapshot()) {
-                core.await(store.ready.copy());
-                return;
+            if (!(e.getCause() instanceof TimeoutException)) {
+                throw e;
             }
-            if (e.getCause() instanceof TimeoutException) {
+            if (staleness.isWithheld() || !loadSnapshot()) {
+                return false;
+            }
+            core.await(store.ready.copy());
+        }
+        return true;
+    }
+
+    /** See {@link ConfigView#ready} and {@link ConfigView#readyUnlessStalled}. */
+    void await(Duration atMost, boolean extendOnProgress) throws InterruptedException {
+        core.checkMayBlock();
+        long progress = core.session().pushProgress();
+        while (!awaitOnce(atMost)) {
+            long before = progress;
+            progress = core.session().pushProgress();
+            if (!extendOnProgress || progress == before || staleness.isWithheld()) {
                 throw new ServiceUnavailableException("configuration " + prefix.key() + " could not be read within "
                         + atMost.toMillis() + " ms; last error: "
                         + staleness.cause().map(StaleCause::message).orElseGet(core.session()::lastError));
             }
-            throw e;
         }
         Optional<StaleCause> denial = staleness.cause();
         if (denial.isPresent() && !store.ready.isDone()) {

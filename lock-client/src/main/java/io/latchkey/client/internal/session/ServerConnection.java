@@ -52,6 +52,9 @@ final class ServerConnection {
 
         void onPushed(PushedKeys pushed);
 
+        /** Called for each frame of a push, even if it is not the last. */
+        void onPushProgress();
+
         /** Reports whether the server accepted the credentials from {@link #sendAuth}. */
         void onAuthResult(ServerConnection link, boolean known);
 
@@ -312,6 +315,7 @@ final class ServerConnection {
     }
 
     private void onPush(FieldReader in, long zxid) {
+        listener.onPushProgress();
         PushedKeys pushed = pushes.read(in, zxid);
         if (pushed != null) {
             listener.onPushed(pushed);

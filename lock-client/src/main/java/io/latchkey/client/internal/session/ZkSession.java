@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,7 @@ public final class ZkSession {
     private volatile @Nullable Long disconnectedNanos;
 
     private volatile @Nullable ServerSession serverSession;
+    private final AtomicLong pushProgress = new AtomicLong();
     private volatile String lastError = NO_RESPONSE;
     private @Nullable ServerSession sessionToClose;
 
@@ -158,6 +160,11 @@ public final class ZkSession {
     /** Returns why the last connection failed. Thread-safe. */
     public String lastError() {
         return lastError;
+    }
+
+    /** Returns the number of push frames received so far. Thread-safe. */
+    public long pushProgress() {
+        return pushProgress.get();
     }
 
     void setLastError(String error) {
@@ -581,6 +588,11 @@ public final class ZkSession {
         @Override
         public void onStatus(EntryStatus entry) {
             entries.dispatch(entry);
+        }
+
+        @Override
+        public void onPushProgress() {
+            pushProgress.incrementAndGet();
         }
 
         @Override

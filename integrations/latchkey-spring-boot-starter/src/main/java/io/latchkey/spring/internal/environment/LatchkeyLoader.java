@@ -105,7 +105,7 @@ public final class LatchkeyLoader implements ConfigDataLoader<LatchkeyResource> 
                 offline.add(servers);
             }
             ClientOptions options = offline.contains(servers) ? resource.offlineOptions : resource.options;
-            return namespace.load(view.ready(options.requestTimeout()), log::warn);
+            return namespace.load(view.readyUnlessStalled(options.requestTimeout()), log::warn);
         } catch (ServiceUnavailableException e) {
             if (!resource.optional) {
                 throw e;
