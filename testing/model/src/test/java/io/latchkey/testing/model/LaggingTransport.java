@@ -67,13 +67,17 @@ final class LaggingTransport implements PeerTransport {
 
     @Override
     public void send(int peer, long link, List<byte[]> frames) {
-        if (lagging && frames.stream().map(PeerCodec::decode).anyMatch(LaggingTransport::awaitsLeader)) {
+        if (lagging && frames.stream().anyMatch(LaggingTransport::awaitsLeader)) {
             catchUp();
         }
         network.send(peer, link, frames);
     }
 
-    private static boolean awaitsLeader(PeerFrame frame) {
+    private static boolean awaitsLeader(byte[] bytes) {
+        if (PeerCodec.numbersOf(PeerCodec.IDENTITY, bytes) != null) {
+            return false;
+        }
+        PeerFrame frame = PeerCodec.decode(bytes);
         return frame instanceof PeerFrame.Forwarded || frame instanceof PeerFrame.SyncRequest;
     }
 
