@@ -81,12 +81,22 @@ public final class AuthorizationHandler {
         if (!loop.view().hasServed() && dependsOnPolicy(context.request(), endpoint)) {
             authorizeAfter(loop.withTimeout(journal.load()), context, endpoint);
         } else if (loop.view().hasServed() && endpoint.requiresSync()) {
-            authorizeAfter(syncBeforeWrite(), context, endpoint);
+            authorizeAfterSync(context, endpoint);
         } else if (caughtUp.succeeded() || (caughtUp.failed() && isDiagnostic(context.request(), endpoint))) {
             authorize(context, endpoint);
         } else {
             authorizeAfter(caughtUp, context, endpoint);
         }
+    }
+
+    private void authorizeAfterSync(RoutingContext context, Endpoint endpoint) {
+        try {
+            RequestLimiter.expectPause(context);
+        } catch (ProblemException overloaded) {
+            Responses.fail(context, overloaded);
+            return;
+        }
+        authorizeAfter(syncBeforeWrite(), context, endpoint);
     }
 
     /** The write has not been submitted, so the client may safely repeat it on another server. */

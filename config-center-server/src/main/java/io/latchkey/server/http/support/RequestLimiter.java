@@ -26,6 +26,9 @@ public final class RequestLimiter {
     /** The fixed cost of a request covers a body up to this length, such as that of a lock request. */
     private static final int SMALL_BODY_BYTES = 512;
 
+    /** With its copies, a body of this length covers what Vert.x buffers for a paused request. */
+    private static final int PAUSED_BODY_BYTES = 64 << 10;
+
     /** What a small body can expand to. */
     private static final int SMALL_RETAINED_BYTES = 32 << 10;
 
@@ -161,6 +164,17 @@ public final class RequestLimiter {
     public static void expectBody(RoutingContext context, int bytesMax) {
         InFlightRequest visit = visit(context);
         visit.expectBody(declaredBytes(context.request(), bytesMax));
+        visit.bodyReader = context.vertx().getOrCreateContext();
+    }
+
+    /**
+     * Charges the part of the body that can arrive while the request is paused, until {@link #expectBody} is called.
+     *
+     * @throws ProblemException if the memory is not available
+     */
+    static void expectPause(RoutingContext context) {
+        InFlightRequest visit = visit(context);
+        visit.chargeBody(Math.min(declaredBytes(context.request(), Integer.MAX_VALUE), PAUSED_BODY_BYTES));
         visit.bodyReader = context.vertx().getOrCreateContext();
     }
 
@@ -303,6 +317,11 @@ public final class RequestLimiter {
             if (slot != null) {
                 slot.expectBody(length);
             }
+            chargeBody(length);
+        }
+
+        void chargeBody(long length) {
+            shrinkBody(0);
             long bytes = charged(length);
             if (over || bytes == 0) {
                 return;
