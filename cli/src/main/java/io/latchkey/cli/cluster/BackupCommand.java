@@ -147,7 +147,7 @@ public final class BackupCommand extends PrintingCommand {
         }
         OfflineServerData data = OfflineServerData.read(dataDir, logDir);
         DataTree tree = data.latestTree(this::printNote, false);
-        String lostTail = data.files().problem();
+        String lostTail = data.problem();
         if (lostTail != null) {
             printNote("WARNING: this backup may lack acknowledged writes: " + lostTail);
         }

@@ -72,6 +72,11 @@ public record OfflineServerData(
         return null;
     }
 
+    /** See {@link DataFiles#problem()}. */
+    public @Nullable String problem() throws IOException {
+        return files.problem();
+    }
+
     /** Loads a snapshot's tree. */
     DataTree tree(SnapshotReport snapshot) throws IOException {
         return files.read(snapshot, TreeFormat::read);
