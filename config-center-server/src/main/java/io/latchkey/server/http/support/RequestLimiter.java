@@ -163,7 +163,8 @@ public final class RequestLimiter {
      */
     public static void expectBody(RoutingContext context, int bytesMax) {
         InFlightRequest visit = visit(context);
-        visit.expectBody(declaredBytes(context.request(), bytesMax));
+        long length = declaredBytes(context.request(), bytesMax);
+        visit.expectBody(length, length);
         visit.bodyReader = context.vertx().getOrCreateContext();
     }
 
@@ -174,7 +175,8 @@ public final class RequestLimiter {
      */
     static void expectPause(RoutingContext context) {
         InFlightRequest visit = visit(context);
-        visit.chargeBody(Math.min(declaredBytes(context.request(), Integer.MAX_VALUE), PAUSED_BODY_BYTES));
+        long length = declaredBytes(context.request(), Integer.MAX_VALUE);
+        visit.expectBody(length, Math.min(length, PAUSED_BODY_BYTES));
         visit.bodyReader = context.vertx().getOrCreateContext();
     }
 
@@ -263,6 +265,7 @@ public final class RequestLimiter {
         private @Nullable Reservation head;
         private @Nullable Reservation body;
         private @Nullable Context bodyReader;
+        private long expectedLength;
         private boolean waiting;
         private boolean over;
 
@@ -313,16 +316,14 @@ public final class RequestLimiter {
             return head != null;
         }
 
-        void expectBody(long length) {
+        /** Replaces any earlier expectation. */
+        void expectBody(long length, long buffered) {
             if (slot != null) {
-                slot.expectBody(length);
+                slot.expectBody(length - expectedLength);
             }
-            chargeBody(length);
-        }
-
-        void chargeBody(long length) {
+            expectedLength = length;
             shrinkBody(0);
-            long bytes = charged(length);
+            long bytes = charged(buffered);
             if (over || bytes == 0) {
                 return;
             }
