@@ -24,6 +24,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.latchkey.zab.core.InvariantViolationError;
 import io.latchkey.zab.core.Member;
@@ -527,6 +528,21 @@ class ArchitectureRulesTest {
             .resideInAnyPackage("io.latchkey.server..", "io.latchkey.compat..")
             .should()
             .callMethodWhere(target(nameMatching("timeout")).and(target(owner(resideInAPackage("io.vertx.core")))));
+
+    /** {@code ExpansionQueue} restarts a task that needs more memory by unwinding it with a runtime exception. */
+    @ArchTest
+    static final ArchRule PARSERS_DO_NOT_CATCH_RESTARTS = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "io.latchkey.server.config.format..",
+                    "io.latchkey.server.config.split..",
+                    "io.latchkey.server.config.validation..")
+            .should(ArchCondition.from(DescribedPredicate.describe(
+                    "catch every runtime exception",
+                    (JavaClass type) -> type.getCodeUnits().stream()
+                            .flatMap(unit -> unit.getTryCatchBlocks().stream())
+                            .flatMap(block -> block.getCaughtThrowables().stream())
+                            .anyMatch(caught -> caught.isAssignableFrom(RuntimeException.class)))));
 
     /** Otherwise text from a server could reach the terminal unescaped. Backups are binary and never go to a terminal. */
     @ArchTest
