@@ -29,7 +29,7 @@ jobs:
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends openjdk-17-jdk-headless maven
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # .ci/tools installs actionlint, helm and kubectl from conda-forge.
+      # .ci/tools installs actionlint, helm, kubectl and JDK 25 from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

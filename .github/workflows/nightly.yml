@@ -46,6 +46,26 @@ jobs:
             **/target/*-reports
             **/target/test-output
 
+  java-25:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      # Runs the tests of bin/test, and also builds the other modules, the packages and the Javadoc.
+      - run: mvn -B -ntp verify
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-reports-java-25
+          path: |
+            **/target/*-reports
+            **/target/test-output
+
   seeds:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest

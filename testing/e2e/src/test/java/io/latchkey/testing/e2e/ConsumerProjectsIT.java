@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Repository;
+import io.latchkey.client.testing.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,20 +64,21 @@ class ConsumerProjectsIT {
         return version.group(1);
     }
 
-    /** Returns the home directory of a JDK 25, or skips the test if there is none. */
+    /** Returns the home directory of a JDK 25, from the locations that {@code .ci/tools} checks. */
     private static Path jdk25() throws IOException {
         if (Runtime.version().feature() == 25) {
             return CURRENT_JDK;
         }
         try (Stream<Path> homes = Files.isDirectory(JVMS) ? Files.list(JVMS) : Stream.empty()) {
-            for (Path home : homes.sorted().toList()) {
+            Path unpacked = Repository.ROOT.resolve("target/tools/jdk25/lib/jvm");
+            for (Path home : Stream.concat(homes.sorted(), Stream.of(unpacked)).toList()) {
                 Path release = home.resolve("release");
                 if (Files.exists(release) && Files.readString(release).contains("JAVA_VERSION=\"25")) {
                     return home;
                 }
             }
         }
-        return Assumptions.abort("requires JDK 25; install it in " + JVMS + ", or run the tests with it");
+        return Tools.missing("JDK 25");
     }
 
     private static void assertPackagesNoServerLibrary(Path target) throws IOException {
