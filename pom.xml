@@ -105,8 +105,10 @@
     <packages.phase>package</packages.phase>
     <javadoc.phase>verify</javadoc.phase>
 
-    <!-- Run by options of bin/test. Its default tier also excludes the tag e2e. -->
-    <test.groups.excluded>disk,long</test.groups.excluded>
+    <!-- Maven runs the default tier, which needs no other tool. Options of bin/test run the other tiers. -->
+    <test.groups.excluded>${test.e2e.groups},disk,long</test.groups.excluded>
+    <!-- Whether to skip the repeats of tests with other versions of their libraries. -->
+    <test.variants.skip>true</test.variants.skip>
     <!-- What the e2e tier runs in a module. The modules of the default tier narrow it to the tag e2e. -->
     <test.e2e.groups>any() | none()</test.e2e.groups>
     <test.output.file>true</test.output.file>
@@ -626,6 +628,29 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- -Dtest and -Dit.test can name a test of the e2e tier too. -->
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.groups.excluded>disk,long</test.groups.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.groups.excluded>disk,long</test.groups.excluded>
+      </properties>
+    </profile>
+    <profile>
       <id>e2e-tier</id>
       <properties>
         <groups>${test.e2e.groups}</groups>
@@ -655,8 +680,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- Formatting and static analysis at compile time. -Dquick skips them. -->
-      <id>strict</id>
+      <id>sbom</id>
       <activation>
         <property>
           <name>!quick</name>
@@ -665,6 +689,10 @@
       <properties>
         <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- Formatting and static analysis at compile time. Activated by bin/lint. -->
+      <id>strict</id>
       <build>
         <plugins>
           <plugin>

@@ -12,10 +12,10 @@ command -v mvn >/dev/null || fail "mvn not found; install Maven 3.8 or later"
 cd "${home:?}" || exit
 mkdir -p target
 
-# Maven does not run long enough for the optimizing JIT compiler to pay off. Without it, the JVM reserves only 48 MB for
-# compiled code, which Error Prone exhausts.
-export MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC
-  -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
+# Maven does not run long enough for the optimizing JIT compiler to pay off, so .mvn/jvm.config turns it off. It also
+# raises the resulting limit of 48 MB for compiled code, which Error Prone exhausts. The collector is chosen here, because
+# a user's own choice would conflict with that file.
+export MAVEN_OPTS="-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages ${MAVEN_OPTS:-}"
 
 # Tools that '.ci/tools install' unpacks instead of installing system-wide.
 export PATH="$PATH:$home/target/tools/bin"

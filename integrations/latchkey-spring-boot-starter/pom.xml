@@ -46,7 +46,6 @@
     <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
     <!-- The repeats on other Spring Boot versions and with Jasypt belong to the e2e tier, including their untagged tests. -->
-    <test.variants.skip>false</test.variants.skip>
     <test.e2e.groups>e2e</test.e2e.groups>
   </properties>
 
