@@ -158,6 +158,10 @@ public final class AcceptedConnections {
     }
 
     private boolean mayStay(Channel listener, Channel accepted) {
+        // With io_uring, a connection that was reset before the accept has no address. Netty caches any other.
+        if (accepted.remoteAddress() == null) {
+            return false;
+        }
         AdmissionPolicy admission =
                 listener.localAddress() instanceof InetSocketAddress address ? policies.get(address.getPort()) : null;
         if (admission == null) {
