@@ -73,6 +73,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
@@ -190,6 +191,8 @@ final class ApiRouter {
 
     private Router router(HttpMethod method) {
         Router router = Router.router(vertx);
+        // HAProxy's health check defaults to this method, and to the root path.
+        router.optionsWithRegex("/(readyz|healthz)?").handler(context -> context.reroute(GET, "/readyz"));
         router.route().handler(RequestTrace::capture).handler(limiter::enter).handler(guard::check);
         for (Endpoint endpoint : endpoints) {
             if (endpoint.method().equals(method)) {
@@ -368,6 +371,9 @@ final class ApiRouter {
         }
 
         private @Nullable ProblemException problem(HttpServerRequest request) {
+            if (request.version() == HttpVersion.HTTP_1_0 && request.getHeader("Host") == null) {
+                return null; // A health check, for example. Browsers always send the header.
+            }
             HostAndPort authority = request.authority();
             if (authority == null || authority.host() == null) {
                 return ProblemException.badRequest("the request must have a valid Host header");

@@ -151,6 +151,7 @@ public record BackupRoutes(HttpLoopContext loop) {
         HttpServerResponse response = request.context().response();
         response.setChunked(true)
                 .putHeader("Content-Type", CONTENT_TYPE)
+                .putHeader("X-Accel-Buffering", "no") // nginx would otherwise copy all secrets to its disk.
                 .putHeader("Content-Disposition", "attachment; filename=\"latchkey.backup\"")
                 .putHeader("Latchkey-Zxid", ApiJson.zxid(state.zxid()));
         if (leaderless) {

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** Endpoints that acquire and release locks, or campaign and resign in elections, on behalf of a lease. */
 public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
     private static final Set<String> RELEASE_FIELDS = Set.of("lease", "token");
-    /** A client may wait for this fraction of the connection's idle timeout. */
-    private static final int WAIT_SHARE = 6;
+    /** The longest wait leaves one of this many parts of the connection's idle timeout. */
+    private static final int WAIT_SHARE = 3;
 
     public List<Endpoint> endpoints() {
         String rest = "/{" + kind.parameter + "}";

@@ -8,6 +8,8 @@ import io.latchkey.server.security.tls.ServerTls;
 import io.latchkey.server.security.tls.TlsErrorFormatter;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpVersion;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +87,8 @@ public record HttpConfig(
                             failure, "; " + ifNoTls, "; the client must trust http.tlsCertificate"));
             tls.configureServer(options, new InboundHandshakes(failures, HandshakeQueue.of(vertx)))
                     .setUseAlpn(true)
+                    // Vert.x rejects unlisted versions even from clients without ALPN, and nginx defaults to HTTP/1.0.
+                    .setAlpnVersions(List.of(HttpVersion.HTTP_2, HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_0))
                     .setSslHandshakeTimeout(limits.handshakeTimeoutMs())
                     .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
         }

@@ -19,7 +19,11 @@ public record HttpLimits(
         int responseTimeoutMs,
         int valueBytesMax,
         long memoryBytes) {
-    public static final HttpLimits DEFAULT = new HttpLimits(1_000, 500, 15_000, 60_000, 20_000, 1_000_000, 64 << 20);
+    /**
+     * The idle timeout exceeds the longest poll, and the 60 seconds for which nginx and AWS load balancers reuse an idle
+     * connection.
+     */
+    public static final HttpLimits DEFAULT = new HttpLimits(1_000, 500, 15_000, 75_000, 20_000, 1_000_000, 64 << 20);
 
     private static final int HANDSHAKE_TIMEOUT_MS_MAX = 10_000;
     /** Fits the values of one transaction, in base64 or with occasional escapes. */

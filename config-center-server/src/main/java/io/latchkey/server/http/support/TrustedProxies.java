@@ -77,11 +77,13 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
         return !parts.matches() ? hop : parts.group(1) != null ? parts.group(1) : parts.group(2);
     }
 
-    /** Returns whether the client uses TLS, at least as far as a trusted proxy. */
+    /** Returns whether the client uses TLS. A trusted proxy may connect with another scheme than its client. */
     public boolean isSecure(HttpServerRequest request) {
-        return request.isSSL()
-                || ("https".equalsIgnoreCase(request.getHeader(SCHEME))
-                        && trusts(request.remoteAddress().hostAddress()));
+        String schemes = request.getHeader(SCHEME);
+        if (schemes == null || !trusts(request.remoteAddress().hostAddress())) {
+            return request.isSSL();
+        }
+        return schemes.split(",", 2)[0].strip().equalsIgnoreCase("https");
     }
 
     private boolean trusts(String address) {

@@ -60,9 +60,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApolloAdapter implements CompatAdapter {
     static final String PREFIX = "/apollo";
 
-    /** Shorter than the idle timeout of this server and of most proxies. */
-    private static final long HOLD_MS = 50_000;
-
     private static final String PLACE = "/{application}/{cluster}/{name}";
     private static final ApiResponse NOT_MODIFIED = new ApiResponse(304, Map.of(), (Buffer) null);
 
@@ -346,7 +343,10 @@ public final class ApolloAdapter implements CompatAdapter {
                     .filter(name -> config.namespaceNode(name) != null)
                     .forEach(name -> contents.polling.touchOrRegister(requester.asSubscriber(name), current));
             return contents.awaitChange(
-                            request, names, now -> !changed(now, places, known).isEmpty(), HOLD_MS)
+                            request,
+                            names,
+                            now -> !changed(now, places, known).isEmpty(),
+                            ConfigContentService.POLL_MS_MAX)
                     .map(now -> {
                         Map<String, Long> changed = changed(now, places, known);
                         return changed.isEmpty() ? NOT_MODIFIED : reply(application, cluster, changed);

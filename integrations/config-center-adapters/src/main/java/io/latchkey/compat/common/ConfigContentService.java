@@ -57,6 +57,9 @@ import org.slf4j.LoggerFactory;
  * loop.
  */
 public final class ConfigContentService {
+    /** The longest long poll. By default, Envoy returns 504 after 15 s, OpenShift after 30 s and HAProxy after 50 s. */
+    public static final int POLL_MS_MAX = 12_000;
+
     /** Beyond this many changes, they are not examined individually. */
     private static final int CHANGES_MAX = 1_000;
 

@@ -56,7 +56,6 @@ public final class NacosAdapter implements CompatAdapter {
     private static final String V1 = "/nacos/v1";
     private static final String CONFIGS = V1 + "/cs/configs";
     private static final String CONFIG_V2 = "/nacos/v2/cs/config";
-    private static final int HOLD_MS_MAX = 50_000;
     /** The response must arrive before the client times out. */
     private static final int TIMEOUT_MARGIN_MS = 500;
 
@@ -299,7 +298,7 @@ public final class NacosAdapter implements CompatAdapter {
     private static long waitMs(@Nullable String header) {
         return header == null || !header.matches("\\d{1,8}")
                 ? 0
-                : Math.min(HOLD_MS_MAX, Math.max(0, Integer.parseInt(header) - TIMEOUT_MARGIN_MS));
+                : Math.min(ConfigContentService.POLL_MS_MAX, Math.max(0, Integer.parseInt(header) - TIMEOUT_MARGIN_MS));
     }
 
     /** Returns the keys for which the client has a different value, in the response format. */
