@@ -25,6 +25,15 @@ export const isVersionConflict = e => e.status === 412 || e.body?.type === 'urn:
 /** The request received no response. Browsers report only "Failed to fetch". */
 export class NetworkError extends Error {}
 
+/** A response that did not come from the API. It has no `status`, because a proxy's 404 does not mean that a key is absent. */
+class ProxyError extends Error {
+  /** @param {string} method @param {number} status */
+  constructor(method, status) {
+    const key = status === 413 ? 'proxy.tooLarge' : status >= 500 && method !== 'GET' ? 'proxy.outcomeUnknown' : 'proxy.failed';
+    super(t(key, { status }));
+  }
+}
+
 /**
  * @typedef {object} Options
  * @property {Record<string, string>} [headers]
@@ -69,7 +78,9 @@ export async function send(method, path, { headers = {}, body, signal, silentMs,
     .catch(e => { throw e instanceof TypeError ? new NetworkError(e.message) : e; });
   const type = response.headers.get('content-type') ?? '';
   const content = type.includes('json') ? await response.json() : await response.text();
-  if (!response.ok) throw new Problem(response.status, typeof content === 'string' ? { title: content } : content);
+  // A proxy's sign-in page has status 200.
+  if (response.ok ? type.includes('html') : !String(content?.type).startsWith('urn:latchkey:')) throw new ProxyError(method, response.status);
+  if (!response.ok) throw new Problem(response.status, content);
   return content;
 }
 

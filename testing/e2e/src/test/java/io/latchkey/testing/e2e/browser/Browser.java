@@ -129,7 +129,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Waits for a visible element that contains the text, and returns the first. */
-    WebElement see(String css, String text) {
+    public WebElement see(String css, String text) {
         return (WebElement) await(
                 () -> "no '" + text + "' in " + css + ", but: " + textsOf(css),
                 "return [...document.querySelectorAll(args[0])].find(e => shows(e, args[1]));",
@@ -253,7 +253,7 @@ public final class Browser implements AutoCloseable {
      * Replaces the text of a field in one step, because a render between clearing and typing would restore the old
      * text.
      */
-    void fill(String css, String text) {
+    public void fill(String css, String text) {
         await(() -> "no field " + css, """
                 const e = [...document.querySelectorAll(args[0])].find(e => shows(e, ''));
                 if (!e || e.matches(':disabled')) return false;
@@ -354,7 +354,7 @@ public final class Browser implements AutoCloseable {
     }
 
     /** Signs out by deleting all cookies. */
-    void forgetCookies() {
+    public void forgetCookies() {
         driver.manage().deleteAllCookies();
     }
 
@@ -472,7 +472,7 @@ public final class Browser implements AutoCloseable {
                 """, before, after);
     }
 
-    void press(CharSequence... keys) {
+    public void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
 

@@ -68,13 +68,20 @@ final class PathProxy implements AutoCloseable {
                 .orElseGet(Future::succeededFuture);
     }
 
+    private static void reject(HttpServerRequest incoming, int status, String type) {
+        incoming.response()
+                .setStatusCode(status)
+                .putHeader("Content-Type", "application/problem+json")
+                .end("{\"type\": \"urn:latchkey:problem:" + type + "\"}");
+    }
+
     private void forward(HttpServerRequest incoming) {
         if (!incoming.uri().startsWith(PATH + "/") || missingPaths.stream().anyMatch(incoming.path()::endsWith)) {
-            incoming.response().setStatusCode(404).end();
+            reject(incoming, 404, "not-found");
             return;
         } else if (incoming.method() == HttpMethod.POST
                 && unsupportedPosts.stream().anyMatch(incoming.path()::endsWith)) {
-            incoming.response().setStatusCode(405).end();
+            reject(incoming, 405, "method-not-allowed");
             return;
         }
         incoming.pause();
