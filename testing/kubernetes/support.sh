@@ -133,6 +133,19 @@ use_secrets() {
   service=$(field service/latchkey .spec.clusterIP)
 }
 
+# noted_addresses PORT: prints the client addresses that the chart's notes recommend.
+noted_addresses() {
+  helm get notes latchkey | awk -v end=":$1\$" '$1 ~ end { print $1 }'
+}
+
+# expect_noted_addresses COUNT: each address resolves, and the certificate covers it.
+expect_noted_addresses() {
+  local urls url
+  IFS=, read -ra urls <<<"$(noted_addresses 8080)"
+  expect "the number of addresses in the notes" ${#urls[@]} "$1"
+  for url in "${urls[@]}"; do await kubectl exec latchkey-1 -- latchkey members --api "$url"; done
+}
+
 # request ADDRESS PATH [CURL_OPTION...]
 request() {
   curl --silent --show-error --fail-with-body --max-time 30 --cacert trusted.crt --resolve "latchkey:8080:$1" "https://latchkey:8080$2" "${@:3}"

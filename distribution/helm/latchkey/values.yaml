@@ -105,9 +105,10 @@ ingress:
   className: ""
   # Secret with the certificate for the host. Defaults to the controller's certificate.
   tlsSecret: ""
-  # Add your controller's annotation for TLS to the backend. Other controllers ignore the default.
+  # Add your controller's annotation for TLS to the backend. Other controllers ignore the defaults.
   annotations:
     nginx.ingress.kubernetes.io/backend-protocol: HTTPS
+    nginx.ingress.kubernetes.io/proxy-body-size: 4m
 
 # Restricts the peer port to the servers, and the client and HTTP ports to the listed clients.
 networkPolicy:

@@ -1,4 +1,4 @@
-# For clients: latchkey:2181
+# One address for all ready servers. Clients that hold locks also list each server.
 apiVersion: v1
 kind: Service
 metadata:
@@ -9,7 +9,7 @@ spec:
   ports:
     - {name: client, port: 2181, targetPort: client}
 ---
-# Peer DNS names such as latchkey-1.latchkey-servers. They resolve before a pod is ready, because readiness needs a quorum.
+# Server names such as latchkey-1.latchkey-servers. They resolve before a pod is ready, because readiness needs a quorum.
 apiVersion: v1
 kind: Service
 metadata:

@@ -69,8 +69,32 @@ annotations: {{ toJson . }}
 {{/* The names that the certificate must cover, as a JSON array. */}}
 {{- define "latchkey.dnsNames" -}}
 {{- $name := include "latchkey.name" . -}}
-{{- $service := printf "%s.%s" $name .Release.Namespace -}}
-{{- list $name $service (printf "%s.svc" $service) (printf "%s.svc.%s" $service .Values.clusterDomain) (printf "*.%s-servers" $name) "localhost" | toJson -}}
+{{- $namespace := .Release.Namespace -}}
+{{- $names := list -}}
+{{- range list $name (printf "*.%s-servers" $name) -}}
+{{- $qualified := printf "%s.%s" . $namespace -}}
+{{- $names = concat $names (list . $qualified (printf "%s.svc" $qualified) (printf "%s.svc.%s" $qualified $.Values.clusterDomain)) -}}
+{{- end -}}
+{{- append $names "localhost" | toJson -}}
+{{- end }}
+
+{{/*
+The hosts for clients in any namespace, as a JSON array. The argument is a list of the context and the certificate in
+PEM, which is empty if it is yet to be issued. The servers are omitted if it does not cover them. The Service is always
+included, because DNS caches can return the former addresses of all pods during an update.
+*/}}
+{{- define "latchkey.clientHosts" -}}
+{{- $root := first . -}}
+{{- $name := include "latchkey.name" $root -}}
+{{- $domain := printf "%s-servers.%s.svc" $name $root.Release.Namespace -}}
+{{- $der := regexReplaceAll `(?s)^.*?BEGIN CERTIFICATE-+|-+END.*|\s` (last .) "" | b64dec -}}
+{{- $hosts := list -}}
+{{- if or (not $der) (regexMatch (printf "%s[^.]" (regexQuoteMeta $domain)) $der) -}}
+{{- range until (int $root.Values.replicas) -}}
+{{- $hosts = append $hosts (printf "%s-%d.%s" $name (add1 .) $domain) -}}
+{{- end -}}
+{{- end -}}
+{{- append $hosts (printf "%s.%s" $name $root.Release.Namespace) | toJson -}}
 {{- end }}
 
 {{/* The ports for applications, as a JSON object of numbers by name. */}}

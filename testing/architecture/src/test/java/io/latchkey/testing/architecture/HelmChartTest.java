@@ -182,7 +182,28 @@ class HelmChartTest {
     @Test
     void the_requested_certificate_covers_the_service_and_the_peers() throws Exception {
         JsonObject requested = render(ALL_OPTIONS).one("Certificate").getJsonObject("spec");
-        assertThat(requested.getJsonArray("dnsNames")).contains("latchkey.default", "*.latchkey-servers");
+        assertThat(requested.getJsonArray("dnsNames"))
+                .contains("latchkey.default", "*.latchkey-servers", "*.latchkey-servers.default.svc");
+    }
+
+    /** Only a cluster can provide the stored certificate, so a copy of the chart passes one to the notes' helper. */
+    @ParameterizedTest
+    @CsvSource({
+        "*.latchkey-servers, latchkey.default",
+        "*.latchkey-servers.default.svc.cluster.local, latchkey.default",
+        "*.latchkey-servers.default.svc, latchkey-1.latchkey-servers.default.svc latchkey-2.latchkey-servers.default.svc"
+                + " latchkey-3.latchkey-servers.default.svc latchkey.default"
+    })
+    void the_notes_list_all_servers_if_the_certificate_covers_them(String covered, String hosts) throws Exception {
+        Path copy = dir.resolve("latchkey");
+        run(0, "cp", "-r", CHART.toString(), copy.toString());
+        Files.writeString(copy.resolve("templates/hosts.yaml"), """
+                {{- $pem := (genSelfSignedCertWithKey "latchkey" nil (list "%s") 1 (genPrivateKey "ecdsa")).Cert }}
+                clientHosts: {{ include "latchkey.clientHosts" (list . $pem) | fromJsonArray | join " " }}
+                """.formatted(covered));
+        assertThat(run(0, "helm", "template", "latchkey", copy.toString(), KUBERNETES_VERSION, SECRETS)
+                        .lines())
+                .contains("clientHosts: " + hosts);
     }
 
     @Test
