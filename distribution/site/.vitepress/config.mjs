@@ -98,7 +98,7 @@ export default defineConfig({
   markdown: {
     anchor: { slugify: (heading) => slug(heading) },
     attrs: { disable: true },
-    languageAlias: { mjs: "javascript", mts: "typescript" },
+    languageAlias: { haproxy: "ini", mjs: "javascript", mts: "typescript" },
     config: (md) => {
       likeGitHub(md);
       labelCells(md);
