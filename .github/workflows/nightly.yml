@@ -86,7 +86,7 @@ jobs:
             # The prometheus package provides promtool.
             command: >-
               sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 &&
-              sudo apt-get update && sudo apt-get install -y --no-install-recommends prometheus &&
+              sudo apt-get update && sudo apt-get install -y --no-install-recommends haproxy prometheus &&
               bin/latchkey-rehearsal --seed "$FIRST" --seeds "$SEEDS"
     env:
       SEEDS: ${{ matrix.seeds }}

@@ -3,8 +3,10 @@ package io.latchkey.client.testing;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
@@ -18,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
 
 /** A frame-aware TCP proxy that injects network faults between client and server. */
 public final class FaultProxy implements AutoCloseable {
@@ -46,6 +49,7 @@ public final class FaultProxy implements AutoCloseable {
 
     private final ServerSocket listener;
     private final boolean framed;
+    private final @Nullable SlowLink link;
     private volatile int serverPort;
     private final List<Pair> pairs = new CopyOnWriteArrayList<>();
     private final ReentrantLock guard = new ReentrantLock();
@@ -71,10 +75,15 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     private FaultProxy(int serverPort, boolean framed) {
+        this(serverPort, framed, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null);
+    }
+
+    private FaultProxy(int serverPort, boolean framed, InetSocketAddress address, @Nullable SlowLink link) {
+        this.link = link;
         this.framed = framed;
         this.serverPort = serverPort;
         try {
-            this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            this.listener = new ServerSocket(address.getPort(), 50, address.getAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -89,8 +98,13 @@ public final class FaultProxy implements AutoCloseable {
         return new FaultProxy(serverPort, false);
     }
 
+    /** Like {@link #forAnyProtocol}, but listens at the given address, and sends all data over the link. */
+    public static FaultProxy over(SlowLink link, InetSocketAddress address, int serverPort) {
+        return new FaultProxy(serverPort, false, address, link);
+    }
+
     public String address() {
-        return "127.0.0.1:" + listener.getLocalPort();
+        return listener.getInetAddress().getHostAddress() + ":" + listener.getLocalPort();
     }
 
     /** Forwards the next request with this opcode, drops its response and disconnects, so the outcome is unknown. */
@@ -214,11 +228,25 @@ public final class FaultProxy implements AutoCloseable {
     private void acceptAll() {
         while (!listener.isClosed()) {
             try {
-                forward(listener.accept(), new byte[0]);
+                Socket client = listener.accept();
+                if (link == null) {
+                    forward(client, new byte[0]);
+                } else {
+                    daemon("proxy-connect", () -> forwardOver(link, client));
+                }
             } catch (IOException e) {
                 // the server is down, or the proxy is closing: the client sees a closed connection
                 continue;
             }
+        }
+    }
+
+    private void forwardOver(SlowLink slow, Socket client) {
+        slow.connect();
+        try {
+            forward(client, new byte[0]);
+        } catch (IOException e) {
+            // The server is down, so the client sees a closed connection.
         }
     }
 
@@ -239,7 +267,8 @@ public final class FaultProxy implements AutoCloseable {
             throw e;
         }
         pairs.add(pair);
-        if (refusingConnections) { // checked after registration, so that refuse() and then cut() leave no connection
+        // Checked after registration, so that close(), or refuse() and then cut(), leave no connection.
+        if (refusingConnections || listener.isClosed()) {
             pair.close();
         } else {
             pair.start(alreadyRead);
@@ -268,7 +297,7 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    private static void daemon(String name, Runnable task) {
+    static void daemon(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
         thread.start();
@@ -293,21 +322,30 @@ public final class FaultProxy implements AutoCloseable {
         }
 
         private void copy(byte[] alreadyRead, Socket from, Socket to) {
+            try (OutputStream out =
+                    link == null ? to.getOutputStream() : link.to(to.getOutputStream(), to.equals(server))) {
+                transfer(alreadyRead, from, out);
+            } catch (IOException e) {
+                // The connection was cut before it started.
+            }
+            close();
+        }
+
+        private void transfer(byte[] alreadyRead, Socket from, OutputStream out) {
             byte[] buffer = new byte[16 << 10];
             try {
                 if (alreadyRead.length > 0) {
                     passOrWait();
-                    to.getOutputStream().write(alreadyRead);
+                    out.write(alreadyRead);
                 }
                 for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
                     passOrWait();
-                    to.getOutputStream().write(buffer, 0, count);
+                    out.write(buffer, 0, count);
                 }
             } catch (IOException e) {
                 // A reset ends the connection like an orderly close.
             }
             passOrWait(); // A black hole also hides that one end has closed.
-            close();
         }
 
         private void pump(Socket from, Socket to, boolean up) {

@@ -30,15 +30,17 @@ final class Application {
     final String name;
     final Client client;
 
+    private final Route route;
     private final Path module;
     private final Deployment deployment;
     private final Transcript transcript;
     private volatile @Nullable Process process;
 
     /** @param module the directory of this Maven module */
-    Application(String name, Client client, Path module, Deployment deployment, Transcript transcript) {
+    Application(String name, Client client, Route route, Path module, Deployment deployment, Transcript transcript) {
         this.name = name;
         this.client = client;
+        this.route = route;
         this.module = module;
         this.deployment = deployment;
         this.transcript = transcript;
@@ -51,7 +53,7 @@ final class Application {
 
     /** Stops the current process with SIGTERM, if there is one, and starts one with the installed version. */
     void deploy() throws IOException, InterruptedException {
-        transcript.note("deploying " + name);
+        transcript.note("deploying " + name + " on the route " + route);
         Process previous = process;
         process = null;
         if (previous != null) {
@@ -61,6 +63,7 @@ final class Application {
         ProcessBuilder builder = deployment.process(command(build));
         builder.environment().put("PYTHONPATH", build.sources() + "/integrations/python");
         builder.environment().put("LATCHKEY_TOKEN_FILE", TOKEN_FILE);
+        builder.environment().put("LATCHKEY_API", deployment.topology.urls(route));
         Process started = builder.start();
         process = started;
         Thread reader = new Thread(() -> record(started), name);
@@ -78,17 +81,18 @@ final class Application {
     }
 
     private List<String> command(Build build) {
+        String servers = deployment.topology.connectString(route);
         return switch (client) {
             case SPRING ->
                 java(
                         build,
                         "io.latchkey.samples.orders.OrdersApplication",
                         dedicatedLock(),
-                        "--latchkey.servers=" + deployment.connectString(),
+                        "--latchkey.servers=" + servers,
                         "--rehearsal.clock-lag=" + (name.endsWith("1") ? "50ms" : "450ms"),
                         "--latchkey.scope=", // The other applications have none, and must use the same locks.
                         "--latchkey.tls.ca=ca.crt");
-            case JAVA -> java(build, PlainApplication.class.getName(), dedicatedLock(), deployment.connectString());
+            case JAVA -> java(build, PlainApplication.class.getName(), dedicatedLock(), servers);
             case PYTHON -> List.of("python3", "-B", module + "/src/main/python/application.py", dedicatedLock());
             case NODE ->
                 List.of(

@@ -25,6 +25,8 @@ record Build(Path sources, Path archive, Distribution servers) {
                 "tar -xzf \"$1\"/distribution/target/latchkey-*.tar.gz --no-same-owner --strip-components=1 -C \"$2\"",
                 sources,
                 archive);
+        // The first command and the first server each create a class data archive, which takes seconds on one core.
+        sh("\"$2/bin/latchkey\" --help & \"$2/bin/latchkey\" server --help; wait $!", sources, archive);
         return new Build(sources, archive, Distribution.unmodified(archive, "-Xmx1g " + JVM_OPTION));
     }
 

@@ -1,6 +1,5 @@
 package io.latchkey.testing.rehearsal;
 
-import io.latchkey.client.testing.Ports;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,8 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 
 /**
  * The cluster of the production guide, on loopback, and the operator's shell. Server N has its files in {@code
@@ -22,9 +19,9 @@ final class Deployment implements Closeable {
     private static final long TIMEOUT_SECONDS = 120;
 
     final Path directory;
+    final Topology topology = new Topology();
 
     private final Transcript transcript;
-    private final int firstPort = Ports.firstOf(9);
     private final Map<Integer, Process> processes = new HashMap<>();
     private Build build;
 
@@ -37,9 +34,10 @@ final class Deployment implements Closeable {
     /** Starts the cluster and signs in. It has a bootstrap password, because otherwise it would refuse to start empty. */
     void create() throws IOException, InterruptedException {
         run("""
-                openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj '/CN=Latchkey CA' -keyout ca.key -out ca.crt
+                openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 3650 \\
+                  -subj '/CN=Latchkey CA' -keyout ca.key -out ca.crt
                 openssl rand -hex 16 >admin.password
-                echo subjectAltName=DNS:localhost,IP:127.0.0.1 >server.ext""");
+                echo subjectAltName=DNS:localhost,IP:127.0.0.1,IP:%s >server.ext""".formatted(Topology.RELAY_HOST));
         for (int id : SERVERS) {
             run("mkdir -p server-%1$d/disk && mount -t tmpfs -o size=1500m tmpfs server-%1$d/disk".formatted(id));
             issueCertificate(id);
@@ -50,27 +48,40 @@ final class Deployment implements Closeable {
                     peers:
                       cluster: production
                       servers: "%3$s"
+                      address: 127.0.0.1
                       tlsCertificate: "%2$s/server-%1$d/server.crt"
                       tlsKey: "%2$s/server-%1$d/server.key"
                       tlsCa: "%2$s/ca.crt"
                     client: {port: none, tlsPort: %4$d, signInRequired: true}
                     http:
                       port: %5$d
+                      proxies: [127.0.0.1]
                       passwordRounds: 10000 # The default costs seconds per sign-in without the optimizing compiler.
                       tlsCertificate: "%2$s/server-%1$d/server.crt"
                       tlsKey: "%2$s/server-%1$d/server.key"
                       auditFile: "%2$s/server-%1$d/audit.json"
                     """.formatted(
-                    id, directory, list(peer -> peer + "=127.0.0.1:" + peerPort(peer)), clientPort(id), httpPort(id)));
+                            id, directory, topology.peers(), topology.clientPort(id), topology.httpPort(id)));
         }
         start(SERVERS);
+        startBalancer();
         run("latchkey login --user admin --password-file admin.password");
+    }
+
+    private void startBalancer() throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("haproxy.cfg"), topology.balancerConfig());
+        run("cat server-1/server.crt server-1/server.key >balancer.pem && haproxy -c -f haproxy.cfg");
+        process(List.of("haproxy", "-db", "-f", "haproxy.cfg"))
+                .redirectOutput(directory.resolve("haproxy.log").toFile())
+                .start();
+        until("curl -fs --cacert ca.crt " + topology.urls(Route.BALANCED) + "/readyz");
     }
 
     void issueCertificate(int id) throws IOException, InterruptedException {
         run("""
                 cd server-%d
-                openssl req -newkey rsa:2048 -nodes -subj /CN=localhost -keyout server.key -out server.csr
+                openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes \\
+                  -subj /CN=localhost -keyout server.key -out server.csr
                 openssl x509 -req -in server.csr -extfile ../server.ext -days 365 \\
                   -CA ../ca.crt -CAkey ../ca.key -CAcreateserial -out server.crt""".formatted(id));
     }
@@ -154,43 +165,24 @@ final class Deployment implements Closeable {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("LATCHKEY_"));
-        builder.environment().put("LATCHKEY_API", list(this::url));
+        builder.environment().put("LATCHKEY_API", topology.urls(Route.DIRECT));
         builder.environment().put("LATCHKEY_CA", directory + "/ca.crt");
         return builder;
     }
 
     String url(int id) {
-        return "https://localhost:" + httpPort(id);
-    }
-
-    String connectString() {
-        return list(id -> "localhost:" + clientPort(id));
-    }
-
-    int clientPort(int id) {
-        return firstPort + id - 1;
-    }
-
-    int httpPort(int id) {
-        return clientPort(id) + 3;
-    }
-
-    private int peerPort(int id) {
-        return clientPort(id) + 6;
+        return "https://localhost:" + topology.httpPort(id);
     }
 
     private Path config(int id) {
         return directory.resolve("server-" + id).resolve("latchkey.yaml");
     }
 
-    private static String list(IntFunction<String> entry) {
-        return SERVERS.stream().map(entry::apply).collect(Collectors.joining(","));
-    }
-
     /** Kills every process of the run, including the applications, and discards the disks. */
     @Override
     public void close() throws IOException {
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        topology.close();
         process(List.of("sh", "-c", "umount --lazy server-*/disk"))
                 .start()
                 .onExit()

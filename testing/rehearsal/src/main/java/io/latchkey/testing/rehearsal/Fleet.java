@@ -22,16 +22,16 @@ final class Fleet {
     private final Invariants invariants;
     private final Map<CheckResult, Integer> verified = new HashMap<>();
 
-    Fleet(Path module, Deployment deployment, Transcript transcript, Invariants invariants) {
+    Fleet(long seed, Path module, Deployment deployment, Transcript transcript, Invariants invariants) {
         this.transcript = transcript;
         this.invariants = invariants;
         applications = List.of(
-                new Application("spring-1", Client.SPRING, module, deployment, transcript),
-                new Application("spring-2", Client.SPRING, module, deployment, transcript),
-                new Application("java", Client.JAVA, module, deployment, transcript),
-                new Application("python", Client.PYTHON, module, deployment, transcript),
-                new Application("node", Client.NODE, module, deployment, transcript),
-                new Application("sync", Client.SYNC, module, deployment, transcript));
+                new Application("spring-1", Client.SPRING, Route.of(seed, 0), module, deployment, transcript),
+                new Application("spring-2", Client.SPRING, Route.of(seed, 1), module, deployment, transcript),
+                new Application("java", Client.JAVA, Route.of(seed, 2), module, deployment, transcript),
+                new Application("python", Client.PYTHON, Route.of(seed, 3), module, deployment, transcript),
+                new Application("node", Client.NODE, Route.of(seed, 4), module, deployment, transcript),
+                new Application("sync", Client.SYNC, Route.of(seed, 5), module, deployment, transcript));
         // A sequence without mishaps has nothing to report.
         invariants.reporting.verified("observations", 0, 0);
     }

@@ -224,7 +224,7 @@ final class Operator {
             cluster.issueCertificate(id);
         }
         for (int id : SERVERS) {
-            for (int port : List.of(cluster.clientPort(id), cluster.httpPort(id))) {
+            for (int port : List.of(cluster.topology.clientPort(id), cluster.topology.httpPort(id))) {
                 cluster.until(
                         "openssl s_client -connect localhost:%d 2>&1 | grep -qF \"$(sed -n 2p server-%d/server.crt)\""
                                 .formatted(port, id));
@@ -348,7 +348,7 @@ final class Operator {
             cluster.stop(id, false);
         }
         erase(List.of(survivor));
-        cluster.run("sed -i '/^  address:/d'" + config);
+        cluster.run("sed -i '/^  address: 0.0.0.0/d'" + config);
         cluster.run("sed -i \"s|^bootstrap: {|&backupFile: '$PWD/survivor.backup', |\" server-*/latchkey.yaml");
         cluster.start(SERVERS);
         cluster.run("latchkey get orders/pool.max-size | grep -x " + lastSize);

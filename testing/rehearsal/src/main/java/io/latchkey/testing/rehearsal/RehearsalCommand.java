@@ -36,7 +36,7 @@ public final class RehearsalCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "First seed. It determines the operations and their targets, but not thread timing. Default: random.")
+                    "First seed. It determines the applications' routes, the operations and their targets, but not thread timing. Default: random.")
     private long firstSeed = new Random().nextInt(1_000_000_000);
 
     @Option(names = "--seeds", paramLabel = "N", description = "Number of consecutive seeds. Default: 1.")
@@ -121,7 +121,7 @@ public final class RehearsalCommand implements Callable<Integer> {
         Cleanup cleanup = new Cleanup(cluster);
         try (cleanup;
                 transcript) {
-            Fleet fleet = new Fleet(home.resolve("testing/rehearsal"), cluster, transcript, invariants);
+            Fleet fleet = new Fleet(seed, home.resolve("testing/rehearsal"), cluster, transcript, invariants);
             Operator operator = new Operator(cluster, fleet, invariants, transcript, latest, random);
             operator.setUp();
             try (Scraper scraper = new Scraper(cluster, transcript)) {

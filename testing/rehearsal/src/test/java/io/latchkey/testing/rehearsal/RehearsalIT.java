@@ -31,7 +31,8 @@ class RehearsalIT {
 
     /** The wait is generous, because the speed of the machine is not the subject. */
     private static void rehearse(long seed, List<Operation> operations) throws Exception {
-        List.of("curl", "node", "openssl", "promtool", "python3", "unshare").forEach(Tools::require);
+        List.of("curl", "haproxy", "node", "openssl", "promtool", "python3", "unshare")
+                .forEach(Tools::require);
         Path results = Files.createDirectories(Path.of("target", "test-output").toAbsolutePath());
         Path output = results.resolve("rehearsal.txt");
         Process process = new ProcessBuilder(
