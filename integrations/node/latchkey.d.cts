@@ -52,7 +52,10 @@ export interface CallOptions {
 }
 
 export interface AcquireOptions extends CallOptions {
-  /** Maximum wait, after which the call rejects with `LockTimeoutError`. An unresponsive server can add 3 s. */
+  /**
+   * Maximum wait, after which the call rejects with `LockTimeoutError`. It lasts at least until the session is open
+   * (2.5 s at most), and an unresponsive server can add 3 s.
+   */
   timeout?: number;
 }
 

@@ -14,6 +14,8 @@ import { decodeEntry } from "./values.mjs";
 import { View } from "./view.mjs";
 
 const LOSS_LINES_MAX = 20;
+const OPTIONS = `application caFile certFile cipherKey cipherKeyFile keyFile keyPassword labels logger owner retryTimeout
+  scope sessionTimeout token tokenFile`.split(/\s+/);
 
 /** What the locks, elections and views of one client share. */
 class Context {
@@ -45,6 +47,9 @@ class Context {
     /** Precedes lock and election names in requests. */
     this.scopePrefix = scope && scope + "/";
     this.logger = logger;
+    for (const name of Object.keys(options).filter((each) => !OPTIONS.includes(each) && each !== "patience")) {
+      this.log("warn", `ignoring the unknown option '${name}'; the options are ${OPTIONS.join(", ")}`);
+    }
     this.cluster = new Cluster(servers, options, sessionTimeout, (message) => this.log("warn", message));
     this.sessionTimeout = Math.round(sessionTimeout);
     this.retryTimeout = milliseconds("retryTimeout", retryTimeout);

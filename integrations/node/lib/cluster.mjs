@@ -1,15 +1,16 @@
 // Retries, failover and authentication of requests.
 
 import { CLIENT_PORT, serverUrl } from "./arguments.mjs";
-import { linked, now, random, REQUEST_TIMEOUT, sleep, within } from "./concurrency.mjs";
+import { linked, now, random, REQUEST_TIMEOUT, sleep, TIMER_MAX, within } from "./concurrency.mjs";
 import { Binding, loadTls, loadToken, TOKEN_CHECK_INTERVAL } from "./credentials.mjs";
-import { UnavailableError } from "./errors.mjs";
+import { serverStatus, UnavailableError } from "./errors.mjs";
 import { Transport } from "./transport.mjs";
 
-/** @import { Request } from "./transport.mjs" */
+/** @import { Attempt, Request } from "./transport.mjs" */
 
 /** @type {AbortSignal | undefined} */
 const NEVER = undefined;
+const SHARE_MIN = 750; // two round trips of 300 ms, as for a TLS 1.2 handshake
 
 /** Sends requests to the servers of one cluster, with failover. */
 export class Cluster {
@@ -35,7 +36,7 @@ export class Cluster {
     for (let attempt = 1, sent; (sent = now()) < until - (attempt === 1 ? 0 : 50); attempt++) {
       const timeout = request.once ? Math.min(until - sent, REQUEST_TIMEOUT) : this.#share(until - sent);
       try {
-        return { response: await this.attempt(request, timeout, signal), sent };
+        return { response: await this.attempt(request, timeout, signal, { until }), sent };
       } catch (e) {
         if (!(e instanceof UnavailableError) || (request.once && e.kind === "outcome-unknown")) throw e;
         // An attempt that the deadline cut short must not hide the cause of the earlier failures.
@@ -55,13 +56,14 @@ export class Cluster {
    * than any server accepts a new connection.
    * @param {Request} request
    */
-  async callHedged(request, until, signal, onFailure) {
+  async callHedged(request, until, signal, onFailure = (_error) => {}) {
     const [server] = this.servers;
     const sent = now();
     const share = this.#share(until - sent);
     const race = linked(signal);
     let failure = new UnavailableError(`${server}: no response within ${Math.round(share)} ms`);
-    const first = this.attempt(request, until - sent, race.signal);
+    const route = { address: undefined };
+    const first = this.attempt(request, until - sent, race.signal, { until, route });
     const settled = first.then(
       () => race.controller.abort(),
       (e) => (e instanceof UnavailableError ? (failure = e) : race.controller.abort()),
@@ -70,7 +72,7 @@ export class Cluster {
       await within(share, settled);
       if (!race.signal.aborted) {
         onFailure(failure);
-        this.#leave(server);
+        this.#leave(server, route.address);
         try {
           return await this.call(request, until, race.signal, onFailure);
         } catch (e) {
@@ -88,41 +90,46 @@ export class Cluster {
 
   /** One unresponsive connection must leave time for more attempts, even behind a single load balancer URL. */
   #share(left) {
-    return Math.min(Math.max(left / Math.max(3, this.servers.length), Math.min(left, 500)), REQUEST_TIMEOUT);
+    return Math.min(Math.max(left / Math.max(3, this.servers.length), Math.min(left, SHARE_MIN)), REQUEST_TIMEOUT);
   }
 
-  #leave(server) {
+  #leave(server, address) {
+    this.transport.demote(address);
     this.transport.closeIdle(); // behind a load balancer, they can lead to the server that has failed
     if (server === this.servers[0]) this.servers.push(this.servers.shift());
   }
 
   /**
    * Sends a request to the current server. After a failure, the next request uses another server.
+   * Any progress restarts the timeout, because another attempt would be no faster on a slow link.
    * @param {Request} request
+   * @param {{until?: number, expectTimeout?: boolean, route?: Attempt["route"]}} options
    */
-  async attempt(request, timeout, signal, expectTimeout = false) {
+  async attempt(request, timeout, signal, options = {}) {
+    const { until = Infinity, expectTimeout = false, route = {} } = options;
     signal?.throwIfAborted();
     const deadline = linked(signal);
     const expire = () => deadline.controller.abort(new Error(`no response within ${Math.round(timeout)} ms`));
-    const timer = setTimeout(expire, Math.max(0, timeout));
+    const [idle, limit] = [timeout, until - now()].map((ms) => setTimeout(expire, Math.min(Math.max(0, ms), TIMER_MAX)));
+    const attempt = { signal: deadline.signal, onProgress: () => void idle.refresh(), route };
     let server = this.servers[0];
     try {
       if (server.startsWith(CLIENT_PORT)) {
-        const url = await this.transport.discover(server, deadline.signal);
+        const url = await this.transport.discover(server, attempt);
         this.servers = this.servers.map((other) => (other === server ? url : other));
         server = url;
       }
-      return await this.#authenticated(request, (each, token) =>
-        this.transport.exchange(server, each, token, deadline.signal, () => request.sliding && timer.refresh()),
-      );
+      return await this.#authenticated(request, (each, token) => this.transport.exchange(server, each, token, attempt));
     } catch (e) {
       signal?.throwIfAborted();
-      if (!(e instanceof UnavailableError)) throw e;
+      const fromProxy = e.status && !serverStatus(e);
+      if (!(e instanceof UnavailableError || fromProxy)) throw e;
       if (expectTimeout && deadline.signal.aborted) this.transport.closeIdle();
-      else this.#leave(server);
+      else this.#leave(server, route.address);
       throw e;
     } finally {
-      clearTimeout(timer);
+      clearTimeout(idle);
+      clearTimeout(limit);
       deadline.dispose();
     }
   }

@@ -3,7 +3,7 @@
 export const REQUEST_TIMEOUT = 10_000; // longest wait for one server
 export const RESPONSE_GRACE = 2_000; // time for the server's verdict after a lock timeout has elapsed
 export const CLEANUP_TIMEOUT = 1_000; // for best-effort requests that only save other clients a wait
-const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
+export const TIMER_MAX = 2 ** 31 - 1; // setTimeout fires immediately for longer delays
 
 export const now = () => performance.now();
 export const random = (from, to) => from + Math.random() * (to - from);

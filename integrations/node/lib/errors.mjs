@@ -36,6 +36,12 @@ for (const [name, type] of Object.entries({
   Object.defineProperty(type, "name", { value: name });
 }
 
+/**
+ * Returns the status of a rejection, or 0 if it came from a proxy, which cannot know what exists.
+ * @param {LatchkeyError} error
+ */
+export const serverStatus = (error) => (error.kind ? error.status : 0);
+
 export function describe(error) {
   return error instanceof Error ? `${error.name}: ${error.message}` : inspect(error);
 }

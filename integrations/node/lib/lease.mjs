@@ -15,9 +15,10 @@ import {
   within,
 } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
-import { LeaseLostError, UnavailableError } from "./errors.mjs";
+import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError } from "./errors.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
+const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
 const RETRY_PAUSE_MAX = 1_000; // of a lock waiter, whose queue position earlier servers retain for only 5 seconds
 const LEASE_SHARE = 5 / 6; // of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 const QUIET_ROUNDS = 5; // how often a lock waiter tries each server before it logs the failure and slows down
@@ -98,7 +99,7 @@ export class Lease {
     const headers = this.token ? {} : CANCEL_MIN_HOLD;
     const request = { method: "DELETE", path: "leases/" + this.#session, headers, binding: this.#binding };
     return this.#context.cluster.call(request, until).catch((e) => {
-      if (!this.token || e.status === 410) return;
+      if (!this.token || serverStatus(e) === 410) return;
       this.#context.log("warn", `cannot release ${this.name}; its lease will expire: ${e.message}`);
     });
   }
@@ -166,7 +167,7 @@ export class Lease {
       } catch (e) {
         due = now() + sessionTimeout / 10;
         if (signal.aborted || e instanceof UnavailableError) continue; // the lease has ended or is about to expire
-        if (e.status === 410) this.#lose(e.message);
+        if (serverStatus(e) === 410) this.#lose(e.message);
         else if (e.message !== this.#renewalError?.message) {
           this.#context.log("error", `cannot renew the lease of ${this.name}: ${e.message}`);
         }
@@ -180,18 +181,19 @@ export class Lease {
     const stop = linked(signal, this.#ended.signal);
     const { cluster, owner } = this.#context;
     const attempt = randomUUID(); // names the queue entry
+    const until = Math.max(end, now()) + RESPONSE_GRACE;
     try {
       for (let unconfirmed = false, rejections = 0; this.valid(); ) {
         // The request times out before the server's wait does. The next request with the same attempt resumes the
         // queue position on any server, so a paused server delays the grant only briefly.
         const sent = now();
         const waitMs = Math.ceil(Math.min(Math.max(0, end - sent), REQUEST_TIMEOUT + 5_000));
-        const timeout = Math.min(end + RESPONSE_GRACE - sent, REQUEST_TIMEOUT);
+        const timeout = Math.min(until - sent, REQUEST_TIMEOUT);
         const body = { lease: this.#session, attempt, owner, ...options, waitMs };
         const name = encodeURIComponent(this.#context.scopePrefix + this.name);
         const request = { method: "POST", path: path + name, body, headers: MANAGED_LEASE, binding: this.#binding };
         try {
-          const grant = await cluster.attempt(request, timeout, stop.signal, waitMs >= timeout);
+          const grant = await cluster.attempt(request, timeout, stop.signal, { until, expectTimeout: waitMs >= timeout });
           signal.throwIfAborted();
           if (unconfirmed) {
             // An earlier server removes the queue entry of a failed request, unless another request has taken it
@@ -205,7 +207,7 @@ export class Lease {
         } catch (e) {
           signal.throwIfAborted();
           if (e instanceof UnavailableError) {
-            const lastAttempt = end + RESPONSE_GRACE - 200;
+            const lastAttempt = until - 200;
             if (now() >= lastAttempt) throw e;
             unconfirmed = true;
             rejections = now() < sent + timeout - 100 ? rejections + 1 : 0; // timers can fire early
@@ -215,10 +217,13 @@ export class Lease {
             }
             const pause = rounds < QUIET_ROUNDS ? random(50, 200) : RETRY_PAUSE_MAX;
             await sleep(Math.min(sent + pause, lastAttempt) - now(), stop.signal);
-          } else if (e.status === 410) {
+          } else if (serverStatus(e) === 410) {
             this.#lose(e.message);
           } else if (e.kind === "held") {
             if (now() >= end) return false;
+          } else if (serverStatus(e) === 403 && !this.#context.scopePrefix) {
+            const advice = "if the client's role is limited to a scope, set the scope option or LATCHKEY_SCOPE";
+            throw new LatchkeyError(`${e.message}; ${advice}`, e.status, e.kind);
           } else if (!(e instanceof LeaseLostError)) {
             throw e;
           }
@@ -238,9 +243,9 @@ export function acquire(context, Kind, name, path, options, wait, callerSignal) 
   return context.cancellable(callerSignal, async (signal) => {
     for (;;) {
       // Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
-      const until = Math.min(now() + context.retryTimeout, Math.max(end, start + RESPONSE_GRACE));
+      const until = Math.min(now() + context.retryTimeout, Math.max(end, start + OPEN_TIME_MIN));
       const request = { method: "POST", path: "leases", body: { ttlMs: context.sessionTimeout }, binding: new Binding() };
-      const { response, sent } = await context.cluster.call(request, until, signal);
+      const { response, sent } = await context.cluster.callHedged(request, until, signal);
       const lease = new Kind(context, name, response.lease, sent, request.binding);
       let granted;
       try {

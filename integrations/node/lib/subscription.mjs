@@ -4,7 +4,7 @@ import { randomUUID } from "node:crypto";
 import { CLIENT_PORT } from "./arguments.mjs";
 import { CLEANUP_TIMEOUT, now, RESPONSE_GRACE } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
-import { UnavailableError } from "./errors.mjs";
+import { serverStatus, UnavailableError } from "./errors.mjs";
 import { decodeEntry, isGray } from "./values.mjs";
 
 const REPROBE_INTERVAL = 60_000; // how often a view checks whether an old server has been upgraded
@@ -49,13 +49,13 @@ export class Subscription {
         return await this.#poll(values, report, wait, timeout, signal);
       } catch (e) {
         if (signal.aborted) this.#leaveTimeout ||= CLEANUP_TIMEOUT / 4; // the request may have reached the server
-        if (e.status !== 404 && e.status !== 405) throw e;
+        if (serverStatus(e) !== 404 && e.status !== 405) throw e;
       }
       if (this.#cursor) this.#cursor = this.#legacyZxid = "";
       this.#legacyUntil = now() + REPROBE_INTERVAL;
     }
     return this.#pollLegacy(values, wait, timeout, signal).catch((e) => {
-      this.#legacyUntil = 0; // the 404 may have come from a proxy
+      this.#legacyUntil = 0; // the 405 may have come from a proxy
       throw e;
     });
   }
@@ -81,7 +81,7 @@ export class Subscription {
     const { method, path, body } = request;
     const headers = { "Content-Type": "application/json", ...(token && { Authorization: "Bearer " + token.trim() }) };
     const options = { method, headers, agent: false, ...transport.tlsOptions };
-    const address = transport.routes.get(servers[0])?.address;
+    const address = transport.routes.get(servers[0]);
     return [{ url: `${servers[0]}/api/v1/${path}`, address, options, body: JSON.stringify(body) }];
   }
 
@@ -123,8 +123,7 @@ export class Subscription {
   }
 
   async #page(fields, timeout, signal) {
-    // A page can take long on a slow link.
-    const send = (request) => this.#context.cluster.attempt({ ...request, sliding: true }, timeout, signal);
+    const send = (request) => this.#context.cluster.attempt(request, timeout, signal);
     if (!this.#omitted.length) return send(this.#request(fields));
     try {
       return await send(this.#request({ ...fields, held: this.#omitted }));
@@ -135,7 +134,7 @@ export class Subscription {
     if (page.namespaceExists === false) throw dataLost();
     for (const key of page.reset ? this.#omitted : []) {
       await send({ method: "GET", path: `${this.#path}/value?${new URLSearchParams({ key })}` }).catch((e) => {
-        if (e.status !== 404) throw e;
+        if (serverStatus(e) !== 404) throw e;
       });
     }
     return page;
@@ -149,7 +148,7 @@ export class Subscription {
     };
     const read = (resource, query) =>
       get(resource, { ...query, consistency: "linearizable" }, timeout).catch((e) => {
-        if (e.status === 404 || e.status === 410) return null; // the namespace, or that point in its history, is gone
+        if ([404, 410].includes(serverStatus(e))) return null; // the namespace, or that point in its history, is gone
         throw e;
       });
     const news = await get("changes", { after: this.#legacyZxid, waitMs }, waitMs + timeout);

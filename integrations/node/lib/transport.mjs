@@ -6,6 +6,7 @@ import http from "node:http";
 import https from "node:https";
 import net from "node:net";
 import tls from "node:tls";
+import { now } from "./concurrency.mjs";
 import { LatchkeyError, UnavailableError, VersionConflictError } from "./errors.mjs";
 
 /** @import { LookupAddress } from "node:dns" */
@@ -13,6 +14,34 @@ import { LatchkeyError, UnavailableError, VersionConflictError } from "./errors.
 /** @import { Binding } from "./credentials.mjs" */
 
 const IDLE_CONNECTIONS_MAX = 8;
+const DEMOTION_TIME = 60_000; // how long a failed address is tried last
+// By default, Node.js 20 abandons an address after 250 ms, which is less than a long round trip.
+const CONNECT_OPTIONS = { autoSelectFamilyAttemptTimeout: 500 };
+const PROBLEM_TYPE = "urn:latchkey:problem:";
+const PORT_ADVICE =
+  "check that the URL has the scheme and port of the HTTP API (usually 8080), not the client port (2181)";
+
+/**
+ * Omits the page, which can repeat the request's credentials.
+ * @param {string} server
+ * @param {number} status
+ */
+function proxyError(server, status) {
+  const message = `${server}: HTTP ${status} from a proxy or another service, not from Latchkey; `;
+  if (status >= 500) {
+    return new UnavailableError(message + "check the proxy's backends and timeouts", status, "outcome-unknown");
+  }
+  if (status === 408 || status === 429) return new UnavailableError(message + "check the proxy's limits", status);
+  const advice = { 400: PORT_ADVICE, 413: "raise the proxy's request body limit (nginx: client_max_body_size)" }[status];
+  return new LatchkeyError(message + (advice ?? "check the URL, and the proxy's routes and access rules"), status);
+}
+
+/** @param {string} code the code of a connection error */
+function adviceFor(code) {
+  if (/ALERT/.test(code)) return "";
+  if (/CERT|SELF_SIGNED|ISSUER|LEAF/.test(code)) return "; set caFile to the server's CA certificate";
+  return /ECONNRESET|EPROTO|HPE_|WRONG_VERSION/.test(code) ? "; if this persists, " + PORT_ADVICE : "";
+}
 
 function parseResponse(server, status, location, text) {
   if (status >= 300 && status < 400) {
@@ -23,27 +52,30 @@ function parseResponse(server, status, location, text) {
   try {
     content = JSON.parse(text || "null");
   } catch {
-    if (status < 400) throw new LatchkeyError(`${server} did not return JSON; check that it is a Latchkey server`);
+    throw proxyError(server, status);
   }
-  if (status < 400) return content;
-  const message = `${server}: ${content?.detail ?? `HTTP ${status}`}`;
-  const kind = String(content?.type ?? "").replace(/.*:/, "");
+  if (status === 204 || (status < 400 && content && typeof content === "object")) return content;
+  if (!String(content?.type).startsWith(PROBLEM_TYPE)) throw proxyError(server, status);
+  const message = `${server}: ${content.detail ?? `HTTP ${status}`}`;
+  const kind = content.type.slice(PROBLEM_TYPE.length);
   if (status >= 500 || status === 429) {
-    const notApplied = status === 429 || (status === 503 && kind); // a proxy's 503 does not guarantee that
-    throw new UnavailableError(message, status, notApplied ? kind : "outcome-unknown");
+    throw new UnavailableError(message, status, status === 429 || status === 503 ? kind : "outcome-unknown");
   }
   throw new (kind === "changed-since" ? VersionConflictError : LatchkeyError)(message, status, kind);
 }
 
 /**
  * Sends a request to one server, once.
- * @typedef {{method: string, path: string, body?: object, headers?: object, once?: boolean, binding?: Binding,
- *   sliding?: boolean}} Request
- *   `once` marks it as not idempotent. With `sliding`, each part of the response restarts the timeout
+ * @typedef {{method: string, path: string, body?: object, headers?: object, once?: boolean, binding?: Binding}} Request
+ *   `once` marks it as not idempotent
+ * @typedef {{signal: AbortSignal, onProgress: () => void, route: {address?: string}}} Attempt
+ *   `route` receives the IP address in use
  */
 export class Transport {
-  /** @type {Map<string, {index: number, address?: LookupAddress}>} the address that works, by server */
+  /** @type {Map<string, LookupAddress>} the address that works, by server */
   routes = new Map();
+  /** @type {Map<string, number>} the time of the last failure by IP address */
+  #failed = new Map();
   #agents;
 
   constructor({ secureContext, tlsOptions }, sessionTimeout) {
@@ -61,52 +93,86 @@ export class Transport {
     }
   }
 
-  /** @param {Request} request */
-  exchange(server, request, token, signal, onProgress) {
-    return this.#onAnyAddress(server, signal, (via) => this.#exchange(server, request, token, via, onProgress));
+  /**
+   * Makes new connections try this address after the other addresses of its host.
+   * @param {string | undefined} address
+   */
+  demote(address) {
+    if (address) this.#failed.set(address, now());
   }
 
-  /** Returns the HTTP URL of a server, which its client port reports. */
-  discover(server, signal) {
-    return this.#onAnyAddress(server, signal, (via) => this.#discover(server, via));
+  /** @param {LookupAddress[]} addresses */
+  #failedLast(addresses) {
+    for (const [address, time] of this.#failed) if (time < now() - DEMOTION_TIME) this.#failed.delete(address);
+    return [...addresses].sort((a, b) => (this.#failed.get(a.address) ?? 0) - (this.#failed.get(b.address) ?? 0));
+  }
+
+  /**
+   * @param {Request} request
+   * @param {Attempt} attempt
+   */
+  exchange(server, request, token, attempt) {
+    return this.#onAnyAddress(server, attempt, (lookup) => this.#exchange(server, request, token, attempt, lookup));
+  }
+
+  /**
+   * Returns the HTTP URL of a server, which its client port reports.
+   * @param {Attempt} attempt
+   */
+  discover(server, attempt) {
+    return this.#onAnyAddress(server, attempt, (lookup) => this.#discover(server, attempt, lookup));
   }
 
   /**
    * Tries each address of the server's host until the request can be sent. Node.js 18 tries only the first, which is
    * often ::1 for localhost. Later versions request all addresses and try them themselves.
    * @param {string} server
-   * @param {AbortSignal} signal
-   * @param {(via: {signal: AbortSignal, lookup: LookupFunction}) => Promise<any>} send
+   * @param {Attempt} attempt
+   * @param {(lookup: LookupFunction) => Promise<any>} send
    */
-  async #onAnyAddress(server, signal, send) {
+  async #onAnyAddress(server, { signal, route }, send) {
     const failures = [];
-    for (let index = this.routes.get(server)?.index ?? 0, count = 1; ; index++) {
-      let address = this.routes.get(server)?.address; // a reused connection needs no lookup
-      /** @type {LookupFunction} */
-      const lookup = (host, options, done) =>
-        dns.lookup(host, { ...options, all: true }, (error, all) => {
-          if (error || options.all) return done(error, all);
-          count = all.length;
-          address = all[index % count];
-          done(null, address.address, address.family);
-        });
+    let count = 1;
+    /** @type {LookupFunction} */
+    const lookup = (host, options, done) =>
+      dns.lookup(host, { ...options, all: true }, (error, found) => {
+        if (error) return done(error, found);
+        const all = this.#failedLast(found);
+        route.address = all[0].address;
+        if (options.all) return done(null, all);
+        count = all.length;
+        done(null, all[0].address, all[0].family);
+      });
+    for (;;) {
       try {
-        const result = await send({ signal, lookup });
-        this.routes.set(server, { index, address });
+        const result = await send(lookup);
+        if (route.address) this.routes.set(server, { address: route.address, family: net.isIP(route.address) });
         return result;
       } catch (e) {
         if (!(e instanceof UnavailableError) || e.status || e.kind) throw e; // the request was sent
         failures.push(e.message);
-        if (signal.aborted || failures.length >= count) {
-          this.routes.set(server, { ...this.routes.get(server), index: index + 1 });
-          throw new UnavailableError(failures.join("; "));
-        }
+        if (signal.aborted || failures.length >= count) throw new UnavailableError(failures.join("; "));
+        this.demote(route.address);
       }
     }
   }
 
+  /**
+   * Reports the address and the handshakes of a new connection.
+   * @param {net.Socket} socket
+   * @param {Attempt} attempt
+   */
+  #observe(socket, { route, onProgress }) {
+    socket.once("secureConnect", onProgress).once("connect", () => {
+      if (route.address !== socket.remoteAddress) this.demote(route.address); // Node.js has skipped it
+      route.address = socket.remoteAddress;
+      onProgress();
+    });
+  }
+
   /** @param {Request} request */
-  async #exchange(server, request, token, { signal, lookup }, onProgress) {
+  async #exchange(server, request, token, attempt, lookup) {
+    const { signal, onProgress } = attempt;
     const { method, path, body } = request;
     /** @type {Record<string, string>} */
     const headers = { Accept: "application/json", "User-Agent": "latchkey-node", ...request.headers };
@@ -120,13 +186,18 @@ export class Transport {
     const secure = server.startsWith("https:");
     // An idle connection can be broken, which would make the outcome of a write unknown.
     const agent = request.once ? false : this.#agents[secure ? "https" : "http"];
-    const options = { method, headers, signal, lookup, agent, secureContext: this.secureContext };
+    const options = { ...CONNECT_OPTIONS, method, headers, signal, lookup, agent, secureContext: this.secureContext };
     const outgoing = (secure ? https : http).request(`${server}/api/v1/${path}`, options);
     outgoing.on("error", () => {}); // reported by once() or by the response
     let sent = false;
     outgoing.on("socket", (socket) => {
       sent = outgoing.reusedSocket;
-      if (!sent) socket.once(secure ? "secureConnect" : "connect", () => (sent = true));
+      if (sent) {
+        attempt.route.address = socket.remoteAddress;
+      } else {
+        socket.once(secure ? "secureConnect" : "connect", () => (sent = true));
+        this.#observe(socket, attempt);
+      }
     });
     let response;
     let text = "";
@@ -135,23 +206,23 @@ export class Transport {
       [response] = await once(outgoing, "response");
       for await (const chunk of response.setEncoding("utf8")) {
         text += chunk;
-        onProgress?.();
+        onProgress();
       }
     } catch (e) {
       outgoing.destroy();
-      const untrusted = /CERT|SELF_SIGNED|ISSUER|LEAF/.test(e.code) && !/ALERT/.test(e.code);
-      const advice = untrusted ? "; set caFile to the server's CA certificate" : "";
-      const reason = signal.aborted ? signal.reason?.message : e.message || e.code;
-      throw new UnavailableError(`${server}: ${reason}${advice}`, 0, sent ? "outcome-unknown" : "");
+      const reason = signal.aborted ? signal.reason?.message : (e.message || e.code) + adviceFor(e.code);
+      throw new UnavailableError(`${server}: ${reason}`, 0, sent ? "outcome-unknown" : "");
     }
     return parseResponse(server, response.statusCode, response.headers.location, text);
   }
 
-  async #discover(server, { signal, lookup }) {
+  async #discover(server, attempt, lookup) {
+    const { signal } = attempt;
     const { hostname: host, port } = new URL(server);
-    const options = { host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), lookup };
+    const options = { ...CONNECT_OPTIONS, host: host.replace(/[[\]]/g, ""), port: Number(port || 2181), lookup };
     const { secureContext } = this;
     const socket = secureContext ? tls.connect({ ...options, secureContext }) : net.connect(options);
+    this.#observe(socket, attempt);
     const abort = () => socket.destroy(new Error(signal.reason?.message));
     signal.addEventListener("abort", abort);
     let text = "";
@@ -165,7 +236,8 @@ export class Transport {
       socket.destroy();
     }
     const [, scheme, httpPort] = text.match(/^(https?):(\d+)$/) ?? [];
-    if (!httpPort) throw new UnavailableError(`${server} does not report its HTTP port; set LATCHKEY_API`);
+    if (!httpPort) throw new UnavailableError(`${server} does not report its HTTP port; set LATCHKEY_API to the HTTP URL`);
+    attempt.onProgress();
     return `${scheme}://${host}:${httpPort}`;
   }
 }

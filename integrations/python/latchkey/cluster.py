@@ -5,16 +5,19 @@ from __future__ import annotations
 import concurrent.futures
 import contextlib
 import itertools
+import math
 import random
 import threading
 import time
 from typing import Any, Callable, List, Optional, Tuple
 
 from .arguments import _CLIENT_PORT
-from .concurrency import _REQUEST_TIMEOUT, _Cancelled, _Deadline, _never, _sleep, _submit
+from .concurrency import _REQUEST_TIMEOUT, _Cancelled, _never, _sleep, _submit
 from .credentials import _Binding, _TokenSource
-from .errors import CancelledError, LatchkeyError, UnavailableError
-from .transport import _Request, _Transport
+from .errors import CancelledError, LatchkeyError, UnavailableError, _server_status
+from .transport import _Attempt, _Request, _Transport
+
+_SHARE_MIN = 0.75  # two round trips of 300 ms, as for a TLS 1.2 handshake
 
 
 class _Cluster:
@@ -41,7 +44,7 @@ class _Cluster:
                 break
             timeout = self._share(left) if request.idempotent else min(left, _REQUEST_TIMEOUT)
             try:
-                return self.attempt(request, timeout, cancelled), sent
+                return self.attempt(request, timeout, cancelled, until), sent
             except UnavailableError as e:
                 if not request.idempotent and e.kind == "outcome-unknown":
                     raise
@@ -54,16 +57,21 @@ class _Cluster:
         raise UnavailableError("no server responded in time; last error: " + last)
 
     def call_hedged(
-        self, request: _Request, until: float, cancelled: _Cancelled, on_failure: Callable[[LatchkeyError], Any]
+        self,
+        request: _Request,
+        until: float,
+        cancelled: _Cancelled,
+        on_failure: Callable[[LatchkeyError], Any] = lambda error: None,
     ) -> Tuple[Any, float]:
         """Like `call`, but the first attempt continues during the retries.
 
         An overloaded server responds late, but sooner than any server accepts a new connection.
         """
         server, sent, returned = self.servers[0], time.monotonic(), threading.Event()
+        deadline = _Attempt(until - sent, lambda: returned.is_set() or cancelled(), until)
 
         def first_attempt() -> Any:
-            return self.attempt(request, until - sent, lambda: returned.is_set() or cancelled())
+            return self._attempt(request, deadline)
 
         try:
             first = _submit("request", first_attempt)
@@ -79,7 +87,7 @@ class _Cluster:
             if not answered():
                 failure = first.exception() if first.done() else f"{server}: no response within {share:.1f} s"
                 on_failure(UnavailableError(str(failure)))
-                self._leave(server)
+                self._leave(server, deadline.address)
                 with contextlib.suppress(CancelledError):
                     return self.call(request, until, lambda: answered() or cancelled(), on_failure)
             response = first.result()
@@ -92,11 +100,23 @@ class _Cluster:
 
     def _share(self, left: float) -> float:
         """One unresponsive connection must leave time for more attempts, even behind a single load balancer URL."""
-        return min(max(left / max(3, len(self.servers)), min(left, 0.5)), _REQUEST_TIMEOUT)
+        return min(max(left / max(3, len(self.servers)), min(left, _SHARE_MIN)), _REQUEST_TIMEOUT)
 
-    def attempt(self, request: _Request, timeout: float, cancelled: _Cancelled, expect_timeout: bool = False) -> Any:
-        """Sends a request to the current server. After a failure, the next request uses another server."""
-        deadline = _Deadline(timeout, cancelled, request.sliding)
+    def attempt(
+        self,
+        request: _Request,
+        timeout: float,
+        cancelled: _Cancelled,
+        until: float = math.inf,
+        expect_timeout: bool = False,
+    ) -> Any:
+        """Sends a request to the current server. After a failure, the next request uses another server.
+
+        Any progress restarts the timeout, because another attempt would be no faster on a slow link.
+        """
+        return self._attempt(request, _Attempt(timeout, cancelled, until), expect_timeout)
+
+    def _attempt(self, request: _Request, deadline: _Attempt, expect_timeout: bool = False) -> Any:
         server = self.servers[0]
         try:
             if server.startswith(_CLIENT_PORT):
@@ -104,14 +124,15 @@ class _Cluster:
                 self.servers = [url if other == server else other for other in self.servers]
                 server = url
             return self._authenticated(server, request, deadline)
-        except UnavailableError as e:
+        except LatchkeyError as e:
             if expect_timeout and isinstance(e.__cause__, TimeoutError):
                 self.transport.close_idle()
-            else:
-                self._leave(server)
+            elif isinstance(e, UnavailableError) or e.status != _server_status(e):
+                self._leave(server, deadline.address)
             raise
 
-    def _leave(self, server: str) -> None:
+    def _leave(self, server: str, address: str) -> None:
+        self.transport.demote(address)
         self.transport.close_idle()  # behind a load balancer, they can lead to the server that has failed
         servers = self.servers
         if server == servers[0]:
@@ -120,7 +141,7 @@ class _Cluster:
     def has_newer_token(self, token: Optional[str]) -> bool:
         return token != self.tokens.current or bool(self.tokens.candidates())
 
-    def _authenticated(self, server: str, request: _Request, deadline: _Deadline) -> Any:
+    def _authenticated(self, server: str, request: _Request, deadline: _Attempt) -> Any:
         """Repeats a request whose access token is rejected if there is another token."""
         binding = request.binding or _Binding()
         self._refresh_token(server, deadline, rejected=False)
@@ -135,7 +156,7 @@ class _Cluster:
         binding.token = token = self.tokens.current
         return self.transport.exchange(server, request, token, deadline)
 
-    def _refresh_token(self, server: str, deadline: _Deadline, rejected: bool) -> None:
+    def _refresh_token(self, server: str, deadline: _Attempt, rejected: bool) -> None:
         tokens = self.tokens
         for token in tokens.candidates(rejected):
             try:

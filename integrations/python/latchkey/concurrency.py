@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import concurrent.futures
 import contextlib
+import math
 import threading
 import time
 from typing import Any, Callable, List, Optional, TypeVar
@@ -28,17 +29,16 @@ def _cancelled_by(event: Optional[threading.Event]) -> _Cancelled:
 
 
 class _Deadline:
-    """Bounds all steps of an operation by one point in time, and makes them cancellable."""
+    """Makes an operation cancellable, and ends it after `timeout` without progress, or at `until`."""
 
-    def __init__(self, timeout: float, cancelled: _Cancelled, sliding: bool = False) -> None:
-        self._end = time.monotonic() + timeout
+    def __init__(self, timeout: float, cancelled: _Cancelled, until: float = math.inf) -> None:
         self._timeout = timeout
         self._cancelled = cancelled
-        self._sliding = sliding
+        self._until = until
+        self.on_progress()
 
     def on_progress(self) -> None:
-        if self._sliding:
-            self._end = time.monotonic() + self._timeout
+        self._end = min(time.monotonic() + self._timeout, self._until)
 
     def slice(self) -> float:
         """Returns how long the next step may block. Raises if the operation must stop."""

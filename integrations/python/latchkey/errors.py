@@ -38,3 +38,8 @@ class VersionConflictError(LatchkeyError):
 
 class InvalidValueError(LatchkeyError, ValueError):
     """A value cannot be decrypted, or cannot be converted to the requested type."""
+
+
+def _server_status(error: LatchkeyError) -> int:
+    """Returns the status of a rejection, or 0 if it came from a proxy, which cannot know what exists."""
+    return error.status if error.kind else 0

@@ -12,13 +12,14 @@ from urllib.parse import quote
 
 from .concurrency import _CLEANUP_TIMEOUT, _REQUEST_TIMEOUT, _RESPONSE_GRACE, _Cancelled, _remover, _sleep, _start
 from .credentials import _TOKEN_CHECK_INTERVAL, _Binding
-from .errors import CancelledError, LatchkeyError, LeaseLostError, UnavailableError, _log
+from .errors import CancelledError, LatchkeyError, LeaseLostError, UnavailableError, _log, _server_status
 from .lifecycle import _open_leases
 from .transport import _Request
 
 if TYPE_CHECKING:
     from .client import Client
 
+_OPEN_TIME_MIN = 2.5  # to discover the HTTP port, connect and open a session, however short the lock timeout is
 _RETRY_PAUSE_MAX = 1.0  # of a lock waiter, whose queue position earlier servers retain for only 5 seconds
 _LEASE_SHARE = 5 / 6  # of the session timeout; the rest is a margin for clock drift and for stopping after a loss
 _QUIET_ROUNDS = 5  # how often a lock waiter tries each server before it logs the failure and slows down
@@ -156,7 +157,7 @@ class Lease:
         try:
             self._client._cluster.call(request, until)
         except LatchkeyError as e:
-            if self.token and e.status != 410:
+            if self.token and _server_status(e) != 410:
                 _log.warning("cannot release %s; its lease will expire: %s", self.name, e)
 
     def _join_heartbeat(self) -> None:
@@ -190,7 +191,7 @@ class Lease:
                 continue  # the lease has expired or ended
             except Exception as e:
                 error = e if isinstance(e, LatchkeyError) else LatchkeyError(f"malformed response: {e!r}")
-                if error.status == 410:
+                if _server_status(error) == 410:
                     self._lose(str(error))
                 elif str(error) != str(self._renewal_error):
                     _log.error("cannot renew the lease of %s: %s", self.name, error)
@@ -213,23 +214,24 @@ class Lease:
         self._has_min_hold = "minHoldMs" in options
         attempt = os.urandom(16).hex()  # names the queue entry
         unconfirmed = False
+        until = max(end, time.monotonic()) + _RESPONSE_GRACE
         rejections = 0  # consecutive
         while self.valid():
             sent = time.monotonic()
             # The request times out before the server's wait does. The next request with the same attempt resumes
             # the queue position on any server, so a paused server delays the grant only briefly.
             wait = min(max(0, end - sent), _REQUEST_TIMEOUT + 5)
-            timeout = min(end + _RESPONSE_GRACE - sent, _REQUEST_TIMEOUT)
+            timeout = min(until - sent, _REQUEST_TIMEOUT)
             body: Dict[str, Any] = {"lease": self._session, "attempt": attempt, "owner": self._client.owner, **options}
             body["waitMs"] = math.ceil(1000 * wait)
             name = quote(self._client._scope_prefix + self.name, safe="")
             request = _Request("POST", path + name, body, binding=self._binding, headers=(_MANAGED_LEASE,))
             try:
                 grant = self._client._cluster.attempt(
-                    request, timeout, lambda: cancelled() or not self.valid(), expect_timeout=wait >= timeout
+                    request, timeout, lambda: cancelled() or not self.valid(), until, expect_timeout=wait >= timeout
                 )
             except UnavailableError as e:
-                last_attempt = end + _RESPONSE_GRACE - 0.2
+                last_attempt = until - 0.2
                 if time.monotonic() >= last_attempt:
                     raise
                 unconfirmed = True
@@ -241,11 +243,14 @@ class Lease:
                 _sleep(min(sent + pause, last_attempt) - time.monotonic(), cancelled)
                 continue
             except LatchkeyError as e:
-                if e.status == 410:
+                if _server_status(e) == 410:
                     self._lose(str(e))
                 elif e.kind == "held":
                     if time.monotonic() >= end:
                         return False
+                elif _server_status(e) == 403 and not self._client._scope_prefix:
+                    advice = "if the client's role is limited to a scope, set the scope option or LATCHKEY_SCOPE"
+                    raise LatchkeyError(f"{e}; {advice}", e.status, e.kind) from None
                 elif not isinstance(e, CancelledError) or cancelled():
                     raise
                 continue
@@ -271,10 +276,10 @@ def _acquire(
     end = start + wait
     while True:
         # Each acquisition has a dedicated session, so ending the session removes it from the queue in every case.
-        until = min(time.monotonic() + client.retry_timeout, max(end, start + _RESPONSE_GRACE))
+        until = min(time.monotonic() + client.retry_timeout, max(end, start + _OPEN_TIME_MIN))
         binding = _Binding()
         request = _Request("POST", "leases", {"ttlMs": round(client.session_timeout * 1000)}, binding=binding)
-        response, sent = client._cluster.call(request, until, stopped)
+        response, sent = client._cluster.call_hedged(request, until, stopped)
         lease = kind(client, name, str(response["lease"]), sent, binding)
         try:
             granted = lease._await_grant(path, options, end, stopped)

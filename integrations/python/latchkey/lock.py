@@ -40,7 +40,8 @@ class Lock:
         """Blocks until the lock is granted.
 
         Raises LockTimeoutError after `timeout`, CancelledError once `cancel` is set, and UnavailableError if no server
-        responds within `timeout` or the client's `retry_timeout`. An unresponsive server can add 3 s to the timeout.
+        responds within `timeout` or the client's `retry_timeout`. An unresponsive server can add 3 s to the timeout,
+        which lasts at least until the session is open (2.5 s at most).
         """
         wait = self._timeout if timeout is None else timeout
         lease = self.try_acquire(wait, cancel=cancel)

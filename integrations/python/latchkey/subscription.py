@@ -13,7 +13,7 @@ from urllib.parse import quote, urlencode
 from . import lifecycle
 from .concurrency import _CLEANUP_TIMEOUT, _RESPONSE_GRACE, _Cancelled
 from .credentials import _Binding
-from .errors import CancelledError, LatchkeyError, UnavailableError, _log
+from .errors import CancelledError, LatchkeyError, UnavailableError, _log, _server_status
 from .transport import _Request
 from .values import _Value
 
@@ -61,7 +61,7 @@ class _Subscription:
             try:
                 return self._poll(values, report, wait, timeout, cancelled)
             except LatchkeyError as e:
-                if e.status not in (404, 405):
+                if _server_status(e) != 404 and e.status != 405:
                     raise
             if self._cursor:
                 self._cursor = self._legacy_zxid = ""
@@ -69,7 +69,7 @@ class _Subscription:
         try:
             return self._poll_legacy(values, wait, timeout, cancelled)
         except LatchkeyError:
-            self._legacy_until = 0  # the 404 may have come from a proxy
+            self._legacy_until = 0  # the 405 may have come from a proxy
             raise
 
     def leave(self, rejected: List[Dict[str, Any]], clean: bool) -> None:
@@ -119,7 +119,7 @@ class _Subscription:
 
     def _page(self, fields: Dict[str, Any], timeout: float, cancelled: _Cancelled) -> Any:
         def send(**extra: Any) -> Any:
-            request = self._request({**fields, **extra})._replace(sliding=True)  # a page can take long on a slow link
+            request = self._request({**fields, **extra})
             try:
                 page = self._client._cluster.attempt(request, timeout, cancelled)
             except CancelledError:  # the request may have reached the server
@@ -147,7 +147,7 @@ class _Subscription:
         try:
             self._client._cluster.attempt(request, timeout, cancelled)
         except LatchkeyError as e:
-            if e.status != 404:
+            if _server_status(e) != 404:
                 raise
 
     def _poll_legacy(
@@ -163,7 +163,7 @@ class _Subscription:
             try:
                 return get(resource, timeout, consistency="linearizable", **query)
             except LatchkeyError as e:
-                if e.status in (404, 410):  # the namespace, or that point in its history, is gone
+                if _server_status(e) in (404, 410):  # the namespace, or that point in its history, is gone
                     return None
                 raise
 

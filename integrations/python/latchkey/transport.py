@@ -24,6 +24,15 @@ from .credentials import _Binding
 from .errors import LatchkeyError, UnavailableError, VersionConflictError
 
 _IDLE_CONNECTIONS_MAX = 8
+_DEMOTION_TIME = 60.0  # how long a failed address is tried last
+_PROBLEM_TYPE = "urn:latchkey:problem:"
+_PORT_ADVICE = "check that the URL has the scheme and port of the HTTP API (usually 8080), not the client port (2181)"
+
+
+class _Attempt(_Deadline):
+    """The deadline of one attempt at a request, and the IP address that it uses."""
+
+    address = ""
 
 
 def _resolve(host: str, port: int, deadline: _Deadline) -> List[Any]:
@@ -43,11 +52,15 @@ def _resolve(host: str, port: int, deadline: _Deadline) -> List[Any]:
     return future.result()
 
 
-def _connect(host: str, port: int, deadline: _Deadline) -> socket.socket:
+def _connect(host: str, port: int, failed: Dict[str, float], deadline: _Attempt) -> socket.socket:
     failure = OSError(f"{host} has no address")
     addresses = _resolve(host, port, deadline)
-    random.shuffle(addresses)  # otherwise one unresponsive address of a DNS name would time out every attempt
+    random.shuffle(addresses)
+    forgotten = time.monotonic() - _DEMOTION_TIME
+    addresses.sort(key=lambda each: max(failed.get(each[4][0], forgotten), forgotten))
     for family, kind, protocol, _, address in addresses:
+        deadline.slice()  # an address that gets no time must not count as failed
+        deadline.address = address[0]
         with contextlib.ExitStack() as cleanup:
             try:
                 sock = cleanup.enter_context(socket.socket(family, kind, protocol))
@@ -65,6 +78,7 @@ def _connect(host: str, port: int, deadline: _Deadline) -> socket.socket:
                 failure = e
                 continue
             cleanup.pop_all()
+            deadline.on_progress()
             return sock
     raise failure
 
@@ -79,10 +93,11 @@ class _Connection(io.RawIOBase):
 
     _socket: Optional[socket.socket] = None
 
-    def __init__(self, host: str, port: int, tls: Optional[ssl.SSLContext], deadline: _Deadline) -> None:
+    def __init__(self, sock: socket.socket, host: str, tls: Optional[ssl.SSLContext], deadline: _Attempt) -> None:
         super().__init__()
         self._deadline = deadline
-        self._socket = _connect(host, port, deadline)
+        self._address = deadline.address
+        self._socket = sock
         try:
             self._socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             if tls:
@@ -97,7 +112,9 @@ class _Connection(io.RawIOBase):
         while True:
             self._socket.settimeout(self._deadline.slice())
             with contextlib.suppress(socket.timeout):
-                return operation(self._socket)
+                result = operation(self._socket)
+                self._deadline.on_progress()
+                return result
 
     def send(self, data: bytes) -> None:
         rest = memoryview(data)
@@ -108,18 +125,16 @@ class _Connection(io.RawIOBase):
         return True
 
     def readinto(self, buffer: Any) -> int:
-        count = self._blocking(lambda sock: sock.recv_into(buffer))
-        self._deadline.on_progress()
-        return count
+        return self._blocking(lambda sock: sock.recv_into(buffer))
 
     def makefile(self, _mode: str) -> Any:
         """Lets http.client.HTTPResponse read from this connection."""
         return _ResponseReader(self)
 
-    def reuse(self, deadline: _Deadline) -> bool:
+    def reuse(self, deadline: _Attempt) -> bool:
         """Prepares for another request. Returns False if the peer has closed the connection or sent more data."""
         assert self._socket
-        self._deadline = deadline
+        self._deadline, deadline.address = deadline, self._address
         try:
             self._socket.setblocking(False)
             self._socket.recv(1)
@@ -147,7 +162,7 @@ class _Pool:
         self._expiring = threading.Lock()  # held while the expiry thread runs
         self._process = os.getpid()
 
-    def take(self, transport: _Transport, server: str, deadline: _Deadline) -> Optional[_Connection]:
+    def take(self, transport: _Transport, server: str, deadline: _Attempt) -> Optional[_Connection]:
         self.close_inherited()
         self._close_expired()  # the process may have been suspended
         for connection, idle in reversed(self._idle.copy().items()):
@@ -203,7 +218,6 @@ class _Request(NamedTuple):
     idempotent: bool = True
     binding: Optional[_Binding] = None
     headers: Tuple[str, ...] = ()
-    sliding: bool = False  # whether each part of the response restarts the timeout
 
 
 class _Transport:
@@ -215,11 +229,20 @@ class _Transport:
         self.idle_time = session_timeout / 2
         self._tls = tls
         self._client_port_tls = tls if client_port_tls else None
+        self._failed: Dict[str, float] = {}  # the time of the last failure by IP address
+
+    def demote(self, address: str) -> None:
+        """Makes new connections try this address after the other addresses of its host."""
+        now = time.monotonic()
+        self._failed = {**{each: at for each, at in self._failed.items() if at > now - _DEMOTION_TIME}, address: now}
+
+    def _open(self, host: str, port: int, tls: Optional[ssl.SSLContext], deadline: _Attempt) -> _Connection:
+        return _Connection(_connect(host, port, self._failed, deadline), host, tls, deadline)
 
     def close_idle(self) -> None:
         _pool.close_if(lambda idle: idle.transport is self)
 
-    def exchange(self, server: str, request: _Request, token: Optional[str], deadline: _Deadline) -> Any:
+    def exchange(self, server: str, request: _Request, token: Optional[str], deadline: _Attempt) -> Any:
         url = urlsplit(server)
         tls = self._tls if url.scheme == "https" else None
         body = b"" if request.body is None else json.dumps(request.body).encode()
@@ -235,11 +258,13 @@ class _Transport:
         try:
             # An idle connection can be broken, which would make the outcome of a write unknown.
             connection = _pool.take(self, server, deadline) if request.idempotent else None
-            connection = connection or _Connection(url.hostname or "", url.port or (443 if tls else 80), tls, deadline)
+            connection = connection or self._open(url.hostname or "", url.port or (443 if tls else 80), tls, deadline)
             with contextlib.ExitStack() as cleanup:
                 cleanup.callback(connection.close)
                 sent = True
-                connection.send("\r\n".join(head + ["", ""]).encode() + body)
+                # A proxy can reject a large body and close the connection before it has read all of it.
+                with contextlib.suppress(ConnectionError, ssl.SSLEOFError):
+                    connection.send("\r\n".join(head + ["", ""]).encode() + body)
                 with http.client.HTTPResponse(cast(socket.socket, connection)) as response:
                     response.begin()
                     content = response.read()
@@ -251,20 +276,24 @@ class _Transport:
             message = f"{server}: {str(e) or type(e).__name__}"
             if isinstance(e, ssl.SSLCertVerificationError):
                 message += "; set ca_file to the server's CA certificate"
+            elif isinstance(e, (ConnectionResetError, http.client.BadStatusLine, ssl.SSLEOFError)) or (
+                "WRONG_VERSION_NUMBER" in message
+            ):
+                message += "; if this persists, " + _PORT_ADVICE
             raise UnavailableError(message, 0, "outcome-unknown" if sent else "") from e
 
-    def discover(self, server: str, deadline: _Deadline) -> str:
+    def discover(self, server: str, deadline: _Attempt) -> str:
         """Returns the HTTP URL of a server, which its client port reports."""
         try:
             url = urlsplit(server)
             host = url.hostname or ""
-            with _Connection(host, url.port or 2181, self._client_port_tls, deadline) as connection:
+            with self._open(host, url.port or 2181, self._client_port_tls, deadline) as connection:
                 connection.send(b"http")
                 found = re.fullmatch(r"(https?):(\d+)", io.BufferedReader(connection).read(16).decode())
         except (OSError, ValueError) as e:
             raise UnavailableError(f"{server}: {e}") from None
         if not found:
-            raise UnavailableError(f"{server} does not report its HTTP port; set LATCHKEY_API")
+            raise UnavailableError(f"{server} does not report its HTTP port; set LATCHKEY_API to the HTTP URL")
         return f"{found[1]}://{f'[{host}]' if ':' in host else host}:{found[2]}"
 
 
@@ -275,14 +304,23 @@ def _parse(server: str, status: int, location: Optional[str], body: bytes) -> An
     try:
         content = json.loads(body or "null")
     except ValueError:
-        if status < 400:
-            raise LatchkeyError(f"{server} did not return JSON; check that it is a Latchkey server") from None
         content = None
-    if status < 400:
+    if status == 204 or (status < 400 and isinstance(content, dict)):
         return content
-    problem = {"detail": f"HTTP {status}", "type": "", **(content if isinstance(content, dict) else {})}
-    message, kind = f"{server}: {problem['detail']}", str(problem["type"]).rpartition(":")[2]
+    if not isinstance(content, dict) or not str(content.get("type")).startswith(_PROBLEM_TYPE):
+        raise _proxy_error(server, status)
+    message, kind = f"{server}: {content.get('detail', f'HTTP {status}')}", content["type"][len(_PROBLEM_TYPE) :]
     if status >= 500 or status == 429:
-        not_applied = status == 429 or (status == 503 and kind)  # a proxy's 503 does not guarantee that
-        raise UnavailableError(message, status, kind if not_applied else "outcome-unknown")
+        raise UnavailableError(message, status, kind if status in (429, 503) else "outcome-unknown")
     raise (VersionConflictError if kind == "changed-since" else LatchkeyError)(message, status, kind)
+
+
+def _proxy_error(server: str, status: int) -> LatchkeyError:
+    """Omits the page, which can repeat the request's credentials."""
+    message = f"{server}: HTTP {status} from a proxy or another service, not from Latchkey; "
+    if status >= 500:
+        return UnavailableError(message + "check the proxy's backends and timeouts", status, "outcome-unknown")
+    if status in (408, 429):
+        return UnavailableError(message + "check the proxy's limits", status)
+    advice = {400: _PORT_ADVICE, 413: "raise the proxy's request body limit (nginx: client_max_body_size)"}
+    return LatchkeyError(message + advice.get(status, "check the URL, and the proxy's routes and access rules"), status)

@@ -39,6 +39,10 @@ def json_response(status, body):
     return f"HTTP/1.1 {status} Status\r\nContent-Length: {len(text)}\r\n\r\n{text}".encode()
 
 
+def error_page(status):
+    return f"HTTP/1.1 {status} Status\r\nContent-Length: 6\r\n\r\n<html>".encode()
+
+
 def until(condition):
     end = time.monotonic() + LONG
     while not condition():

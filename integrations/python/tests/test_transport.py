@@ -40,9 +40,9 @@ class ConnectionTest(Base):
                 self.assertEqual(request.read(), b"")
                 self.assertGreaterEqual(time.monotonic() - start, 1)
 
-    def test_a_view_loads_a_page_that_takes_longer_than_any_timeout(self):
+    def test_a_slow_response_outlasts_the_timeout_of_an_attempt(self):
         self.client.publish(self.key, "x" * 100_000)
-        clock, receive = mock.Mock(**{"monotonic.return_value": 0}), transport._Connection.readinto
+        clock, receive = mock.Mock(**{"monotonic.return_value": -1e6}), transport._Connection.readinto
 
         def one_kilobyte_per_second(connection, buffer):
             clock.monotonic.return_value += 1
@@ -50,6 +50,7 @@ class ConnectionTest(Base):
 
         slow_link = mock.patch.object(transport._Connection, "readinto", one_kilobyte_per_second)
         with slow_link, mock.patch.object(concurrency, "time", clock):
+            self.assertEqual(len(self.client.read(self.key).value), 100_000)
             view = self.client.view(self.name)
             until(lambda: view.state != "LOADING" or view.failure)
             self.assertEqual(len(view.get("key", "")), 100_000)
