@@ -103,7 +103,7 @@ class CredentialOptionsTest {
     void password_in_the_server_url_is_not_printed() {
         responseBody = "no JSON";
         CliRun run = run("ls", "--api", "http://ann:hunter2@" + api.getAuthority());
-        assertThat(run.err()).contains(api + "/api/v1", "is not JSON").doesNotContain("hunter2");
+        assertThat(run.err()).contains(api.toString(), "not from Latchkey").doesNotContain("hunter2");
     }
 
     @Test

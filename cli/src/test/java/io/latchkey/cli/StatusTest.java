@@ -50,7 +50,9 @@ class StatusTest {
             assertThat(one.err()).contains("cannot connect to http://" + unreachable);
 
             first.createContext("/wrong", exchange -> {
-                exchange.sendResponseHeaders(404, -1);
+                byte[] problem = "{\"type\": \"urn:latchkey:problem:not-found\"}".getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(404, problem.length);
+                exchange.getResponseBody().write(problem);
                 exchange.close();
             });
             String path = both.split(",")[0] + "/wrong";

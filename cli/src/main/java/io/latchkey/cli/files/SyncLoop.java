@@ -6,6 +6,7 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
 import io.latchkey.cli.support.ProblemResponseException;
+import io.latchkey.cli.support.ProxyResponseException;
 import io.latchkey.server.settings.IoErrorMessages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -151,7 +152,9 @@ final class SyncLoop {
                 }
             } catch (CliException e) {
                 // Without files to preserve, a denial at startup is most likely a mistake in the command.
-                boolean denied = e instanceof AccessDeniedException && (waitReported || target.hasFiles());
+                boolean denied = (e instanceof AccessDeniedException
+                                || (e instanceof ProxyResponseException && !e.isTemporary()))
+                        && (waitReported || target.hasFiles());
                 boolean responded = e instanceof AccessDeniedException || e instanceof ProblemResponseException;
                 String reason = e.getMessage() + (responded ? advice(subscription.omittedKeys(), e) : "");
                 if (once || !(denied || e.isTemporary())) {

@@ -43,10 +43,16 @@ final class ApiTransport {
     /** The response timeout when another server is available. */
     private static final Duration FAILOVER_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
+    /** A timeout includes the upload at this rate, because socket and proxy buffers hide its progress. */
+    private static final int UPLOAD_BYTES_PER_SECOND = 32 * 1024;
+    /** The default of nginx. A proxy may close the connection before its rejection of a larger body has been read. */
+    private static final int USUAL_BODY_BYTES_MAX = 1024 * 1024;
+
     /** How long a request waits for a leader election. */
     private static final Duration ELECTION_WAIT = Duration.ofSeconds(5);
 
     private static final long ELECTION_PAUSE_MILLIS = 250;
+    private static final String MAY_BE_APPLIED = "; the change may have been applied, so check before retrying";
     private static final String NOT_SERVING = "not-serving";
     /** The problem types with which a server declines a request that another server may accept. */
     private static final Set<String> DECLINED = Set.of(NOT_SERVING, "read-only", "overloaded");
@@ -59,7 +65,7 @@ final class ApiTransport {
     private final Exchange exchange;
     private final Consumer<HttpHeaders> onResponse;
 
-    /** The index of the server that last responded. */
+    /** The index of the server that last responded, or of the one after the last failure. */
     private volatile int responding;
 
     /**
@@ -130,10 +136,13 @@ final class ApiTransport {
         boolean electing = false;
         CliException declined = null;
         byte[] body = call.body();
+        int bodyBytes = body == null ? 0 : body.length;
         URI last = nodes.get(nodes.size() - 1);
         CliException error = new CliException(ExitCode.UNAVAILABLE, ConnectionFailures.noServerReachable(this.nodes));
         for (URI node : nodes) {
-            Duration wait = call.delay().plus(question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER);
+            Duration wait = call.delay()
+                    .plus(question && !node.equals(last) ? FAILOVER_RESPONSE_TIMEOUT : ANSWER)
+                    .plusSeconds(bodyBytes / UPLOAD_BYTES_PER_SECOND);
             HttpRequest.Builder request = request(node, call.path(), credentials.apply(node))
                     .method(
                             call.method(),
@@ -144,7 +153,7 @@ final class ApiTransport {
             try {
                 HttpResponse<String> response = exchange.send(http, request, wait);
                 onResponse.accept(response.headers());
-                JsonNode content = parse(response);
+                JsonNode content = parse(node, response);
                 if (response.statusCode() / 100 == 2) {
                     responding = this.nodes.indexOf(node);
                     return content;
@@ -176,11 +185,18 @@ final class ApiTransport {
                 error = outcomeUnknown(
                         question,
                         "connection to " + node + " was lost (" + e.getMessage() + ")"
-                                + ConnectionFailures.schemeMismatch(node, e));
+                                + ConnectionFailures.schemeMismatch(node, e)
+                                + (bodyBytes > USUAL_BODY_BYTES_MAX
+                                        ? "; behind a proxy, check " + ProxyResponseException.BODY_LIMIT
+                                        : ""));
             } catch (CliException e) {
                 error = e;
             }
-            if (!question || error.exitCode() != ExitCode.UNAVAILABLE) {
+            boolean failed = error.exitCode() == ExitCode.UNAVAILABLE || error instanceof ProxyResponseException;
+            responding = (this.nodes.indexOf(node) + (failed ? 1 : 0)) % this.nodes.size();
+            if (!question && error instanceof ProxyResponseException page && page.mayHaveBeenForwarded()) {
+                throw new CliException(page.exitCode(), page.getMessage() + MAY_BE_APPLIED);
+            } else if (!question || !failed) {
                 throw error;
             }
         }
@@ -198,9 +214,7 @@ final class ApiTransport {
     }
 
     private static CliException outcomeUnknown(boolean question, String reason) {
-        return new CliException(
-                ExitCode.UNAVAILABLE,
-                question ? reason : reason + "; the change may have been applied, so check before retrying");
+        return new CliException(ExitCode.UNAVAILABLE, question ? reason : reason + MAY_BE_APPLIED);
     }
 
     /** Starts a request that accepts JSON. */
@@ -211,19 +225,18 @@ final class ApiTransport {
         return proof == null ? request : request.header("Authorization", proof.header());
     }
 
-    private static JsonNode parse(HttpResponse<String> response) {
+    private JsonNode parse(URI node, HttpResponse<String> response) {
         String text = response.body();
-        if (text.isBlank()) {
+        boolean lacksContent = text.isBlank() && response.statusCode() == 200 && exchange.equals(AS_TEXT);
+        if (lacksContent || ProxyResponseException.isPage(response.headers())) {
+            throw new ProxyResponseException(node, response.statusCode());
+        } else if (text.isBlank()) {
             return ApiClient.object();
         }
         try {
             return Json.parse(text);
         } catch (JsonProcessingException e) {
-            if (response.statusCode() >= 500 || response.statusCode() == 429) {
-                return ApiClient.object(); // A proxy's error page, which means that the server is unavailable.
-            }
-            throw new CliException(response.uri() + " returned status " + response.statusCode()
-                    + " with a body that is not JSON; check that it is a Latchkey server");
+            throw new ProxyResponseException(node, response.statusCode());
         }
     }
 }

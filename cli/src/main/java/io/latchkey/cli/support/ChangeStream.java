@@ -133,7 +133,7 @@ public final class ChangeStream {
         CompletableFuture<Void> answered = new CompletableFuture<>();
         var unused = transport
                 .http
-                .sendAsync(request.build(), info -> receiver(requested, info.statusCode(), lines, answered))
+                .sendAsync(request.build(), info -> receiver(requested, info, lines, answered))
                 .whenComplete((response, failure) -> {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
@@ -167,8 +167,9 @@ public final class ChangeStream {
 
     /** Routes a response body to the reader line by line, or to a failure if it is an error. */
     private static HttpResponse.BodySubscriber<Void> receiver(
-            URI requested, int status, LineQueue lines, CompletableFuture<Void> answered) {
-        if (status == 200) {
+            URI requested, HttpResponse.ResponseInfo head, LineQueue lines, CompletableFuture<Void> answered) {
+        int status = head.statusCode();
+        if (status == 200 && !ProxyResponseException.isPage(head.headers())) {
             answered.complete(null);
             return HttpResponse.BodySubscribers.fromLineSubscriber(lines);
         }
@@ -260,7 +261,8 @@ public final class ChangeStream {
                         ? ConnectionFailures.untrusted(requested, untrusted)
                         : cause instanceof TimeoutException || cause instanceof HttpTimeoutException
                                 ? requested + " is not responding"
-                                : requested + ": " + cause.getMessage();
+                                : (cause instanceof ProxyResponseException ? "" : requested + ": ")
+                                        + cause.getMessage();
         boolean lastNode = node == transport.nodes.size() - 1;
         if (!everConnected && lastNode && System.nanoTime() - beginNanos >= initialRetryNanos) {
             throw new CliException(ExitCode.UNAVAILABLE, error);

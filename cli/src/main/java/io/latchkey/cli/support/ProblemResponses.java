@@ -10,6 +10,9 @@ final class ProblemResponses {
 
     /** Converts an RFC 9457 problem to a command failure. */
     static CliException toFailure(URI node, int status, JsonNode problem) {
+        if (!problem.path("type").asText().startsWith("urn:latchkey:problem:")) {
+            return new ProxyResponseException(node, status);
+        }
         String detail = problem.path("detail").asText(problem.path("title").asText("HTTP " + status));
         if (status == 401 && problem.path("type").asText().endsWith(":sign-in-required")) {
             return new AuthenticationRequiredException(

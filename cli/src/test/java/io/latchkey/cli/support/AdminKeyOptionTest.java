@@ -145,6 +145,7 @@ class AdminKeyOptionTest {
     void missing_admin_key_error_names_the_option_and_omits_the_header() {
         JsonNode problem = Json.mapper()
                 .createObjectNode()
+                .put("type", type)
                 .put(
                         "detail",
                         "requires the admin key: send it as Authorization: Bearer KEY, or give" + " --admin-key-file");

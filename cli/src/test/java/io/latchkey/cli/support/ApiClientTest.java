@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests failover between servers and the reporting of connection errors. */
 class ApiClientTest {
@@ -34,7 +35,7 @@ class ApiClientTest {
     private HttpServer failing;
     private HttpServer healthy;
     private volatile int status;
-    private volatile String responseBody = "{\"detail\": \"not now\"}";
+    private volatile String responseBody = "{\"type\": \"urn:latchkey:problem:any\", \"detail\": \"not now\"}";
 
     @BeforeEach
     void start() throws IOException {
@@ -207,5 +208,32 @@ class ApiClientTest {
         status = 503;
         assertThatThrownBy(() -> client().send("DELETE", "/config/a/b", Map.of(), null))
                 .hasMessage("not now");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 403, 404, 409, 413, 502, 503, 504})
+    void error_page_is_attributed_to_the_proxy_and_its_url_is_tried_last(int code) throws InterruptedException {
+        status = code;
+        for (String page : List.of("<html>", " ", code == 200 ? "ok" : "{\"detail\": \"no route\"}")) {
+            responseBody = page;
+            ApiClient client = client();
+            assertThatThrownBy(() -> client.send("DELETE", "/config/a/b", Map.of(), null))
+                    .hasMessageContaining("HTTP " + code + " from a proxy")
+                    .hasMessageContaining(code >= 500 ? "may have been applied" : "the proxy's")
+                    .extracting(failure -> ((CliException) failure).exitCode())
+                    .isEqualTo(code >= 500 ? ExitCode.UNAVAILABLE : ExitCode.FAILED);
+            assertThat(client.send("DELETE", "/config/a/b", Map.of(), null)).isEmpty();
+            assertThat(client().get("/locks")).isEmpty();
+        }
+    }
+
+    @Test
+    void timeout_leaves_time_to_upload_a_large_body() throws InterruptedException {
+        new ApiClient(List.of(uri(healthy)))
+                .withExchange((http, request, wait) -> {
+                    assertThat(wait.toSeconds()).as("4 MB at 1 Mbit/s").isGreaterThan(32);
+                    return ApiTransport.AS_TEXT.send(http, request.GET(), wait);
+                })
+                .send("POST", "/namespaces/a/releases", Map.of(), new byte[4_000_000]);
     }
 }

@@ -22,7 +22,10 @@ class UnsupportedReasonTest {
         CliException failure = ProblemResponses.toFailure(
                 URI.create("http://localhost"),
                 status,
-                ApiClient.object().put("reason", reason).put("detail", detail));
+                ApiClient.object()
+                        .put("type", "urn:latchkey:problem:any")
+                        .put("reason", reason)
+                        .put("detail", detail));
 
         for (UnsupportedReason each : UnsupportedReason.values()) {
             assertThat(each.caused(failure)).as(each.name()).isEqualTo(each == expected);
