@@ -5,7 +5,9 @@ import static io.latchkey.client.testing.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.FaultProxy;
+import io.latchkey.client.testing.LogCapture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -410,5 +412,21 @@ class SemaphoreTest extends ClientTestBase {
         peak.accumulateAndGet(now, Math::max);
         Thread.yield();
         inside.addAndGet(-permits);
+    }
+
+    @Test
+    void waiter_that_receives_its_permit_logs_no_loss() throws Exception {
+        try (LogCapture log = new LogCapture(Class.forName("io.latchkey.client.internal.lock.LossLogger"))) {
+            DSemaphore pool = pool(
+                    bench.open(bench.options(bench.proxy.address(), ClientTestBed.LONG_SESSION_TIMEOUT)
+                            .stockProtocol(true)),
+                    1);
+            LockLease first = pool.acquire();
+            CompletableFuture<LockLease> second = queueUp(pool, 1);
+            until("the request is queued", () -> waiting() == 1);
+            first.close();
+            get(second).close();
+            assertThat(log.messages()).isEmpty();
+        }
     }
 }

@@ -76,6 +76,8 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
     private long grantedNanos;
     private Loop.@Nullable Timer timer;
     private boolean counted;
+    /** Whether this is only a position in a semaphore's queue, whose entry the client deletes to acquire permits. */
+    private boolean queuePosition;
 
     /** Creates a hold for a lock that was just granted, as far as the client knows. */
     HeldLock(
@@ -248,6 +250,11 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
         queues.release(entries, ownerSession, true, released);
     }
 
+    /** Confined to the event loop. */
+    void markAsQueuePosition() {
+        queuePosition = true;
+    }
+
     /** Ends the hold without a loss because its entry was replaced. Confined to the event loop. */
     void onReplaced() {
         if (state.compareAndSet(State.HELD, State.RELEASED)) {
@@ -270,7 +277,9 @@ final class HeldLock implements EntryListener, LockQueues.SessionMember {
             if (counted) {
                 queues.counts.lost(reason);
             }
-            queues.losses.log(token, reason, nanos());
+            if (!queuePosition) {
+                queues.losses.log(token, reason, nanos());
+            }
             ended.complete(Optional.of(reason));
             lost.complete(reason);
         }

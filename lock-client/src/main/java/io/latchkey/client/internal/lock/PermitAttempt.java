@@ -116,6 +116,7 @@ final class PermitAttempt extends AcquireAttempt<LockLease> implements EntryRequ
 
     private void onQueueHead(HeldLock hold) {
         queueLockHold = hold;
+        hold.markAsQueuePosition();
         var unused = hold.lost.thenAccept(reason -> {
             if (!takeInFlight) { // Otherwise the response decides.
                 failRemoved(hold.ownerSession, "the queue entry was lost: " + reason);
