@@ -33,7 +33,7 @@ public interface DLock {
 
     /**
      * Acquires the lock if it is free, without joining the queue. Waits for the server's response while the client is
-     * connected, and about one second for a connection.
+     * connected, and about one second for a connection, or up to five if the servers are distant.
      *
      * @return the lease, or empty if the lock is held
      * @throws LockUnavailableException if no server responds
@@ -43,7 +43,7 @@ public interface DLock {
 
     /**
      * Acquires the lock, waiting at most {@code wait} for other holders. A free lock is acquired however short
-     * the wait is: the server's first response is awaited for at least five seconds, and a connection for one second.
+     * the wait is: the server's first response is awaited for at least five seconds, and a connection for at least one.
      *
      * @return the lease, or empty if the lock was not granted in time
      * @throws LockUnavailableException if the client is disconnected when the wait elapses, or the session expires

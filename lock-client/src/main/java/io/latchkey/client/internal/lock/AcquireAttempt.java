@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
     private static final int ROUNDS_MAX = 16;
     private static final long RECONNECT_MILLIS = 1_000;
+    /** For TCP, TLS and the connect request on up to three servers, and for authentication. */
+    private static final int RECONNECT_ROUND_TRIPS = 10;
     /** Longer than the client needs to detect an unresponsive server with the default session timeout. */
     private static final long FIRST_RESPONSE_MILLIS = 5_000;
 
@@ -63,7 +65,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
         } else if (result().isCancelled()) {
             withdraw();
         } else if (onlyIfFree()) {
-            after(RECONNECT_MILLIS, this::wantConnection);
+            after(reconnectMillis(), this::wantConnection);
         } else if (atMost != null) {
             after(millis(atMost), () -> onWaitElapsed(millis(atMost)));
         }
@@ -76,7 +78,7 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
      */
     private void onWaitElapsed(long waitedMillis) {
         boolean connected = queues.session().state() == ConnectionState.CONNECTED;
-        if (blocked || waitedMillis >= (connected ? FIRST_RESPONSE_MILLIS : RECONNECT_MILLIS)) {
+        if (blocked || waitedMillis >= (connected ? FIRST_RESPONSE_MILLIS : reconnectMillis())) {
             onTimeUp();
         } else {
             overdue = true;
@@ -108,10 +110,15 @@ abstract class AcquireAttempt<L> extends PendingOperation<Optional<L>> {
      */
     void declareHeld(List<Long> czxids) {}
 
+    private long reconnectMillis() {
+        long seconds = RECONNECT_ROUND_TRIPS * queues.session().roundTripMillis() / 1_000;
+        return Math.min(FIRST_RESPONSE_MILLIS, RECONNECT_MILLIS + seconds * 1_000);
+    }
+
     /** Requests a connection. A zero-wait attempt waits for one only as long as it takes to reach the next server. */
     private void wantConnection() {
         if (queues.session().state() == ConnectionState.CONNECTED) {
-            after(RECONNECT_MILLIS, this::wantConnection);
+            after(reconnectMillis(), this::wantConnection);
         } else {
             onTimeUp();
         }

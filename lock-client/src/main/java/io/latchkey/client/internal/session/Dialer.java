@@ -47,6 +47,11 @@ final class Dialer {
     private long searchStartNanos;
     private boolean seeksWritable;
     private @Nullable InetSocketAddress current;
+    /** The address of the last established connection, which has failed if the client is dialing. */
+    private @Nullable InetSocketAddress established;
+    /** All addresses of the last resolved server. */
+    private List<InetSocketAddress> resolved = List.of();
+
     private int next;
     /** The number of addresses found in this round, and in the previous one. */
     private int found;
@@ -113,10 +118,12 @@ final class Dialer {
             }
             List<InetAddress> shuffled = new ArrayList<>(all);
             Collections.shuffle(shuffled, network.random());
-            shuffled.stream()
+            resolved = shuffled.stream()
                     .map(address -> new InetSocketAddress(address, server.port()))
-                    .sorted(Comparator.comparing(readOnly::contains))
-                    .forEachOrdered(addresses::add);
+                    .sorted(Comparator.comparing((InetSocketAddress address) -> address.equals(established))
+                            .thenComparing(readOnly::contains))
+                    .toList();
+            addresses.addAll(resolved);
             found += shuffled.size();
             connect(caller);
         });
@@ -144,8 +151,28 @@ final class Dialer {
                 reason -> fail(caller, address + ": " + reason));
     }
 
+    /**
+     * Returns the addresses for {@link HedgedResume}, with the current one last. There are none if several servers are
+     * listed, because the next attempt then reaches another server.
+     */
+    List<InetSocketAddress> hedgeAddresses() {
+        return servers.size() > 1
+                ? List.of()
+                : resolved.stream()
+                        .sorted(Comparator.comparing(address -> address.equals(current) || address.equals(established)))
+                        .toList();
+    }
+
+    /** Abandons the attempt in progress in favor of a connection to this address. */
+    void onHedgeWon(InetSocketAddress address) {
+        cancelTimer();
+        attempt++;
+        current = address;
+    }
+
     /** Resets the backoff after a server accepted the session. */
     void onSessionEstablished() {
+        established = current;
         lookedUp = 0;
         addresses.clear(); // They may have changed by the next connection.
         onRedirected = 0;

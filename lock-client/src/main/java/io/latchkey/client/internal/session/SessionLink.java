@@ -58,9 +58,9 @@ final class SessionLink {
         return connection;
     }
 
-    /** Returns the zxids seen on earlier connections. */
+    /** Returns the zxids seen on the current and earlier connections. */
     ServerConnection.SeenZxids seen() {
-        return seen;
+        return connection == null ? seen : connection.seen();
     }
 
     void forgetSeen() {

@@ -2,6 +2,7 @@ package io.latchkey.client.internal.session;
 
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.SignIn;
+import io.latchkey.client.internal.net.Network;
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.internal.net.TlsNetwork;
 import io.latchkey.client.session.Loop;
@@ -65,6 +66,7 @@ public final class ZkSession {
     private final Chroot chroot;
     private final Dialer dialer;
     private final SessionLink link;
+    private final HedgedResume hedges;
     private final AuthBackoff authBackoff;
     private final SessionWatches watches = new SessionWatches();
     private final EntryTable entries = new EntryTable();
@@ -85,6 +87,8 @@ public final class ZkSession {
 
     /** When {@link #checkTimeouts} last ran. It runs often, so a long gap indicates a process pause. */
     private long lastCheckNanos;
+    /** The shortest response time so far, or -1. */
+    private long roundTripNanos = -1;
     /** Authentication failures since the last successful connection. */
     private int authFailures;
 
@@ -110,14 +114,12 @@ public final class ZkSession {
         this.chroot = new Chroot(config.servers().chroot());
         this.dataLossDetector = new DataLossDetector(config.timeoutMillis() * 1_000_000L);
         this.queue = new RequestQueue(config.requestMillis() * 1_000_000L, clock.nanos());
+        Network network = config.tls() == null ? loop.network() : new TlsNetwork(loop.network(), config.tls());
         // Allows two servers to be tried in the margin left after abandoning an unresponsive one.
         this.dialer = new Dialer(
-                loop,
-                config.tls() == null ? loop.network() : new TlsNetwork(loop.network(), config.tls()),
-                config.servers(),
-                Math.max(100, config.timeoutMillis() / 8),
-                config.timeoutMillis());
+                loop, network, config.servers(), Math.max(100, config.timeoutMillis() / 8), config.timeoutMillis());
         this.link = new SessionLink(dialer, this::onConnected, this::onUnreachable);
+        this.hedges = new HedgedResume(network, dialer, clock, this::sendHedge);
         this.authBackoff = new AuthBackoff(loop, clock, config.timeoutMillis(), this::dial);
         Supplier<String> source =
                 config.signIn() == null ? null : config.signIn().source().orElse(null);
@@ -165,6 +167,11 @@ public final class ZkSession {
     /** Returns the number of push frames received so far. Thread-safe. */
     public long pushProgress() {
         return pushProgress.get();
+    }
+
+    /** Returns the shortest response time so far, which estimates the distance to the servers, or 0. */
+    public long roundTripMillis() {
+        return Math.max(0, roundTripNanos) / 1_000_000;
     }
 
     void setLastError(String error) {
@@ -337,6 +344,7 @@ public final class ZkSession {
             return;
         }
         link.confirmLoss();
+        hedges.cancel();
         ServerSession last = serverSession;
         // After the deadline, the session is left to expire, because a close would hide the loss of its locks.
         boolean expired = last != null && !last.alive();
@@ -402,22 +410,43 @@ public final class ZkSession {
         if (sessionToClose != null && sessionToClose.mustExpire()) {
             sessionToClose = null;
         }
+        ServerConnection.SeenZxids seen = link.seen();
         ServerSession wanted = sessionToClose != null ? sessionToClose : serverSession;
         if (wanted == null) {
             link.begin(opened, SessionLink.State.OPENING_SESSION);
             // Send the last seen zxid so that a lagging server cannot serve older data.
-            opened.sendHandshake(
-                    link.seen(), config.timeoutMillis() + config.stopMillis(), 0, new byte[0], featuresFor(null));
+            opened.sendHandshake(seen, config.timeoutMillis() + config.stopMillis(), 0, new byte[0], featuresFor(null));
         } else {
             link.begin(
                     opened,
                     sessionToClose != null
                             ? SessionLink.State.CLOSING_EXPIRED_SESSION
                             : SessionLink.State.RESUMING_SESSION);
-            opened.sendHandshake(link.seen(), wanted.grantedMillis, wanted.id(), wanted.password, featuresFor(wanted));
+            opened.sendHandshake(seen, wanted.grantedMillis, wanted.id(), wanted.password, featuresFor(wanted));
             if (sessionToClose != null) {
                 opened.sendClose(sessionToClose);
             }
+        }
+    }
+
+    private ServerConnection sendHedge(Connection connection, ServerSession wanted) {
+        ServerConnection hedge = new ServerConnection(loop, clock, connection, chroot, watches, new ConnectionEvents());
+        hedge.sendHandshake(link.seen(), wanted.grantedMillis, wanted.id(), wanted.password, featuresFor(wanted));
+        return hedge;
+    }
+
+    private void onHedgeResponse(ServerConnection hedge, HandshakeReply reply) {
+        // This server may lack what the client has seen since the connect request.
+        if (reply.isServerBehind() || !hedge.seen().equals(link.seen())) {
+            hedges.discard(hedge);
+            return;
+        }
+        if (link.connection() != null) {
+            disconnect("no response before another connection responded");
+        }
+        if (hedges.promote(hedge)) {
+            link.begin(hedge, SessionLink.State.RESUMING_SESSION);
+            onHandshake(hedge, reply);
         }
     }
 
@@ -476,6 +505,7 @@ public final class ZkSession {
             }
             dial();
         } else if (checkAlive()) {
+            hedges.cancel();
             current.acknowledged(from.handshakeNanos());
             authenticate(from, current);
         }
@@ -557,7 +587,12 @@ public final class ZkSession {
     private final class ConnectionEvents implements ServerConnection.Listener {
         @Override
         public void onHandshake(ServerConnection from, HandshakeReply reply) {
-            ZkSession.this.onHandshake(from, reply);
+            onRoundTrip(from.handshakeNanos());
+            if (hedges.owns(from)) {
+                onHedgeResponse(from, reply);
+            } else {
+                ZkSession.this.onHandshake(from, reply);
+            }
         }
 
         @Override
@@ -567,6 +602,7 @@ public final class ZkSession {
 
         @Override
         public void onAcknowledged(ServerConnection from, long sentNanos) {
+            onRoundTrip(sentNanos);
             ServerSession current = serverSession;
             if (current != null && checkAlive()) {
                 current.acknowledged(sentNanos);
@@ -622,7 +658,16 @@ public final class ZkSession {
 
         @Override
         public void onBroken(ServerConnection from, String reason) {
-            broken(reason);
+            if (hedges.owns(from)) {
+                hedges.discard(from);
+            } else {
+                broken(reason);
+            }
+        }
+
+        private void onRoundTrip(long sentNanos) {
+            long nanos = clock.nanos() - sentNanos;
+            roundTripNanos = roundTripNanos < 0 ? nanos : Math.min(roundTripNanos, nanos);
         }
     }
 
@@ -648,6 +693,16 @@ public final class ZkSession {
 
     /** @param authFailed whether authentication failed with no other credentials left to try */
     private void broken(String reason, boolean authFailed) {
+        boolean rejected = authFailed && isAuthRejected();
+        disconnect(reason);
+        if (rejected && state == ConnectionState.CONNECTING && authBackoff.pauseAfterRejection()) {
+            abandonUnusedSession();
+        } else {
+            dial();
+        }
+    }
+
+    private void disconnect(String reason) {
         // After too many failures, servers close the connection without responding.
         boolean refused = isAuthRejected();
         ServerConnection open = link.connection();
@@ -674,11 +729,6 @@ public final class ZkSession {
         }
         if (refused) {
             queue.takeUnscoped().forEach(pending -> pending.failed(ResultCode.UNAVAILABLE));
-        }
-        if (authFailed && refused && state == ConnectionState.CONNECTING && authBackoff.pauseAfterRejection()) {
-            abandonUnusedSession();
-        } else {
-            dial();
         }
     }
 
@@ -722,6 +772,7 @@ public final class ZkSession {
     private void expire(ServerSession ended, String reason) {
         log.warn("session {} has expired: {}", ended, reason);
         ended.end();
+        hedges.cancel();
         serverSession = null;
         List<PendingRequest<?>> lost = new ArrayList<>(link.discard());
         lost.addAll(queue.takeSessionScoped());
@@ -765,6 +816,9 @@ public final class ZkSession {
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && link.state() == SessionLink.State.ESTABLISHED && open.idleNanos(now) > partNanos) {
             open.sendPing();
+        }
+        if (current != null) {
+            hedges.tick(current, link.connection());
         }
         if (state == ConnectionState.CONNECTED) {
             queue.connected(now);

@@ -164,4 +164,18 @@ class DialerTest {
         }
         assertThat(dialer.mayAcceptRedirect()).isFalse();
     }
+
+    @Test
+    void address_of_the_lost_connection_is_tried_last() {
+        Dialer dialer = dialer("many:2");
+        dial(dialer);
+        String lost = dialled.get(0);
+        for (int round = 0; round < 10; round++) {
+            dialer.onSessionEstablished();
+            for (int i = 0; i < 3; i++) {
+                dial(dialer);
+            }
+            assertThat(dialled).last().isEqualTo(lost);
+        }
+    }
 }

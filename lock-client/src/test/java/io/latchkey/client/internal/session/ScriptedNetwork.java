@@ -131,6 +131,8 @@ final class ScriptedNetwork implements Network {
         private Consumer<byte[]> reader;
         private Consumer<String> broken;
         private int requests;
+        private boolean closed;
+        private boolean ignoresPings;
         private byte[] lastRequest;
 
         /** Returns the milliseconds until the next request. */
@@ -184,6 +186,21 @@ final class ScriptedNetwork implements Network {
             sendReply(ByteBuffer.wrap(lastRequest).getInt(Integer.BYTES));
         }
 
+        void sendEventOfTransaction(long zxid) {
+            send(new int[] {0, 0, 0, 0}, out -> {
+                out.writeInt(Xid.EVENT);
+                out.writeLong(zxid);
+            });
+        }
+
+        boolean isClosed() {
+            return closed;
+        }
+
+        void ignorePings() {
+            ignoresPings = true;
+        }
+
         void freeze() {
             reader = bytes -> {};
         }
@@ -231,13 +248,14 @@ final class ScriptedNetwork implements Network {
         public void write(byte[] bytes) {
             requests++;
             lastRequest = bytes;
-            if (ByteBuffer.wrap(bytes).getInt(Integer.BYTES) == Xid.PING) {
+            if (ByteBuffer.wrap(bytes).getInt(Integer.BYTES) == Xid.PING && !ignoresPings) {
                 offer(() -> sendReply(Xid.PING));
             }
         }
 
         @Override
         public void close() {
+            closed = true;
             listen(bytes -> {}, reason -> {});
         }
 
