@@ -25,12 +25,14 @@ export const isVersionConflict = e => e.status === 412 || e.body?.type === 'urn:
 /** The request received no response. Browsers report only "Failed to fetch". */
 export class NetworkError extends Error {}
 
-/** A response that did not come from the API. It has no `status`, because a proxy's 404 does not mean that a key is absent. */
+/** A response that did not come from the API. */
 class ProxyError extends Error {
   /** @param {string} method @param {number} status */
   constructor(method, status) {
     const key = status === 413 ? 'proxy.tooLarge' : status >= 500 && method !== 'GET' ? 'proxy.outcomeUnknown' : 'proxy.failed';
     super(t(key, { status }));
+    // Callers retry a 5xx, and must not interpret the others: a proxy's 404 does not mean that a key is absent.
+    this.status = status >= 500 ? status : 0;
   }
 }
 
