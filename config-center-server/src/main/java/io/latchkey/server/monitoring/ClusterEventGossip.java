@@ -4,11 +4,14 @@ import io.latchkey.server.peer.PeerGossip;
 import io.latchkey.server.peer.PeerStatus;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Gossips cluster events, including those received from other servers, so that a restarted server learns what it
@@ -24,6 +27,13 @@ public final class ClusterEventGossip implements PeerGossip {
     private final ClusterEvents events;
     /** In the order of arrival. */
     private final Set<ClusterEvent> known = new LinkedHashSet<>();
+    /** The same events in an order on which all servers agree, so that they retain the same ones. */
+    private final NavigableSet<ClusterEvent> byAge = new TreeSet<>(Comparator.comparingLong(ClusterEvent::timeMs)
+            .thenComparing(ClusterEvent::kind)
+            .thenComparingInt(ClusterEvent::server)
+            .thenComparingInt(ClusterEvent::by));
+
+    private List<ClusterEvent> addedLocalEvents = List.of();
     /** Includes events that have since been evicted. */
     private long count;
 
@@ -37,13 +47,16 @@ public final class ClusterEventGossip implements PeerGossip {
         this.events = events;
     }
 
+    /** An event that is older than all retained ones is not new. Servers would otherwise pass it around indefinitely. */
     private boolean addEvent(ClusterEvent event) {
-        if (!known.add(event)) {
+        boolean full = known.size() == ClusterEvents.RETAINED_MAX;
+        if ((full && byAge.lower(event) == null) || !known.add(event)) {
             return false;
         }
+        byAge.add(event);
         count++;
-        if (known.size() > ClusterEvents.RETAINED_MAX) {
-            known.remove(known.iterator().next());
+        if (full) {
+            known.remove(byAge.pollFirst());
         }
         return true;
     }
@@ -51,8 +64,11 @@ public final class ClusterEventGossip implements PeerGossip {
     @Override
     public List<byte[]> pendingMessages(int peer, long link) {
         List<ClusterEvent> own = events.localEvents();
-        for (int i = own.size() - 1; i >= 0; i--) {
-            addEvent(own.get(i));
+        if (!own.equals(addedLocalEvents)) {
+            addedLocalEvents = own;
+            for (int i = own.size() - 1; i >= 0; i--) {
+                addEvent(own.get(i));
+            }
         }
         PeerCursor before = cursors.get(peer);
         if (before != null && before.link() == link && before.count() == count) {

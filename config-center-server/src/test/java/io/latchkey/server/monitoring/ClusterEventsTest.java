@@ -140,4 +140,24 @@ class ClusterEventsTest {
         messages.forEach(message -> two.exchange.onMessage(1, message));
         assertThat(two.seen.newest()).hasSize(ClusterEvents.RETAINED_MAX);
     }
+
+    @Test
+    void gossip_ends_after_more_events_than_are_retained() {
+        Server one = new Server(1);
+        Server two = new Server(2);
+        for (int i = 0; i < ClusterEvents.RETAINED_MAX; i++) {
+            one.observe(1 + i % 2, 2);
+            two.observe(1 + i % 2, 1);
+        }
+        for (int round = 0; round < 2; round++) {
+            one.gossipTo(two, 1);
+            two.gossipTo(one, 1);
+        }
+        assertThat(one.exchange.pendingMessages(2, 1)).isEmpty();
+        assertThat(two.exchange.pendingMessages(1, 1)).isEmpty();
+
+        one.observe(2);
+        one.gossipTo(two, 1);
+        assertThat(two.summaries()).startsWith("DOWN 2 [1]");
+    }
 }
