@@ -5,7 +5,9 @@ import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.Token;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -35,21 +37,21 @@ public record UsageData(long sinceDay, Map<String, Long> days) {
     /**
      * Returns a copy with the later uses added and deleted tokens removed.
      *
-     * @param today the start of tracking for data not recorded before; if there are more tokens than fit, none may
+     * @param today the start of tracking for data not recorded before; if there are more valid tokens than fit, none may
      *     be reported as unused
      */
     UsageData with(Map<String, Long> later, AccessPolicy policy, long today) {
         Map<String, Long> all = new HashMap<>(days);
         later.forEach((id, day) -> all.merge(id, day, Math::max));
         all.keySet().removeIf(id -> policy.token(id) == null);
-        boolean tooMany = all.size() > TokenUsageTracker.TOKENS_MAX;
-        if (tooMany) {
-            all.keySet()
-                    .retainAll(all.keySet().stream()
-                            .sorted()
-                            .limit(TokenUsageTracker.TOKENS_MAX)
-                            .toList());
-        }
+        // Ended tokens are dropped first, so that they do not restart the tracking of valid ones.
+        List<Token> dropped = all.keySet().stream()
+                .map(id -> Objects.requireNonNull(policy.token(id)))
+                .sorted(Comparator.comparing(Token::ended).thenComparing(Token::id))
+                .skip(TokenUsageTracker.TOKENS_MAX)
+                .toList();
+        dropped.forEach(token -> all.remove(token.id()));
+        boolean tooMany = dropped.stream().anyMatch(token -> !token.ended());
         return new UsageData(sinceDay == 0 || tooMany ? today : sinceDay, all);
     }
 
