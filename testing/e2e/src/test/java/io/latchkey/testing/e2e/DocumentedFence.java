@@ -21,13 +21,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An SQL block of the documentation, which creates the fence table and then checks a fencing token.
+ * An SQL block of the documentation, which creates the fence table and then checks a fencing token, or cleans it up.
  *
  * @param heading the comment on the first line, which names the database
  */
-record DocumentedFence(String heading, String createTable, List<String> check) {
+record DocumentedFence(String heading, List<String> statements) {
     static final String POSTGRESQL = "-- PostgreSQL";
     static final String MYSQL = "-- MySQL and MariaDB";
+    static final String CLEANUP = "-- Cleanup";
 
     private static final Pattern BLOCK = Pattern.compile("```sql\n([^\n]*)\n(.*?)```", Pattern.DOTALL);
     private static final Pattern PARAMETER = Pattern.compile(":(lock|token)\\b");
@@ -54,8 +55,7 @@ record DocumentedFence(String heading, String createTable, List<String> check) {
         for (Path page : pages) {
             BLOCK.matcher(Files.readString(page)).results().forEach(block -> {
                 List<String> statements = List.of(block.group(2).strip().split(";"));
-                fences.add(new DocumentedFence(
-                        block.group(1), statements.get(0), statements.subList(1, statements.size())));
+                fences.add(new DocumentedFence(block.group(1), statements));
             });
         }
         return fences;
@@ -76,7 +76,7 @@ record DocumentedFence(String heading, String createTable, List<String> check) {
     void createTable(Connection db) throws SQLException {
         try (Statement statement = db.createStatement()) {
             statement.execute("DROP TABLE IF EXISTS latchkey_fence");
-            statement.execute(createTable);
+            statement.execute(statements.get(0));
         }
         db.commit();
     }
@@ -92,7 +92,7 @@ record DocumentedFence(String heading, String createTable, List<String> check) {
     /** Runs one transaction as the manual describes, and returns whether it was committed. */
     boolean admits(Connection db, String lock, Object token) throws SQLException {
         boolean admitted = false;
-        for (String sql : check) {
+        for (String sql : statements.subList(1, statements.size())) {
             try (PreparedStatement statement =
                     db.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"))) {
                 List<String> names =

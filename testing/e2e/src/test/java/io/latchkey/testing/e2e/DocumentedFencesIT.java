@@ -15,7 +15,7 @@ class DocumentedFencesIT {
     void every_sql_block_is_for_a_tested_database() throws Exception {
         assertThat(DocumentedFence.all())
                 .extracting(DocumentedFence::heading)
-                .containsOnly(DocumentedFence.POSTGRESQL, DocumentedFence.MYSQL);
+                .containsOnly(DocumentedFence.POSTGRESQL, DocumentedFence.MYSQL, DocumentedFence.CLEANUP);
     }
 
     @Test

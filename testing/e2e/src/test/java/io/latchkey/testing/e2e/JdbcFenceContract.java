@@ -251,4 +251,25 @@ abstract class JdbcFenceContract {
             }
         }
     }
+
+    @Test
+    void guide_cleanup_deletes_old_rows_and_never_admits_a_former_holder() throws Exception {
+        try (Connection db = open()) {
+            for (long floor : List.of(1L << 58, 1L << 59)) {
+                assertThat(admits(db, "finished", floor - 1) && admits(db, "active", floor + 2))
+                        .isTrue();
+                for (String sql : DocumentedFence.of(DocumentedFence.CLEANUP).statements()) {
+                    execute(db, sql.replace(":floor", Long.toString(floor)));
+                    db.commit();
+
+                    assertThatThrownBy(() -> fence.admit(db, new FencingToken("finished", floor - 2)))
+                            .isInstanceOfAny(StaleTokenException.class, SQLException.class);
+                    db.rollback();
+                    assertThat(admits(db, "active", floor + 1)).isFalse();
+                    assertThat(admits(db, "active", floor + 2)).isTrue();
+                }
+                assertThat(execute(db, "SELECT COUNT(*) FROM latchkey_fence")).isEqualTo(1);
+            }
+        }
+    }
 }
