@@ -5,6 +5,7 @@ import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +114,7 @@ public final class WebhookQueue {
         }
         if (dropped > 0) {
             byte[] count = Long.toString(dropped() + dropped).getBytes(StandardCharsets.US_ASCII);
-            txns.add(new Txn.SetData(eventsPath(), count, events.version() + 1));
+            txns.add(new Txn.SetData(eventsPath(), count, Stat.nextVersion(events.version())));
         }
     }
 

@@ -137,7 +137,7 @@ final class OpPreparer {
         if (!matches(r.version(), node.version())) {
             return failed(ErrorCode.BAD_VERSION);
         }
-        return new Txn.SetData(r.path(), r.data(), node.version() + 1);
+        return new Txn.SetData(r.path(), r.data(), Stat.nextVersion(node.version()));
     }
 
     private Txn setAcl(Request.SetAcl r) {
@@ -158,10 +158,11 @@ final class OpPreparer {
         }
         MinHold minHold = MinHold.of(node);
         if (minHold != null) {
-            return new Txn.SetAcl(r.path(), minHold.addTo(acl), node.aversion() + 1);
+            return new Txn.SetAcl(r.path(), minHold.addTo(acl), Stat.nextVersion(node.aversion()));
         }
         long ttlMs = TimeToLive.of(node.acl());
-        return new Txn.SetAcl(r.path(), ttlMs == 0 ? acl : TimeToLive.with(acl, ttlMs), node.aversion() + 1);
+        return new Txn.SetAcl(
+                r.path(), ttlMs == 0 ? acl : TimeToLive.with(acl, ttlMs), Stat.nextVersion(node.aversion()));
     }
 
     /** Only the holder's session can start a minimum hold. Changing it requires that session or the key. */
@@ -182,7 +183,7 @@ final class OpPreparer {
             return failed(ErrorCode.BAD_ARGUMENTS);
         }
         MinHold now = new MinHold(was == null ? tree.timeMs() : was.sinceMs(), wanted.ms(), keyHash);
-        return new Txn.SetAcl(path, now.addTo(node.acl()), node.aversion() + 1);
+        return new Txn.SetAcl(path, now.addTo(node.acl()), Stat.nextVersion(node.aversion()));
     }
 
     private Txn check(Request.Check r) {

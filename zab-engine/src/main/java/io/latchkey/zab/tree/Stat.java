@@ -18,6 +18,14 @@ public record Stat(
         int dataLength,
         int numChildren,
         long pzxid) {
+    /**
+     * Returns the data or ACL version after a write. It wraps to 0, because -1 matches any version and clients take a
+     * negative one for a missing znode. Transactions carry the result, so replicas never compute it.
+     */
+    public static int nextVersion(int version) {
+        return Math.max(0, version + 1);
+    }
+
     /** Returns a copy for a node whose children are partly hidden. */
     public Stat withChildren(int newCversion, int count) {
         return new Stat(

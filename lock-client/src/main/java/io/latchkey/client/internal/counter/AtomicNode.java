@@ -31,6 +31,7 @@ final class AtomicNode {
     private static final int PAUSE_DOUBLINGS_MAX = 7;
     private static final int SENDS_MAX = 1_000;
     private static final long RETRY_MILLIS = 50;
+    private static final int MARKER_INDEX = 1;
 
     private final SharedClientState core;
     private final String what;
@@ -39,9 +40,9 @@ final class AtomicNode {
     private final Deque<PendingUpdate<?>> waiting = new ArrayDeque<>();
     private boolean busy;
 
-    /** The observed node. The data is null and the version is -1 if it does not exist. */
-    record NodeSnapshot(byte @Nullable [] data, int version) {
-        static final NodeSnapshot NOTHING = new NodeSnapshot(null, -1);
+    /** The observed node. Its version can be negative if ZooKeeper or an earlier release wrote it. */
+    record NodeSnapshot(byte @Nullable [] data, int version, boolean exists) {
+        static final NodeSnapshot NOTHING = new NodeSnapshot(null, -1, false);
     }
 
     /** A pending update. */
@@ -141,7 +142,7 @@ final class AtomicNode {
             switch (outcome.code()) {
                 case OK ->
                     decide(new NodeSnapshot(
-                            outcome.get().data(), outcome.get().stat().version()));
+                            outcome.get().data(), outcome.get().stat().version(), true));
                 case NO_NODE -> decide(NodeSnapshot.NOTHING);
                 case CONNECTION_LOST -> readNode();
                 case THROTTLED -> retry();
@@ -224,12 +225,17 @@ final class AtomicNode {
                             ClientExceptions.outcomeUnknown(what, "the connection was lost before each response")));
                     return;
                 }
-                ZkRequest<?> write = base.version() < 0
+                ZkRequest<?> write = !base.exists()
                         ? ZkRequest.createNode(recipePath.path(), data, ZkRequest.NodeMode.PERSISTENT)
                         : ZkRequest.writeNode(recipePath.path(), data, base.version());
-                ZkRequest<Transaction.MultiReply> both =
-                        Transaction.multi(List.of(write, ZkRequest.writeNode(into.path(), mark, -1)));
-                core.session().submit(both, into.ownerSession(), outcome -> onAnswer(into, outcome));
+                List<ZkRequest<?>> requests =
+                        new ArrayList<>(List.of(write, ZkRequest.writeNode(into.path(), mark, -1)));
+                if (base.exists() && base.version() == -1) {
+                    // This version matches any other, so the condition is on the version that the write produces.
+                    requests.add(ZkRequest.checkNode(recipePath.path(), 0));
+                }
+                core.session()
+                        .submit(Transaction.multi(requests), into.ownerSession(), outcome -> onAnswer(into, outcome));
             }
 
             private void onAnswer(WriteMarkers.Slot into, RequestResult<Transaction.MultiReply> outcome) {
@@ -251,12 +257,12 @@ final class AtomicNode {
             private void onDecided(WriteMarkers.Slot into, Transaction.MultiReply reply) {
                 if (reply.code() == ResultCode.OK) {
                     int version = reply.replies().get(0) instanceof NodeStat stat ? stat.version() : 0;
-                    end(() -> succeed(new NodeSnapshot(data, version)));
+                    end(() -> succeed(new NodeSnapshot(data, version, true)));
                 } else if (mayHaveHappened) {
                     readMarker(into);
                 } else if (reply.failedIndex() == 0
                         && reply.code() == ResultCode.NO_NODE
-                        && base.version() < 0
+                        && !base.exists()
                         && !createdParents) {
                     createdParents = true;
                     recipePath.createParents(core.session(), code -> {
@@ -266,7 +272,7 @@ final class AtomicNode {
                             end(() -> fail(ClientExceptions.of(core, what, code)));
                         }
                     });
-                } else if (reply.failedIndex() == 0 && isConflict(reply.code())) {
+                } else if (reply.failedIndex() != MARKER_INDEX && isConflict(reply.code())) {
                     end(UpdateBatch.this::retry);
                 } else if (reply.code() == ResultCode.NO_NODE) {
                     slot = null; // The marker node was deleted externally.
@@ -326,7 +332,7 @@ final class AtomicNode {
                     return;
                 }
                 boolean absent = outcome.code() == ResultCode.NO_NODE;
-                boolean never = absent && base.version() < 0;
+                boolean never = absent && !base.exists();
                 if (outcome.ok()) {
                     int version = outcome.get().stat().version();
                     boolean another = version == base.version() + 1
