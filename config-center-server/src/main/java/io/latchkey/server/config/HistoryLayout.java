@@ -17,7 +17,15 @@ public final class HistoryLayout {
     /** The parent of each namespace's queue of deleted keys. */
     public static final String DELETED = ReservedPath.DELETED_KEYS;
 
+    /** The highest key version and release number. The margin keeps loops over these numbers from overflowing. */
+    public static final int NUMBER_MAX = Integer.MAX_VALUE - 100;
+
     private HistoryLayout() {}
+
+    /** Returns the key version or release number after this one. When the numbers run out, a new history starts at 1. */
+    public static int next(int number) {
+        return number < 0 || number >= NUMBER_MAX ? 1 : number + 1;
+    }
 
     /** Returns the version of the key with this history znode. */
     public static int versionOf(ZNode history) {

@@ -2,6 +2,7 @@ package io.latchkey.server.delivery;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.history.ChangeAttribution;
@@ -111,7 +112,7 @@ public record GrayHistoryRule(Predicate<DataTree> enabled) implements WriteRule 
     private static int release(DataTree before, DataTree after, String namespace, List<Change> changes) {
         boolean changed = KeyChange.touched(changes).stream()
                 .anyMatch(key -> new ConfigTree(before).version(key) != new ConfigTree(after).version(key));
-        return changed ? ReleaseStore.of(before, namespace).newest() + 1 : 0;
+        return changed ? HistoryLayout.next(ReleaseStore.newest(before, namespace)) : 0;
     }
 
     /** Events are retained like the releases of the namespace, but only evicted when another one is recorded. */

@@ -4,6 +4,7 @@ import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.ConfigWriteException;
+import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.KeyedMessage;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.release.ReleaseMetadata;
@@ -243,7 +244,8 @@ public sealed interface RolloutWrite extends ConfigWrite {
                 // Fixing the newest release makes the number in the record correct.
                 int newest = ReleaseStore.of(config.tree(), next.namespace()).newest();
                 mark = ReleaseMetadata.after(newest);
-                next = next.withRelease(items.stream().allMatch(item -> item.isLive(config)) ? 0 : newest + 1);
+                next = next.withRelease(
+                        items.stream().allMatch(item -> item.isLive(config)) ? 0 : HistoryLayout.next(newest));
             } else if (starts) {
                 RequiredPlan.check(config, next);
 

@@ -11,6 +11,7 @@ import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;
+import io.latchkey.zab.tree.Stat;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.ZNode;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,7 @@ final class HistoryUpdate {
         this.limits = limits;
         path = key.historyPath();
         history = before.node(path);
-        nextVersion = history == null ? 1 : HistoryLayout.versionOf(history) + 1;
+        nextVersion = history == null ? 1 : HistoryLayout.next(HistoryLayout.versionOf(history));
     }
 
     List<Txn> txns() {
@@ -49,7 +50,8 @@ final class HistoryUpdate {
     void add(Revision revision, byte @Nullable [] value, List<Acl> acl) {
         byte[] head = revision.encode(null);
         byte[] whole = JsonHeaderCodec.withValue(head, value);
-        if (history == null) {
+        if (history == null || nextVersion == 1) {
+            deleteWithChildren(path, history, txns);
             ensure(ConfigKey.historyPath(key.namespace()));
             create(path, head, ConfigTree.readers(acl));
             preserveUnversionedValue();
@@ -134,14 +136,18 @@ final class HistoryUpdate {
         if (history == null || HistoryLayout.versionOf(history) != Integer.parseInt(text.substring(0, space))) {
             return; // The key was re-created.
         }
-        int newest = HistoryLayout.versionOf(history);
-        for (int version = HistoryLayout.oldest(newest, history.childCount()); version <= newest; version++) {
-            txns.add(new Txn.Delete(forgotten + "/" + version));
-        }
-        txns.add(new Txn.Delete(forgotten));
+        deleteWithChildren(forgotten, history, txns);
         evictDescription(name, history.mzxid());
         byte[] zxid = Long.toString(history.stat().mzxid()).getBytes(StandardCharsets.UTF_8);
-        txns.add(new Txn.SetData(line, zxid, node.stat().version() + 1));
+        txns.add(new Txn.SetData(line, zxid, Stat.nextVersion(node.version())));
+    }
+
+    /** Adds the deletion of a list of versions or releases, if it exists. */
+    static void deleteWithChildren(String path, @Nullable ZNode node, List<Txn> txns) {
+        if (node != null) {
+            node.childNames().stream().sorted().forEach(name -> txns.add(new Txn.Delete(path + "/" + name)));
+            txns.add(new Txn.Delete(path));
+        }
     }
 
     /** A description that is newer than the deletion belongs to a pending change that re-creates the key. */

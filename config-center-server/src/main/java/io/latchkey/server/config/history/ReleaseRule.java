@@ -3,6 +3,7 @@ package io.latchkey.server.config.history;
 import io.latchkey.protocol.ErrorCode;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
+import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.KeyChange;
 import io.latchkey.server.config.NamespaceSettings;
 import io.latchkey.server.config.draft.DraftRecords;
@@ -93,8 +94,10 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
             int version = then.version(key);
             int was = new ConfigTree(before).version(key);
             if (version != was) {
+                // A history that has restarted stores the previous value as version 0.
+                int previous = version == 1 ? 0 : was;
                 items.computeIfAbsent(key.namespace(), namespace -> new ArrayList<>(1))
-                        .add(new Release.Item(key.key(), version, was, !then.has(key)));
+                        .add(new Release.Item(key.key(), version, previous, !then.has(key)));
             }
         }
         Map<String, Release> releases = new LinkedHashMap<>(2);
@@ -111,7 +114,7 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
         }
         for (Map.Entry<String, List<Release.Item>> changed : items.entrySet()) {
             String namespace = changed.getKey();
-            int number = ReleaseStore.newest(before, namespace) + 1;
+            int number = HistoryLayout.next(ReleaseStore.newest(before, namespace));
             Approval approval =
                     withOverride(approvals.getOrDefault(namespace, Approval.NONE), before, namespace, context);
             releases.put(namespace, release(number, changed.getValue(), approval, endedOwner, context));
@@ -154,13 +157,14 @@ public record ReleaseRule(int retained, PendingStores stores) implements WriteRu
         List<Txn> txns = new ArrayList<>(3);
         String path = ReleaseStore.path(namespace);
         ZNode releases = before.node(path);
-        if (releases == null) {
+        if (release.number() == 1) {
+            HistoryUpdate.deleteWithChildren(path, releases, txns);
             txns.add(folder(path));
         }
         List<Acl> readers = readers(after, namespace, release.items());
         byte[] line = release.encode();
         txns.add(new Txn.Create(path + "/" + release.number(), line, readers, NodeKind.PERSISTENT, 0));
-        if (releases != null) {
+        if (releases != null && release.number() > 1) {
             dropOldest(releases, path, release, NamespaceSettings.of(before, namespace), txns);
         }
         return txns;
