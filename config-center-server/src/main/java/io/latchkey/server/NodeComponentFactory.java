@@ -6,6 +6,7 @@ import io.latchkey.server.audit.AuditWriteRule;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.PendingStores;
+import io.latchkey.server.config.history.EmptyPrefixRule;
 import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.config.history.ReleaseRule;
 import io.latchkey.server.config.history.RevisionRule;
@@ -204,6 +205,7 @@ final class NodeComponentFactory {
                 new NamespacePolicyRule(tree -> capacity.bytesMax(members.of(tree)), pending),
                 new UncheckedValueRule(),
                 new RevisionRule(HistoryLimits.DEFAULT, undoRetention),
+                new EmptyPrefixRule(),
                 new ReleaseRule(ReleaseStore.DEFAULT_RETAINED, pending),
                 new GrayHistoryRule(tree -> features.supports(Feature.GRAY_HISTORY, members.of(tree))),
                 new WebhookRule(pending, new RolloutEvents()),

@@ -29,10 +29,13 @@ public record KeyChange(ConfigKey key, Revision revision, byte @Nullable [] valu
         return keys;
     }
 
-    /** Returns the transaction's change to a key, or null if the key is a folder that never had a value. */
+    /** Returns the transaction's change to a key, or null if it only created or deleted a folder. */
     public static @Nullable KeyChange of(Committed committed, ConfigKey key) {
         ConfigTree config = new ConfigTree(committed.tree());
         KeyChange change = of(config, key);
+        if (change != null && change.isDeletion() && change.revision().zxid() < committed.zxid()) {
+            return null;
+        }
         // Deleting more keys than the history retains evicts some of them immediately.
         return change == null && config.prunedUpTo(key.namespace()) == committed.zxid()
                 ? new KeyChange(key, forgotten(committed), null)

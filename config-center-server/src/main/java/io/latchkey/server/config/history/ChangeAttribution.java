@@ -28,7 +28,10 @@ public final class ChangeAttribution {
         String identity = authenticatedName(context.caller());
         if (note != null && identity != null && context.sessionId() != 0) {
             return signed(note.author(), identity); // The HTTP API has already added the identity to its notes.
-        } else if (note != null) {
+        } else if (note != null
+                && (context.sessionId() == 0
+                        || !note.author().isEmpty()
+                        || !note.comment().isEmpty())) {
             return note.author().isBlank() ? "anonymous" : truncate(note.author(), AUTHOR_MAX);
         }
         String proved = identity != null ? identity : digestName(context.caller());

@@ -8,6 +8,7 @@ import io.latchkey.server.audit.AuditEventRecorder;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.description.DescriptionPurge;
+import io.latchkey.server.config.history.EmptyPrefixPurge;
 import io.latchkey.server.config.history.HistoryPurge;
 import io.latchkey.server.config.history.NamespaceMemory;
 import io.latchkey.server.config.history.NamespacePurge;
@@ -178,7 +179,11 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     }
                     Collection<String> names = all ? tree.namespaceUses().keySet() : List.of(namespace);
                     return vertx.executeBlocking(
-                            () -> Purgeable.of(names, name -> memory(tree, name, purgesNamespaces), oldVersions),
+                            () -> Purgeable.of(
+                                    names,
+                                    name -> memory(tree, name, purgesNamespaces),
+                                    oldVersions,
+                                    all ? 0 : new EmptyPrefixPurge(namespace).bytes(tree)),
                             false);
                 })
                 .compose(found -> dryRun || found.namespaces().isEmpty()
@@ -196,22 +201,30 @@ public record MemoryRoutes(HttpLoopContext loop) {
                                 loop.cluster().dataBytesMax(loop.view().tree())))));
     }
 
-    /** @param namespaces the namespaces that have something to purge */
-    private record Purgeable(List<String> namespaces, long deletedBytes, long oldVersionBytes) {
-        static Purgeable of(Collection<String> names, Function<String, NamespaceMemory> memoryOf, boolean oldVersions) {
+    /**
+     * @param namespaces the namespaces that have something to purge
+     * @param emptyPrefixes set only if the request names a namespace, because a ZooKeeper application that stores its
+     *     data under {@code /config} may depend on its empty znodes
+     */
+    private record Purgeable(List<String> namespaces, long deletedBytes, long oldVersionBytes, boolean emptyPrefixes) {
+        static Purgeable of(
+                Collection<String> names,
+                Function<String, NamespaceMemory> memoryOf,
+                boolean oldVersions,
+                long prefixBytes) {
             List<String> namespaces = new ArrayList<>();
-            long deleted = 0;
+            long deleted = prefixBytes;
             long old = 0;
             for (String name : names) {
                 NamespaceMemory memory = memoryOf.apply(name);
                 deleted += memory.deleted();
                 old += memory.oldVersions();
                 // A failed rollout may retain values even if no key has an old version.
-                if (memory.deleted() > 0 || oldVersions) {
+                if (memory.deleted() > 0 || prefixBytes > 0 || oldVersions) {
                     namespaces.add(name);
                 }
             }
-            return new Purgeable(namespaces, deleted, old);
+            return new Purgeable(namespaces, deleted, old, prefixBytes > 0);
         }
     }
 
@@ -227,6 +240,9 @@ public record MemoryRoutes(HttpLoopContext loop) {
                 remaining.add(loop.dependencies().pending().retainedValuesPurge(namespace));
             }
             remaining.add(new DescriptionPurge(namespace, loop.dependencies().pending()));
+            if (found.emptyPrefixes()) {
+                remaining.add(new EmptyPrefixPurge(namespace));
+            }
             if (purgesNamespaces) {
                 remaining.add(new NamespacePurge(namespace, loop.dependencies().pending()));
             }

@@ -59,7 +59,11 @@ final class EditAttempt {
             Consumer<LatchkeyException> otherwise) {
         this.core = core;
         this.edits = edits;
-        this.sender = new EditSender(core, options);
+        this.sender = new EditSender(
+                core,
+                options,
+                edits.stream()
+                        .anyMatch(edit -> edit.deletes() && edit.key().key().contains("/")));
         this.then = then;
         this.otherwise = otherwise;
     }

@@ -32,12 +32,17 @@ final class EditSender {
 
     private final SharedClientState core;
     private final PublishOptions options;
+    private final String author;
     private boolean withMetadata;
 
-    EditSender(SharedClientState core, PublishOptions options) {
+    /** @param emptiesPrefix whether the write may empty a prefix, which the server deletes only if there is metadata */
+    EditSender(SharedClientState core, PublishOptions options, boolean emptiesPrefix) {
         this.core = core;
         this.options = options;
-        this.withMetadata = options.author() != null || !options.comment().isEmpty();
+        this.author =
+                options.author() != null ? options.author() : options.comment().isEmpty() ? "" : core.owner();
+        this.withMetadata =
+                emptiesPrefix || options.author() != null || !options.comment().isEmpty();
     }
 
     void send(List<Step> planned, Consumer<Outcome> then) {
@@ -67,11 +72,10 @@ final class EditSender {
 
     /** Omits the author and comment if the server cannot store them. */
     private <R> void submit(ZkRequest<R> write, Consumer<RequestResult<R>> then) {
-        if (!withMetadata) {
+        if (!withMetadata || !core.session().maySupportExtension()) {
             core.session().submit(write, null, then);
             return;
         }
-        String author = options.author() == null ? core.owner() : options.author();
         core.session().submit(ZkRequest.withMetadata(author, options.comment(), write), null, outcome -> {
             if (outcome.code() == ResultCode.UNIMPLEMENTED) {
                 withMetadata = false;
