@@ -59,6 +59,7 @@ public final class LockMonitor extends VerticleBase {
     private final LockTracker tracker;
     private final DeadlockRegistry deadlocks = new DeadlockRegistry();
     private final KazooConflictDetector mixed = new KazooConflictDetector();
+    private final SequenceWrapDetector sequences = new SequenceWrapDetector();
     private volatile LockStats stats = LockStats.NONE;
     private volatile long changes;
     /** The time since which no transaction was missed, in epoch milliseconds, or 0 before the first. */
@@ -169,6 +170,7 @@ public final class LockMonitor extends VerticleBase {
     private void check(LocalTreeView attached, DeadlockBreaker breaker) {
         attached.catchUp();
         recorder.tick();
+        sequences.forgetDeleted(attached.tree());
         if (knownSinceMs != 0) {
             stats = tracker.stats();
         }
@@ -199,6 +201,10 @@ public final class LockMonitor extends VerticleBase {
         }
         long took = nanoClock.getAsLong() - begun;
         nextSearchNanos = begun + Math.min(SEARCH_SHARE * took, PAUSE_NANOS_MAX);
+    }
+
+    public SequenceWrapDetector sequences() {
+        return sequences;
     }
 
     /** Returns the deadlocks as of the last check. Thread-safe. */
@@ -254,6 +260,7 @@ public final class LockMonitor extends VerticleBase {
         @Override
         public void beforeReply(Committed committed) {
             recorder.apply(attached.tree(), committed);
+            sequences.observe(committed.tree(), committed.changes());
         }
 
         @Override

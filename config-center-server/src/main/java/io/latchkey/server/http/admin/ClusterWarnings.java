@@ -51,6 +51,7 @@ final class ClusterWarnings {
         for (Deadlock deadlock : loop.locks().deadlocks().now()) {
             add(deadlock.certain() ? "deadlock" : "possible-deadlock", deadlock.summary());
         }
+        addAll("other", loop.locks().sequences().warnings(caller::canRead));
         for (ServerTls port : loop.dependencies().certificates(loop.config()).values()) {
             add("certificate", port.alert());
         }
