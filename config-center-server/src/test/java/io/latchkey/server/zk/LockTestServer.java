@@ -2,6 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.client.testing.ClientTestBed;
 import io.latchkey.client.testing.TestServer;
+import io.latchkey.server.AgedState;
 import io.latchkey.server.lock.LockMonitor;
 import io.latchkey.server.membership.ClusterMembers;
 import io.latchkey.zab.runtime.EngineConfig;
@@ -36,7 +37,15 @@ public final class LockTestServer implements TestServer {
 
     /** @param wallClockMs the leader's clock, in epoch milliseconds */
     public LockTestServer(EngineConfig engine, LongSupplier wallClockMs) {
-        node = TestNode.start(config(0), engine, wallClockMs);
+        this(TestNode.start(config(0), engine, wallClockMs));
+    }
+
+    public LockTestServer(AgedState state) {
+        this(TestNode.start(config(0), state.storage()));
+    }
+
+    private LockTestServer(TestNode node) {
+        this.node = node;
         port = node.port();
         server = node.server();
     }

@@ -99,6 +99,11 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(config(), engineConfig(), environment, true, List.of(), engine -> engine);
     }
 
+    static TestNode start(ZkConfig config, MemoryStorage disk) {
+        EngineEnvironment environment = environment(engineConfig(), disk, System::currentTimeMillis);
+        return new TestNode(config, engineConfig(), environment, true, List.of(), engine -> engine);
+    }
+
     static TestNode start(ZkConfig config) {
         return start(config, engineConfig());
     }

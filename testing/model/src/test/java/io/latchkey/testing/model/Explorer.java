@@ -39,7 +39,12 @@ final class Explorer {
      * @param covered receives {@link Run#covered}
      */
     static Failure run(List<Run.Step> steps, Set<String> covered) {
-        try (Run run = new Run()) {
+        return run(new Run(), steps, covered);
+    }
+
+    /** Applies the steps to this cluster, and closes it. */
+    static Failure run(Run run, List<Run.Step> steps, Set<String> covered) {
+        try (run) {
             run.prepare();
             for (int i = 0; i < steps.size(); i++) {
                 try {

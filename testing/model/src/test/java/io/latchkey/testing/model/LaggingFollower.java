@@ -20,12 +20,14 @@ import java.util.function.Supplier;
 /** A second server, which learns of commits only when it contacts the leader. It has no vote, so it delays no write. */
 final class LaggingFollower implements AutoCloseable {
     private final VirtualClock clock;
+    private final MemoryBudget memory;
     private final Vertx vertx;
     private final HttpConnection http;
     private volatile LaggingTransport transport;
 
-    LaggingFollower(ServerConfig config, VirtualClock clock, Consumer<Throwable> onFatal) {
+    LaggingFollower(ServerConfig config, VirtualClock clock, MemoryBudget memory, Consumer<Throwable> onFatal) {
         this.clock = clock;
+        this.memory = memory;
         vertx = NodeProcess.vertx(config);
         NodeVerticle node = new NodeVerticle(config, new Environment(), onFatal);
         ModelServer.await(vertx.deployVerticle(node).toCompletionStage());
@@ -65,7 +67,7 @@ final class LaggingFollower implements AutoCloseable {
 
         @Override
         public MemoryBudget memory() {
-            return ModelServer.MEMORY;
+            return memory;
         }
 
         @Override

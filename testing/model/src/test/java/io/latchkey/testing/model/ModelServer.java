@@ -7,6 +7,7 @@ import io.latchkey.client.testing.Waiting;
 import io.latchkey.compat.AdapterSettings;
 import io.latchkey.compat.CompatProtocol;
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.AgedState;
 import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.NodeProcess;
 import io.latchkey.server.NodeVerticle;
@@ -62,7 +63,7 @@ final class ModelServer implements AutoCloseable {
     static final String ADMIN_KEY = "the admin key of the model test";
     static final long TIMEOUT_SECONDS = 120;
 
-    static final MemoryBudget MEMORY = new MemoryBudget(8 << 20);
+    private static final long HEAP_BYTES = 8 << 20;
     private static final long RESTORE_MS = 120_000;
     private static final String BALLAST = "/ballast";
     private static final int BALLAST_BYTES_MAX = 200_000;
@@ -72,7 +73,8 @@ final class ModelServer implements AutoCloseable {
     private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
     private final Object changed = new Object();
     private final String peers = "1=127.0.0.1:" + Ports.free() + ",2=127.0.0.1:" + Ports.free() + " observer";
-    private MemoryStorage storage = MemoryStorage.empty();
+    private final MemoryBudget memory;
+    private MemoryStorage storage;
     private Vertx vertx;
     private NodeVerticle node;
     private LocalTreeView view;
@@ -82,7 +84,11 @@ final class ModelServer implements AutoCloseable {
     private DataTree tree;
     private boolean serving;
 
-    ModelServer() {
+    /** @param aged the initial state, which gets additional memory, or null for a new cluster */
+    ModelServer(AgedState aged) {
+        storage = aged == null ? MemoryStorage.empty() : aged.storage();
+        memory = new MemoryBudget(
+                HEAP_BYTES + (aged == null ? 0 : 3 * aged.tree().memoryBytes()));
         start();
     }
 
@@ -152,7 +158,7 @@ final class ModelServer implements AutoCloseable {
         view.setEager(false);
         await(view.started().toCompletionStage());
         http = new HttpConnection(node.httpPort());
-        follower = new LaggingFollower(memberConfig(2), clock, fatal::add);
+        follower = new LaggingFollower(memberConfig(2), clock, memory, fatal::add);
         awaitCondition("the leader has the follower's status", () -> hasAllFeatures(http));
     }
 
@@ -188,7 +194,7 @@ final class ModelServer implements AutoCloseable {
 
         @Override
         public MemoryBudget memory() {
-            return MEMORY;
+            return memory;
         }
     }
 
@@ -233,8 +239,8 @@ final class ModelServer implements AutoCloseable {
     }
 
     /** Returns the size of the data in percent of the limit. */
-    static double percentUsed(DataTree tree) {
-        return 100.0 * tree.memoryBytes() / MEMORY.data();
+    double percentUsed(DataTree tree) {
+        return 100.0 * tree.memoryBytes() / memory.data();
     }
 
     /** Stores ever smaller znodes until even an empty one is rejected. */

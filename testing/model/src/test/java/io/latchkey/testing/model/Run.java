@@ -2,6 +2,7 @@ package io.latchkey.testing.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.server.AgedState;
 import io.latchkey.server.http.OpenApiResponses;
 import io.latchkey.zab.tree.DataTree;
 import io.vertx.core.json.JsonArray;
@@ -29,7 +30,7 @@ final class Run implements AutoCloseable {
     private static final Pattern QUERIES =
             Pattern.compile("/(values|property-changes|subscriptions|split|join|listener)(\\?|$)");
 
-    final ModelServer server = new ModelServer();
+    final ModelServer server;
     final WebhookInbox webhook = new WebhookInbox();
     final Values values = new Values();
     final Disclosures disclosures = new Disclosures(this);
@@ -62,6 +63,15 @@ final class Run implements AutoCloseable {
     /** One operation with the seed of its arguments. Removing a step leaves the others meaningful. */
     record Step(Operation operation, long seed) {}
 
+    Run() {
+        this(null);
+    }
+
+    /** @param aged the initial state, or null for a new cluster */
+    Run(AgedState aged) {
+        server = new ModelServer(aged);
+    }
+
     /** Creates the users, the webhook and the namespaces. */
     void prepare() {
         AccessOperations.createAccounts(this);
@@ -88,7 +98,7 @@ final class Run implements AutoCloseable {
     /** Compares the server's state with the model. */
     void verify() {
         DataTree tree = server.tree();
-        percentUsed = ModelServer.percentUsed(tree);
+        percentUsed = server.percentUsed(tree);
         endings.verify();
         verifier.verify(tree);
     }
