@@ -48,7 +48,7 @@ public record NamespaceSettings(
             new NamespaceSettings("", "", ReviewSettings.NONE, RolloutSettings.NONE, 0, 0, 0, 0, 0, 0, false);
 
     /** The characters that separate a namespace from a profile, a cluster or an Apollo namespace. */
-    private static final String SEPARATORS = "-+";
+    private static final String SEPARATORS = "-+,";
 
     private static final String OF_ALL = "application";
 
@@ -85,8 +85,8 @@ public record NamespaceSettings(
 
     /**
      * Returns the namespace whose settings require review for this one, or null. This may be a different namespace,
-     * because a Spring or Apollo application {@code shop} also reads {@code shop-prod}, {@code shop+db} and {@code
-     * application}.
+     * because a Spring or Apollo application {@code shop} also reads {@code shop-prod}, {@code shop,prod}, {@code
+     * shop+db} and {@code application}.
      *
      * @param namespace empty for the parent of all namespaces
      */
@@ -118,7 +118,26 @@ public record NamespaceSettings(
                 return namespace.substring(0, end);
             }
         }
-        return namespace.equals(OF_ALL) || namespace.startsWith(OF_ALL + "-") ? first(tree, matches) : null;
+        boolean ofAll =
+                namespace.equals(OF_ALL) || namespace.startsWith(OF_ALL + "-") || namespace.startsWith(OF_ALL + ",");
+        return ofAll ? first(tree, matches) : apolloBaseOf(tree, namespace, matches);
+    }
+
+    /** Apollo clients read {@code shop-east+db} instead of {@code shop+db}, and either over the shared {@code db}. */
+    private static @Nullable String apolloBaseOf(
+            DataTree tree, String namespace, Predicate<NamespaceSettings> matches) {
+        int plus = namespace.indexOf('+');
+        if (plus < 0 || plus == namespace.length() - 1) {
+            return null;
+        }
+        for (int end = namespace.lastIndexOf('-', plus); end > 0; end = namespace.lastIndexOf('-', end - 1)) {
+            String base = namespace.substring(0, end) + namespace.substring(plus);
+            if (matches.test(of(tree, base))) {
+                return base;
+            }
+        }
+        String shared = namespace.substring(plus + 1);
+        return matches.test(of(tree, shared)) ? shared : null;
     }
 
     private static @Nullable String first(DataTree tree, Predicate<NamespaceSettings> matches) {

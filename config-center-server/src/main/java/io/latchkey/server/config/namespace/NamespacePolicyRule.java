@@ -183,6 +183,8 @@ public final class NamespacePolicyRule implements WriteRule {
     private static boolean affectsReaders(DataTree before, Txn op) {
         if (op instanceof Txn.Create create) {
             return create.data() != null || !create.acl().stream().anyMatch(NamespacePolicyRule::isWorldReadable);
+        } else if (op instanceof Txn.SetAcl set && set.path().equals(ConfigKey.ROOT)) {
+            return !set.acl().equals(Acl.OPEN); // One team's review must not prevent the repair of the shared root.
         }
         ZNode node = op instanceof Txn.Delete delete ? before.node(delete.path()) : null;
         return op instanceof Txn.SetData || op instanceof Txn.SetAcl || (node != null && node.data() != null);

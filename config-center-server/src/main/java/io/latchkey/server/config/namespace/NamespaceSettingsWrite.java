@@ -9,9 +9,14 @@ import io.latchkey.server.config.RolloutSettings;
 import io.latchkey.server.config.write.ConfigWrite;
 import io.latchkey.server.config.write.Provenance;
 import io.latchkey.server.config.write.WritePlan;
+import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Identity;
 import io.latchkey.server.security.authz.LinkedIdentities;
+import io.latchkey.server.security.authz.Resource;
+import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -83,9 +88,22 @@ public record NamespaceSettingsWrite(
                 && !before.equals(key)
                 && !person.equals(key)
                 && (needed || now.endAsked()) // Requesting one change does not imply agreeing to the other.
+                && stillCounts(config.tree(), before)
                 && !LinkedIdentities.from(config.tree()).areSame(before, person);
         return isAgreed
                 ? new ReviewSettings(needed, more, "", false)
                 : new ReviewSettings(true, now.overlays(), person, !needed);
+    }
+
+    /** Returns whether the first user could still request the change. A user created since only has the same name. */
+    private boolean stillCounts(DataTree tree, String requester) {
+        ZNode user = tree.node(AccessStore.USERS + "/" + requester);
+        ZNode request = tree.node(NamespaceSettings.path(namespace));
+        return user != null
+                && request != null
+                && user.czxid() <= request.mzxid()
+                && AccessStore.read(tree)
+                        .decide(Identity.user(requester), Action.ADMINISTER, Resource.namespace(namespace))
+                        .allowed();
     }
 }

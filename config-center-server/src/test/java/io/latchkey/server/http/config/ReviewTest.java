@@ -23,6 +23,9 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drafts, the permissions to read and publish them, and namespaces that require another user's approval. */
 class ReviewTest extends AuthenticatedServerTestBase {
@@ -397,6 +400,7 @@ class ReviewTest extends AuthenticatedServerTestBase {
             assertThatThrownBy(() -> stock.create(
                             "/config/rate/hidden", null, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT))
                     .isInstanceOf(KeeperException.NoAuthException.class);
+            stock.setACL("/config", ZooDefs.Ids.OPEN_ACL_UNSAFE, -1);
             stock.create("/config/rate/folder", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
         assertOk(draft("rate-east/a", "2", admin));
@@ -411,6 +415,39 @@ class ReviewTest extends AuthenticatedServerTestBase {
         assertOk(server.put(API + "rate-east/keys/a", "3", "Authorization", ben));
         assertProblem(server.put(API + "rate/keys/a", "3", "Authorization", ben), 409, "review-needed");
         disableReview("rate");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"toll, 'toll,prod'", "toll, 'application,prod'", "toll+db, toll-us-east+db", "pool, toll+pool"})
+    void review_covers_the_overlays_of_every_client(String base, String overlay) {
+        assertOk(server.put(API + base + "/keys/a", "1", "Authorization", admin));
+        putSettings(base, admin, new JsonObject().put("review", true));
+        HttpResponse<String> response = server.put(API + overlay + "/keys/a", "2", "Authorization", admin);
+        disableReview(base);
+        assertProblem(response, 409, "review-needed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"deleted", "recreated", "disabled", "demoted"})
+    void a_request_to_disable_review_ends_with_the_access_of_its_user(String name) {
+        JsonObject end = new JsonObject().put("review", false);
+        assertOk(server.put(API + name + "/keys/a", "1", "Authorization", admin));
+        putSettings(name, admin, new JsonObject().put("review", true));
+        putSettings(name, createUserWithRules(name, "administer " + name + "/"), end);
+        assertOk(
+                switch (name) {
+                    case "disabled" -> put(USERS + name, new JsonObject().put("disabled", true), admin);
+                    case "demoted" ->
+                        put(USERS + name, new JsonObject().put("roles", new JsonArray().add("viewer")), admin);
+                    default -> call(HttpMethod.DELETE, USERS + name, "", "Authorization", admin);
+                });
+        if (name.equals("recreated")) {
+            createUserWithRules(name, "administer " + name + "/");
+        }
+
+        JsonObject settings = putSettings(name, admin, end);
+        disableReview(name);
+        assertThat(settings.getBoolean("review")).isTrue();
     }
 
     @Test
