@@ -2343,6 +2343,7 @@ paths:
         Its locks are lost, and are granted again after any lock-delay or minimum hold. Their holder may not have
         noticed the loss by then.
       parameters:
+        - $ref: "#/components/parameters/Comment"
         - name: session
           in: path
           required: true
@@ -4082,6 +4083,7 @@ components:
         number: {type: integer, format: int64, description: "Sequence number in the audit log, without gaps"}
         kind: {type: string, description: "Retention category: administration, namespaces, changes, sign-ins, reads or denials. A record evicts only records of the same category"}
         keys: {type: array, items: {type: string}, description: "The keys of a gray release, a rollout or a large release. For a release, the target is the namespace followed by a slash"}
+        path: {type: string, description: "The znode of the lock, or the common ancestor of several"}
         release: {type: integer, description: The release that changed the keys}
         releaseKind: {type: string, enum: [CHANGE, ROLLBACK, OVERRIDE], description: The kind of that release}
         author: {type: string, description: "The author of that release, if it differs from who"}

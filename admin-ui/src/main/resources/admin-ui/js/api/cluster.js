@@ -1,5 +1,5 @@
 // Cluster, session and znode endpoints.
-import { call, callAsAdmin, json, orIfAbsent, query, TIMEOUT_MS } from './transport.js';
+import { authorHeaders, call, callAsAdmin, json, orIfAbsent, query, TIMEOUT_MS } from './transport.js';
 
 export const cluster = () => call('GET', '/cluster', { silentMs: TIMEOUT_MS });
 /** The client ports of this server. A port is negative if it is disabled. @return {Promise<import('./types.js').Result<'getPorts'>>} */
@@ -27,7 +27,7 @@ export async function clients() {
   return { total: answer.total + http.total, sessions: [...answer.sessions, ...http.instances.map(one => ({ ...one, id: one.instance, user: one.identity || undefined, ephemerals: [] }))] };
 }
 
-export const endSession = id => callAsAdmin('DELETE', `/sessions/${id}`);
+export const endSession = (id, reason) => callAsAdmin('DELETE', `/sessions/${id}`, { headers: authorHeaders('', reason) });
 
 const at = (path, more = {}) => `/tree${query({ path, ...more })}`;
 export const znode = path => call('GET', at(path));

@@ -57,6 +57,7 @@ export function SessionsPage() {
   useTitle(t('nav.sessions'));
   const { answer, error, refresh } = usePolled(api.clients, POLL_S);
   const [ending, setEnding] = useState(/** @type {any} */ (null));
+  const [reason, setReason] = useState('');
   /** Expanded applications. */
   const [open, setOpen] = useState(/** @type {string[]} */ ([]));
   const mayEnd = usePermission('administer', 'server').allowed;
@@ -68,7 +69,8 @@ export function SessionsPage() {
   const nodes = shown.some(s => nodesOf(s).length > 0);
   const columns = ['application', 'connected', ...(signIn ? ['user'] : []), 'holds', 'waits', 'reads', ...(nodes ? ['ephemerals'] : []), 'timeout'];
   const flip = name => setOpen(open.includes(name) ? open.filter(one => one !== name) : [...open, name]);
-  const row = (s, part = false) => html`<${Row} key=${s.id} session=${s} signIn=${signIn} nodes=${nodes} part=${part} onEnd=${mayEnd && setEnding} />`;
+  const confirmEnd = s => { setReason(''); setEnding(s); };
+  const row = (s, part = false) => html`<${Row} key=${s.id} session=${s} signIn=${signIn} nodes=${nodes} part=${part} onEnd=${mayEnd && confirmEnd} />`;
   /** Filtered results are not grouped, so that matches are visible. */
   const rows = () => [...new Set(shown.map(s => applicationOf(s.application)))].sort().map(name => {
     const all = shown.filter(s => applicationOf(s.application) === name);
@@ -77,7 +79,7 @@ export function SessionsPage() {
       ${open.includes(name) && all.map(s => row(s, true))}`;
   });
   const end = async () => {
-    await api.endSession(ending.id);
+    await api.endSession(ending.id, reason);
     toast(t('sessions.ended'));
   };
   return html`<div class="page">
@@ -96,6 +98,9 @@ export function SessionsPage() {
       ${answer.sessions.length < answer.total && html`<p class="quiet">${t('locks.cut', { shown: formatNumber(answer.sessions.length), total: formatNumber(answer.total) })}</p>`}
     </section>
     ${ending && html`<${ConfirmDialog} danger title=${t('sessions.end.title', { name: instanceLabel(undefined, ending) })} text=${t('sessions.end.text')} go=${t('sessions.end')}
-      act=${end} onClose=${() => setEnding(null)} onDone=${() => { setEnding(null); refresh(); }} />`}
+      act=${end} onClose=${() => setEnding(null)} onDone=${() => { setEnding(null); refresh(); }}>
+      <label class="field"><span>${t('locks.take.reason')}</span>
+        <input name="reason" maxlength="500" value=${reason} onInput=${e => setReason(e.target.value)} /></label>
+    </${ConfirmDialog}>`}
   </div>`;
 }

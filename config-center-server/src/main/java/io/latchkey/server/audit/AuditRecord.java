@@ -41,6 +41,9 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             "back up",
             "read");
 
+    /** The field with the znode at or under which the locks of a record are. */
+    public static final String PATH = "path";
+
     static final String KIND = "kind";
     private static final String DETAIL = "detail";
     /** The field that lists the keys of a large release, a gray release or a rollout, without the namespace. */
@@ -50,6 +53,7 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
     private static final int KEYS_CHARS_MAX = 3_000;
 
     private static final int NAMED_MAX = 5;
+    private static final int PATH_CHARS_MAX = 1_000;
 
     private static final Pattern OF_CONFIGURATION = Pattern.compile(
             "(?:approval |decline |settings |(?:gray release|rollout|review request) \\S+ of )?config:(.*)",
@@ -117,6 +121,11 @@ public record AuditRecord(long timeMs, long zxid, long number, JsonObject stored
             notes.add((approval.bypassesReview() ? "review" : "rollout") + " bypassed by " + approval.overriddenBy());
         }
         return approval.addNamesTo(fields).put(DETAIL, String.join(", ", notes));
+    }
+
+    /** Shortens a znode path, which can be as long as a request. */
+    static String abbreviate(String path) {
+        return path.length() <= PATH_CHARS_MAX ? path : path.substring(0, PATH_CHARS_MAX) + "...";
     }
 
     /** Splits keys into groups that each fit in one record. */

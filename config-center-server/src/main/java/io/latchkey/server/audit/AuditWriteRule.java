@@ -6,7 +6,6 @@ import io.latchkey.server.config.effect.PendingChange;
 import io.latchkey.server.config.effect.PendingStores;
 import io.latchkey.server.config.history.ReleaseRule;
 import io.latchkey.server.config.release.Release;
-import io.latchkey.server.lock.ForcedRelease;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.OidcAccounts;
@@ -14,8 +13,11 @@ import io.latchkey.server.security.authz.RecordDiff;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.server.security.authz.Token;
+import io.latchkey.zab.tree.AccessRules;
+import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.MinHold;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
@@ -31,13 +33,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an audit record for each change to configuration, users, roles, tokens and members, and for each forced
- * release. The record is part of the same transaction, so neither exists without the other. Auditing starts when the
- * first user or webhook is created. Confined to one thread.
+ * Writes an audit record for each change to configuration, users, roles, tokens and members, and for those of
+ * {@link LockAudit}. The record is part of the same transaction, so neither exists without the other. Auditing starts
+ * when the first user or webhook is created. Confined to one thread.
  */
 public final class AuditWriteRule implements WriteRule {
     private static final String CONFIG = "/config/";
-    private static final String FORCED_RELEASES = ReservedPath.FORCED_RELEASES + "/";
     private static final String DRAFTS = ReservedPath.DRAFTS + "/";
     private static final String DESCRIPTIONS = ReservedPath.DESCRIPTIONS + "/";
     private static final String GRAY = ReservedPath.GRAY_RELEASES + "/";
@@ -71,7 +72,9 @@ public final class AuditWriteRule implements WriteRule {
     @Override
     public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
         Map<AuditedLocation, String> actions = actionsByLocation(before, changes);
-        if (actions.isEmpty() || after.get().node(AccessStore.ROOT) == null) {
+        boolean ofLocks = LockAudit.mayApply(changes, context.sessionId());
+        String overridden = overriddenAcl(before, changes, context);
+        if ((actions.isEmpty() && !ofLocks && overridden == null) || after.get().node(AccessStore.ROOT) == null) {
             return List.of();
         }
         DataTree tree = after.get();
@@ -89,8 +92,29 @@ public final class AuditWriteRule implements WriteRule {
             }
         });
         reviews.records().forEach(records::put);
+        if (ofLocks) {
+            new LockAudit(before, access.of(before), changes, context).records().forEach(records::put);
+        }
+        if (overridden != null) {
+            String target = AuditRecord.abbreviate(Resource.path(overridden).toString());
+            records.put(AuditRecord.buildFields(records.by, "change ACL", target, "done", ""));
+        }
         List<JsonObject> all = records.all();
         return all.isEmpty() ? List.of() : new AuditAppender(tree, newest, limits).with(all);
+    }
+
+    /** Returns the otherwise unaudited znode whose ACL an administrator replaced although it denied that, or null. */
+    private static @Nullable String overriddenAcl(DataTree before, List<Change> changes, Context context) {
+        if (changes.isEmpty() || !(changes.get(0) instanceof Change.AclChanged change)) {
+            return null; // A multi cannot change an ACL.
+        }
+        ZNode was = before.node(change.path());
+        return was == null
+                        || AccessRules.allows(was.acl(), Acl.ADMIN, context.caller())
+                        || MinHold.of(change.node()) != null
+                        || targetOf(change.path()) != null
+                ? null
+                : change.path();
     }
 
     /** @param submittedRecord a record submitted by a server through {@link AuditEventRecorder}, or null for a change */
@@ -147,8 +171,6 @@ public final class AuditWriteRule implements WriteRule {
             String below = path.substring(AccessStore.ROOT.length() + 1);
             // An account is created and deleted with its user.
             return below.indexOf('/') < 0 || path.startsWith(OidcAccounts.PATH) ? null : below.replaceFirst("s/", " ");
-        } else if (path.startsWith(FORCED_RELEASES)) {
-            return "lock";
         } else if (path.startsWith(DRAFTS)) {
             return "review request";
         } else if (path.startsWith(DESCRIPTIONS)) {
@@ -262,8 +284,10 @@ public final class AuditWriteRule implements WriteRule {
 
         private void put(JsonObject submittedRecord) {
             AuditRecord record = new AuditRecord(0, 0, 0, submittedRecord);
-            AuditRetentionClass kind =
-                    AuditRetentionClass.of(record, principal -> access.of(after).isAdministrator(principal));
+            AuditRetentionClass kind = submittedRecord.containsKey(AuditRecord.KIND)
+                    ? record.kind()
+                    : AuditRetentionClass.of(
+                            record, principal -> access.of(after).isAdministrator(principal));
             records.add(submittedRecord.put(AuditRecord.KIND, kind.externalName()));
         }
 
@@ -300,11 +324,7 @@ public final class AuditWriteRule implements WriteRule {
 
         private String detail(String path) {
             ZNode node = after.node(path);
-            ForcedRelease forced =
-                    node != null && path.startsWith(FORCED_RELEASES) ? ForcedRelease.decode(node.data()) : null;
-            if (forced != null) {
-                return forced.held() ? "force release" : "waiter removed";
-            } else if (node != null && ZPath.parent(path).equals(NamespaceSettings.ROOT) && node.data() != null) {
+            if (node != null && ZPath.parent(path).equals(NamespaceSettings.ROOT) && node.data() != null) {
                 String namespace = ZPath.name(path);
                 ZNode was = before.node(path);
                 return RecordDiff.of(

@@ -16,6 +16,7 @@ import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Caller;
 import io.latchkey.zab.tree.CreateMode;
 import io.latchkey.zab.tree.DataTree;
+import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Leader;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
@@ -70,13 +71,32 @@ class AuditWriteRuleTest {
         createUser(leader, "ann", Role.ADMIN);
         publish(leader, "/latchkey/forced-releases");
         for (boolean held : List.of(true, false)) {
-            byte[] record = ("{\"held\": " + held + "}").getBytes(StandardCharsets.UTF_8);
+            byte[] record =
+                    ("{\"path\": \"/a\", \"session\": \"1\", \"held\": " + held + "}").getBytes(StandardCharsets.UTF_8);
             leader.submit(new Request.Create(
                     "/latchkey/forced-releases/", record, Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL));
         }
         assertThat(AuditTrail.newest(leader.tree(), record -> true, 2))
                 .extracting(record -> record.json().getString("detail"))
-                .containsExactly("waiter removed", "force release");
+                .containsExactly("waiter removed from /a (session 0x1)", "force release of /a (session 0x1)");
+    }
+
+    @Test
+    void deleting_the_entry_of_another_session_on_the_client_port_is_recorded() {
+        createUser(leader, "ann", Role.ADMIN);
+        leader.open(1).open(2).in(1).as(Leader.ANONYMOUS_CALLER).create("/app");
+        List<String> names = List.of("lock-0000000001", "latch-0000000002", "lease-0000000003", "instance");
+        names.forEach(name -> leader.create("/app/" + name, CreateMode.EPHEMERAL));
+        leader.delete("/app/lock-0000000001");
+        leader.in(2).as(new Caller(List.of(new Id("ip", "192.0.2.9")), false));
+        leader.delete("/app/instance");
+        leader.delete("/app/latch-0000000002");
+        leader.as(ClientPortAuthorizer.withIdentity(Leader.ANONYMOUS_CALLER, Identity.user("ann")));
+        leader.delete("/app/lease-0000000003");
+
+        assertThat(AuditTrail.newest(leader.tree(), record -> record.target().equals("lock"), KEPT))
+                .extracting(record -> record.kind() + " " + record.json().getString("detail"))
+                .containsExactly("NAMESPACES /app (session 0x1)", "CHANGES /app (session 0x1)");
     }
 
     @Test

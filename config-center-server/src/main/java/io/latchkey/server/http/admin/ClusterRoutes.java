@@ -231,7 +231,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
         }
         // The client has not released its locks, so they are lost as in a timeout.
         Request expire = new Request.ExpireSession(id);
-        request.respond(loop.submit(new Submission(0, 0, request.caller().caller(), null, expire))
+        request.respond(loop.submit(new Submission(0, 0, request.caller().caller(), request.note(0), expire))
                 .map(committed -> ApiResponse.noContent()));
     }
 

@@ -237,7 +237,12 @@ public final class TimelineRoutes {
         String namespace = record.target().startsWith("rollout ") ? record.configuration() : null;
         boolean keys = namespace != null && !caller.isAllowed(Action.READ, Resource.namespace(namespace));
         JsonObject json = Objects.requireNonNull(visibleRecord(caller, record)).json();
-        return names || keys ? json.put("detail", "") : json;
+        String path = json.getString(AuditRecord.PATH);
+        boolean locks = path != null && !caller.isAllowed(Action.READ, Resource.path(path));
+        if (locks) {
+            json.remove(AuditRecord.PATH);
+        }
+        return names || keys || locks ? json.put("detail", "") : json;
     }
 
     /** Returns the part of a record about namespaces, keys, locks or znodes that the caller may see, or null. */
