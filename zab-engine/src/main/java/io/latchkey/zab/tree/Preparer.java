@@ -218,7 +218,7 @@ public final class Preparer {
             if (problem != null) {
                 return Decision.failed(problem);
             }
-            Txn txn = ops.prepare(request);
+            Txn txn = prepareWithAclRules(request);
             problem = txn instanceof Txn.Failed f ? f.why() : rejection(txn);
             if (problem != null) {
                 return Decision.failed(problem);
@@ -226,6 +226,26 @@ public final class Preparer {
             return txn instanceof Txn.Create create && edit.node(create.path()) != null
                     ? replaceUnusedNode(create)
                     : extended(txn, Tombstones.atRelease(edit, request, context));
+        }
+
+        private Txn prepareWithAclRules(Request request) {
+            Txn txn = ops.prepare(request);
+            if (txn instanceof Txn.Failed failed
+                    && failed.why() == ErrorCode.NO_AUTH
+                    && request instanceof Request.OfNode op
+                    && !SystemNodes.isReserved(op.path())
+                    && rules.stream().anyMatch(rule -> rule.overridesAcl(edit.treeSoFar(), op, context))) {
+                Caller trusted = new Caller(submission.caller().ids(), true);
+                return new OpPreparer(edit, trusted, submission.sessionId()).prepare(request);
+            } else if (txn instanceof Txn.Create create
+                    && create.kind().allowsChildren()
+                    && !create.acl().equals(Acl.OPEN)
+                    && rules.stream().anyMatch(rule -> rule.requiresOpenAcl(edit.treeSoFar(), create, context))) {
+                long ttlMs = TimeToLive.of(create.acl());
+                List<Acl> open = ttlMs == 0 ? Acl.OPEN : TimeToLive.with(Acl.OPEN, ttlMs);
+                return new Txn.Create(create.path(), create.data(), open, create.kind(), 0);
+            }
+            return txn;
         }
 
         /** Replaces an {@link HiddenDefaultNodes} node, using only operations that all versions support. */

@@ -22,6 +22,16 @@ public interface WriteRule {
         return null;
     }
 
+    /** Returns whether an authorized operation that an ACL denies may proceed anyway. Reserved paths stay protected. */
+    default boolean overridesAcl(DataTree before, Request.OfNode op, Context context) {
+        return false;
+    }
+
+    /** Returns whether a new znode gets the open ACL instead of the restrictive one that its creator requested. */
+    default boolean requiresOpenAcl(DataTree before, Txn.Create op, Context context) {
+        return false;
+    }
+
     /**
      * Validates an operation. Called before {@link #additionalTxns}, with the same arguments.
      *

@@ -7,12 +7,14 @@ import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.Request;
+import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.WriteRule;
 import io.latchkey.zab.tree.ZNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientPortAuthorizer implements WriteRule {
     private static final String CONFIG = "/config/";
+    private static final Set<String> SHARED_ROOTS = Set.of("/config", "/locks", "/elections");
     private static final String SOME_NUMBER = "0000000000";
 
     private final AccessStore access = new AccessStore();
@@ -87,6 +90,34 @@ public final class ClientPortAuthorizer implements WriteRule {
                                 policy, identity(context.caller()), before, op, path, context.sessionId())
                 ? null
                 : ErrorCode.NO_AUTH;
+    }
+
+    /**
+     * Curator applies its ACL to every missing parent. A parent outside the creator's rules is shared with other
+     * teams, so only roles protect it.
+     */
+    @Override
+    public boolean requiresOpenAcl(DataTree before, Txn.Create op, Context context) {
+        AccessPolicy policy = access.of(before);
+        if (isAclOnly(policy, context.caller())) {
+            return false;
+        }
+        Identity identity = identity(context.caller());
+        boolean owned = !SHARED_ROOTS.contains(op.path())
+                && (writes.of(policy, context.caller()).of(op.path()) == Visibility.ALL
+                        || ElectionWritePolicy.mayJoin(policy, identity, op.path()));
+        return !owned && !policy.allowsClient(identity, Action.ADMINISTER, Resource.path(op.path()));
+    }
+
+    /** Allows a server administrator to replace an ACL, and to delete the locks and elections that one protects. */
+    @Override
+    public boolean overridesAcl(DataTree before, Request.OfNode op, Context context) {
+        AccessPolicy policy = access.of(before);
+        Resource target = Resource.path(op.path());
+        boolean ofQueue = target.kind() == Resource.ResourceType.LOCK || Resource.electionAt(op.path()) != null;
+        return (op instanceof Request.SetAcl || (op instanceof Request.Delete && ofQueue))
+                && administersServer(policy, context.caller())
+                && policy.allowsClient(identity(context.caller()), Action.ADMINISTER, target);
     }
 
     /**

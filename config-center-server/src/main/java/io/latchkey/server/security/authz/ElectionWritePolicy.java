@@ -45,7 +45,7 @@ final class ElectionWritePolicy {
                 && policy.allowsClientAnyUnder(identity, Action.LOCK, election);
     }
 
-    private static boolean mayJoin(AccessPolicy policy, Identity identity, String queue) {
+    static boolean mayJoin(AccessPolicy policy, Identity identity, String queue) {
         Resource election = Resource.electionAt(queue);
         return election != null && policy.allowsClient(identity, Action.LOCK, election);
     }
