@@ -52,16 +52,10 @@ public final class LatchkeyServer implements AutoCloseable {
     private boolean closed;
 
     private LatchkeyServer(Setup setup) {
-        vertx = Vertx.vertx(new VertxOptions()
-                .setEventLoopPoolSize(ActiveClock.EVENT_LOOPS)
-                .setWorkerPoolSize(WORKERS)
-                .setInternalBlockingPoolSize(WORKERS)
-                .setUseDaemonThread(true)
-                .setFileSystemOptions(
-                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
-        ActiveClock clock;
+        ActiveClock clock = new ActiveClock();
+        vertx = newVertx(clock);
         try {
-            clock = ActiveClock.start(vertx);
+            clock.start(vertx);
             ensemble = Ensemble.start(vertx, clock, setup);
         } catch (RuntimeException e) {
             closeVertx();
@@ -74,6 +68,20 @@ public final class LatchkeyServer implements AutoCloseable {
         tls = setup.certificate() == null
                 ? null
                 : NetworkLink.open(network, "tls", ensemble.ports(Node::clientTlsPort));
+    }
+
+    static Vertx newVertx(ActiveClock clock) {
+        VertxOptions options = new VertxOptions()
+                .setEventLoopPoolSize(ActiveClock.EVENT_LOOPS)
+                .setWorkerPoolSize(WORKERS)
+                .setInternalBlockingPoolSize(WORKERS)
+                .setUseDaemonThread(true)
+                .setFileSystemOptions(
+                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false));
+        return Vertx.builder()
+                .with(options)
+                .withMetrics(unused -> new WorkerWatch(clock))
+                .build();
     }
 
     /** Starts one server with default options and waits until it is serving. */

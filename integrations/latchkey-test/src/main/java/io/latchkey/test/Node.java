@@ -101,8 +101,25 @@ final class Node {
         NodeVerticle verticle = new NodeVerticle(config, machine, problem -> fatal.compareAndSet(null, problem));
         return vertx.deployVerticle(verticle).map(deployment -> {
             life = new Life(verticle, deployment);
+            ZabServer started = verticle.engine();
+            machine.clock.watch(probe -> offer(started, probe));
             return null;
         });
+    }
+
+    /** Runs a probe in the engine's next turn. Unlike a request, a subscription is served without a quorum. */
+    private boolean offer(@Nullable ZabServer started, Runnable probe) {
+        if (started == null || !started.equals(engine())) {
+            return false;
+        }
+        started.subscribe(new ZabServer.Subscriber() {
+            @Override
+            public void onBatch(ZabServer.Batch batch) {
+                started.unsubscribe(this);
+                probe.run();
+            }
+        });
+        return true;
     }
 
     /** Stops the server if it is running. */

@@ -5,6 +5,7 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConnectionState;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.session.MonotonicClock;
+import io.latchkey.client.session.NetworkLoop;
 import io.latchkey.test.LatchkeyServerBuilder.Setup;
 import java.time.Duration;
 import java.util.List;
@@ -59,9 +60,19 @@ final class TestClients {
                 .sessionTimeout(setup.clientTimeout())
                 .owner(name);
         C client;
+        NetworkLoop own = null;
         try {
-            client = connect.apply(more.apply(options).clock(clock).build());
+            options = more.apply(options).clock(clock);
+            if (options.build().loop() == null) { // A test may stall a loop of its own on purpose.
+                own = NetworkLoop.own();
+                time.watch(own::offer);
+                options.loop(own);
+            }
+            client = connect.apply(options.build());
         } catch (RuntimeException e) {
+            if (own != null) {
+                own.shutdown(1);
+            }
             link.close();
             throw e;
         }

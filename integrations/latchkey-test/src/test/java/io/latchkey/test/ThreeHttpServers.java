@@ -25,7 +25,7 @@ final class ThreeHttpServers implements AutoCloseable {
     ThreeHttpServers() {
         ensemble = Ensemble.start(
                 vertx,
-                ActiveClock.start(vertx),
+                new ActiveClock().start(vertx),
                 LatchkeyServer.builder().servers(3).setup());
         network = new ServerNetwork(vertx, ensemble::setFrozen);
         addresses = List.of(NetworkLink.openHttp(network, ports(Node::httpPort), ports(Node::nacosPort))
