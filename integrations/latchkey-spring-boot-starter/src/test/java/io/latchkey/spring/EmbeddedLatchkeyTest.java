@@ -56,6 +56,9 @@ class EmbeddedLatchkeyTest {
                 "latchkey.token=${UNDEFINED}",
                 "latchkey.user=ann",
                 "latchkey.token-file=missing/token",
+                "latchkey.cipher.key=${UNDEFINED}",
+                "latchkey.cipher.key-file=missing/config.key",
+                "latchkey.scope=prod",
                 "latchkey.tls.ca=missing/ca.crt",
                 "latchkey.snapshot-dir=target/unused-snapshots"
             })
@@ -97,6 +100,17 @@ class EmbeddedLatchkeyTest {
         assertThat(context.getBean(LatchkeyProperties.class).servers())
                 .isEqualTo(context.getBean(LatchkeyServer.class).connectString("application"));
         assertThat(context.getBean(ClientOptions.class).snapshotDir()).isNull();
+    }
+
+    @Test
+    void a_test_client_in_the_scope_of_the_application_contends_with_it() throws Exception {
+        ApplicationContext context = load(Annotated.class);
+        try (LockClient other =
+                context.getBean(LatchkeyServer.class).lockClient("other", options -> options.scope("prod"))) {
+            other.lock("orders/42").acquire();
+            assertThat(context.getBean(LockClient.class).lock("orders/42").tryAcquire())
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -17,8 +17,8 @@ import java.lang.annotation.Target;
  * injected faults. Classes whose annotations differ have separate contexts.
  *
  * <p>The starter is enabled, also in a test slice, and connects through the {@linkplain LatchkeyServer#link(String)
- * link} {@code application}. It ignores the configured servers, credentials, TLS settings and snapshot directory. The
- * property {@code latchkey.servers} contains the embedded server's address.
+ * link} {@code application}. It ignores the configured servers, credentials, TLS settings and snapshot directory, and a
+ * cipher key that is unavailable. The property {@code latchkey.servers} contains the embedded server's address.
  *
  * <p>The annotation applies to subclasses and {@code @Nested} classes, unless they declare their own. It can be used as
  * a meta-annotation.

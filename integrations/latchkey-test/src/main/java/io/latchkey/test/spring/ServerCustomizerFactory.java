@@ -4,6 +4,7 @@ import io.latchkey.test.LatchkeyServer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -48,7 +49,10 @@ final class ServerCustomizerFactory implements ContextCustomizerFactory {
             beans.registerSingleton(BEAN, server);
             // Spring destroys beans in reverse order of registration, and no application bean exists yet.
             beans.registerDisposableBean(BEAN, server::close);
-            beans.registerBeanDefinition(StarterImports.class.getName(), new RootBeanDefinition(StarterImports.class));
+            if (!AotDetector.useGeneratedArtifacts()) { // A generated context already contains the imports.
+                beans.registerBeanDefinition(
+                        StarterImports.class.getName(), new RootBeanDefinition(StarterImports.class));
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.latchkey.spring.internal.connection;
 import io.latchkey.client.AesCipher;
 import io.latchkey.client.ClientOptions;
 import io.latchkey.spring.LatchkeyProperties;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +63,7 @@ public final class ClientOptionsMapper {
         if (properties.failoverFile() != null) {
             options.failoverFile(Path.of(properties.failoverFile()));
         }
-        decrypt(properties.cipher(), options);
+        decrypt(embedded.isBound() ? availableInTest(properties.cipher()) : properties.cipher(), options);
         return options;
     }
 
@@ -86,6 +87,17 @@ public final class ClientOptionsMapper {
     /** Returns the configured scope, which is empty for none. */
     public static String scope(Binder binder) {
         return binder.bind(SCOPE, String.class).orElse("");
+    }
+
+    /** A test usually lacks the production key, but may supply another one. */
+    private static LatchkeyProperties.Cipher availableInTest(LatchkeyProperties.Cipher cipher) {
+        String key = cipher.key();
+        String file = cipher.keyFile();
+        if (key != null && !key.isBlank() && !key.startsWith("${")) {
+            return new LatchkeyProperties.Cipher(key, null);
+        }
+        boolean readable = file != null && !file.isBlank() && Files.isReadable(Path.of(file));
+        return new LatchkeyProperties.Cipher(null, readable ? file : null);
     }
 
     private static void decrypt(LatchkeyProperties.Cipher cipher, ClientOptions.Builder options) {
