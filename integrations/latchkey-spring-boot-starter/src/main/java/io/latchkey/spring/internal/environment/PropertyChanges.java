@@ -194,7 +194,7 @@ public final class PropertyChanges {
         return keys;
     }
 
-    static boolean isAtOrUnder(ConfigurationPropertyName root, ConfigurationPropertyName property) {
+    public static boolean isAtOrUnder(ConfigurationPropertyName root, ConfigurationPropertyName property) {
         return property.equals(root) || root.isAncestorOf(property);
     }
 }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.env.ConfigurableEnvironment;
 
@@ -53,6 +54,20 @@ public final class PropertySnapshot {
                 add(source, document, higher);
             }
         }
+    }
+
+    private PropertySnapshot() {}
+
+    /** Returns a part for {@link PropertyChanges}. It has only {@link #byProperty} and {@link #bySpelling}. */
+    public PropertySnapshot select(Predicate<Definition> wanted) {
+        PropertySnapshot part = new PropertySnapshot();
+        bySpelling.forEach((spelling, definition) -> {
+            if (wanted.test(definition)) {
+                part.bySpelling.put(spelling, definition);
+                part.byProperty.computeIfAbsent(definition.property(), byProperty::get);
+            }
+        });
+        return part;
     }
 
     private void add(NamespaceSource source, PropertyDocument document, Set<ConfigurationPropertyName> higher) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -55,7 +56,10 @@ public final class StatusEvaluator {
     private final Map<ImportedKey, Set<String>> lastChanged = new LinkedHashMap<>();
 
     /** The names that listeners have confirmed, each with the snapshot whose value they applied. */
-    private final Map<String, PropertySnapshot> confirmations = new ConcurrentHashMap<>();
+    private final Map<String, PropertySnapshot> newConfirmations = new ConcurrentHashMap<>();
+
+    /** The confirmations that an evaluation has seen, each reduced to the properties that its name depends on. */
+    private final Map<String, PropertySnapshot> confirmations = new HashMap<>();
 
     private volatile Map<String, String> awaitingRestart = Map.of();
 
@@ -75,7 +79,7 @@ public final class StatusEvaluator {
     /** Creates the event for a snapshot, through which listeners can confirm its values. */
     public ConfigurationChanged event(Set<String> names, PropertySnapshot snapshot) {
         return new ConfigurationChanged(new ConfirmableNames(names, name -> {
-            confirmations.put(name, snapshot);
+            newConfirmations.put(name, snapshot);
             reads.notifyNewReader();
         }));
     }
@@ -101,6 +105,7 @@ public final class StatusEvaluator {
     public Map<ImportedKey, KeyStatus> evaluate(ReconciliationRound round, List<RefreshTarget> targets) {
         copies.update();
         Evaluation evaluation = new Evaluation(round);
+        evaluation.compareConfirmations();
         targets.forEach(target -> target.report(evaluation));
         graph.all().stream().filter(bean -> bean.lifetime == Lifetime.SINGLETON).forEach(evaluation::oneTimeReads);
         reads.startupReads()
@@ -123,7 +128,10 @@ public final class StatusEvaluator {
     private final class Evaluation implements StatusReport {
         private final ReconciliationRound round;
         private final Map<ImportedKey, KeyStatus> statuses = new HashMap<>();
-        private final Map<String, PropertySnapshot> confirmed = Map.copyOf(confirmations);
+
+        /** For each confirmed name, the changes to its inputs since the confirmation. */
+        private final Map<String, PropertyChanges> confirmed = new HashMap<>();
+
         private final Map<ImportedKey, Set<ConfigurationPropertyName>> recent = new HashMap<>();
         private final Map<String, String> earlierRestarts = new TreeMap<>();
         private final Map<String, Lookups> references = new HashMap<>();
@@ -302,11 +310,38 @@ public final class StatusEvaluator {
                                     || (!current().definesAtOrUnder(child) && round.isDefinedAtOrUnder(child)));
         }
 
+        void compareConfirmations() {
+            List<Definition> referrers = current().bySpelling().values().stream()
+                    .filter(each -> each.value().contains("${"))
+                    .toList();
+            newConfirmations.forEach((name, snapshot) -> {
+                confirmations.put(name, snapshot.select(inputsOf(name, referrers)));
+                newConfirmations.remove(name, snapshot);
+            });
+            confirmations.forEach((name, applied) -> {
+                PropertySnapshot now = current().select(inputsOf(name, referrers));
+                confirmed.put(name, new PropertyChanges(applied, now, round.sources).withReferrers(this::referencesOf));
+            });
+        }
+
+        /** Matches the properties at or under a name, and those in their placeholders. */
+        private Predicate<Definition> inputsOf(String name, List<Definition> referrers) {
+            ConfigurationPropertyName root = ConfigurationPropertyName.adapt(name, '.');
+            List<Lookups> inputs = new ArrayList<>(List.of(referencesOf(name)));
+            referrers.stream()
+                    .filter(each -> PropertyChanges.isAtOrUnder(root, each.property()))
+                    .forEach(each -> inputs.add(referencesOf(each.spelling())));
+            return each -> PropertyChanges.isAtOrUnder(root, each.property())
+                    || inputs.stream()
+                            .anyMatch(lookups -> lookups.containsCanonical(each.property())
+                                    || lookups.containsLiteral(each.spelling()));
+        }
+
         /** A listener that confirmed one value has replaced what the beans had, so it must confirm the next one too. */
         void outdatedConfirmations() {
-            confirmed.forEach((name, snapshot) -> blame(
-                    snapshot,
-                    covered(name, since(snapshot)),
+            confirmed.forEach((name, later) -> blame(
+                    later.from,
+                    covered(name, later),
                     new KeyStatus(
                             KeyStatus.Kind.UNCONFIRMED,
                             "a listener confirmed an earlier value of '" + name + "', but not this one")));
@@ -325,9 +360,9 @@ public final class StatusEvaluator {
                 return;
             }
             Set<ConfigurationPropertyName> open = new HashSet<>(properties);
-            confirmed.forEach((name, snapshot) -> {
+            confirmed.forEach((name, later) -> {
                 Set<ConfigurationPropertyName> settled = covered(name, since(read));
-                settled.removeAll(covered(name, since(snapshot)));
+                settled.removeAll(covered(name, later));
                 open.removeAll(settled);
             });
             blame(read, open, status);

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import io.latchkey.spring.ConfigurationChanged;
 import io.latchkey.spring.Delivery;
 import jakarta.annotation.PostConstruct;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -366,6 +367,37 @@ class ReconciliationTest extends ApplicationFixture {
         assertThat(put("mail.threads", "8")).contains(UNCONFIRMED);
         context.getBean(Resizer.class).confirming = false;
         assertThat(delete("export.threads")).as("the listener applied 8").contains(UNCONFIRMED);
+    }
+
+    @Test
+    void confirmation_of_a_prefix_covers_the_placeholders_under_it() throws Exception {
+        given("cores", "8");
+        start(Mail.class, Sender.class, Pools.class, Resizer.class);
+        assertThat(put("search.threads", "${cores}")).contains(APPLIED);
+        context.getBean(Resizer.class).confirming = false;
+        assertThat(put("cores", "9")).contains(UNCONFIRMED);
+        assertThat(put("cores", "8")).contains(APPLIED);
+    }
+
+    static class ConfirmsAll {
+        @EventListener
+        void on(ConfigurationChanged change) {
+            change.names().forEach(change::confirm);
+        }
+    }
+
+    @Test
+    void confirmation_does_not_retain_the_other_properties() throws Exception {
+        start(ConfirmsAll.class);
+        put("other", "an earlier value");
+        put("confirmed", "1");
+        WeakReference<String> earlier =
+                new WeakReference<>(context.getEnvironment().getProperty("other"));
+        put("other", "2");
+        put("other", "3");
+
+        System.gc();
+        assertThat(earlier.get()).isNull();
     }
 
     @Lazy
