@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -207,9 +208,15 @@ public final class ConfigRefresher implements AutoCloseable {
     private void log(Map<ImportedKey, KeyStatus> statuses) {
         logged.retainAll(statuses.entrySet());
         Map<String, String> unread = new TreeMap<>();
+        Map<String, Set<String>> shadowed = new TreeMap<>();
         statuses.forEach((key, status) -> {
             boolean isUnread = status.kind() == KeyStatus.Kind.UNREAD;
             if ((isUnread && !reconciler.reads.isRunning()) || !logged.add(Map.entry(key, status))) {
+                return;
+            }
+            if (status.isOverriddenByLocalFile()) {
+                shadowed.computeIfAbsent(status.reason(), same -> new TreeSet<>())
+                        .add(key.toString());
                 return;
             }
             switch (status.kind()) {
@@ -220,6 +227,7 @@ public final class ConfigRefresher implements AutoCloseable {
                 case UNREAD -> unread.put(key.toString(), status.reason());
             }
         });
+        shadowed.forEach((reason, keys) -> LOG.warn("{}: {}", String.join(", ", keys), reason));
         if (!unread.isEmpty()) {
             LOG.warn("Keys with unread properties: {}", unread);
         }

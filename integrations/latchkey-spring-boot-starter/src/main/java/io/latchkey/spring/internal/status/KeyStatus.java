@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param unconfirmed why a property of the key is unconfirmed, even if another has a more severe status, or null
  */
 public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) {
+    static final String LOCAL_FILE_REMEDY = "; remove the property from that file, or delete the file";
+
     KeyStatus(Kind kind, String reason) {
         this(kind, reason, kind == Kind.UNCONFIRMED ? reason : null);
     }
@@ -46,5 +48,10 @@ public record KeyStatus(Kind kind, String reason, @Nullable String unconfirmed) 
             case UNREAD -> view.markUnread(key, reason);
             default -> view.refuse(key, reason);
         }
+    }
+
+    /** Returns whether a file of the application takes precedence, which is usually left over from a migration. */
+    public boolean isOverriddenByLocalFile() {
+        return kind == Kind.OVERRIDDEN && reason.endsWith(LOCAL_FILE_REMEDY);
     }
 }

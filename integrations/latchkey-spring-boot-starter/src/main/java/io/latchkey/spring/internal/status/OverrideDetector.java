@@ -28,6 +28,8 @@ import org.springframework.core.env.PropertySource;
 
 /** Finds keys whose values are not in use because another source, file, key or spelling takes precedence. */
 final class OverrideDetector {
+    private static final String LOCAL_FILE = "the local file ";
+
     private final ReconciliationRound round;
     private final Map<ImportedKey, Set<String>> lastChanged;
 
@@ -89,6 +91,7 @@ final class OverrideDetector {
             return null;
         }
         String name = winner.describe();
+        String remedy = name.startsWith(LOCAL_FILE) ? KeyStatus.LOCAL_FILE_REMEDY : "";
         NamespaceSource ours = NamespaceSource.behind(winner.source());
         PropertyDocument document = ours == null ? null : ours.document();
         if (ours != null && document != null) {
@@ -101,8 +104,9 @@ final class OverrideDetector {
                 return null;
             }
             name = sameKey ? "'" + spelling + "' in the same file" : key.toString();
+            remedy = "";
         }
-        return WhyUnused.OVERRIDDEN.because(file ? name + " (" + definition.spelling() + ")" : name);
+        return WhyUnused.OVERRIDDEN.because(file ? name + " (" + definition.spelling() + ")" : name) + remedy;
     }
 
     /**
@@ -170,7 +174,7 @@ final class OverrideDetector {
                 return "the environment variable " + variable.getProperty();
             } else if (origin instanceof TextResourceOrigin text && text.getResource() != null) {
                 String file = text.getResource().getFilename();
-                return file == null ? text.getResource().getDescription() : file;
+                return LOCAL_FILE + (file == null ? text.getResource().getDescription() : file);
             }
             String name = source.getUnderlyingSource() instanceof PropertySource<?> known ? known.getName() : "";
             return switch (name) {

@@ -7,6 +7,8 @@ import io.latchkey.spring.ConfigurationChanged;
 import io.latchkey.spring.Delivery;
 import io.latchkey.spring.internal.refresh.ConfigWatchLifecycle;
 import io.latchkey.test.LatchkeyServer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -177,6 +180,25 @@ class UnappliedValuesTest {
         try (ConfigurableApplicationContext context = run("above")) {
             delivery.of(Map.of("tick", "2"));
             assertThat(refused(context)).isEmpty();
+        }
+    }
+
+    @Test
+    void local_profile_file_is_named_with_the_remedy(@TempDir Path local) throws Exception {
+        Files.writeString(local.resolve("application.yml"), "spring.config.import: latchkey:packaged");
+        Files.writeString(local.resolve("application-druid.yml"), "pool.max: 20");
+        admin.publish("packaged/application-druid.yml", "pool.max: 40")
+                .toCompletableFuture()
+                .join();
+        try (ConfigurableApplicationContext context = SpringApplication.run(
+                App.class,
+                "--latchkey.servers=" + server.connectString(),
+                "--spring.config.location=" + local.toUri(),
+                "--spring.profiles.active=druid")) {
+            new Delivery(server, admin, "packaged").of(Map.of("tick", "1"));
+            assertThat(context.getBean(Pool.class).getMax()).isEqualTo(20);
+            assertThat(refused(context).get("packaged/application-druid.yml"))
+                    .startsWith("overridden by the local file application-druid.yml (pool.max); remove the property");
         }
     }
 
