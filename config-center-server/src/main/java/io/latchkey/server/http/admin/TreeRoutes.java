@@ -230,7 +230,11 @@ public record TreeRoutes(HttpLoopContext loop) {
             throw ProblemException.badRequest("query parameter path is required, for example path=/app");
         }
         String path = path(request);
-        request.require(Action.WRITE, Resource.path(path));
+        Resource target = Resource.path(path);
+        // No built-in role has a write rule for locks.
+        if (target.kind() != Resource.ResourceType.LOCK || !request.caller().isAllowed(Action.ADMINISTER, target)) {
+            request.require(Action.WRITE, target);
+        }
         return path;
     }
 
