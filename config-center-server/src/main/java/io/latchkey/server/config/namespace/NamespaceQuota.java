@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * keys, releases, drafts, gray releases, descriptions and schemas. The default is half of the data limit, so that one namespace cannot
  * block writes to the others.
  *
- * <p>An explicit byte limit applies to the length of the stored values, current or not. It raises the memory limit if
- * the values need more than the default.
+ * <p>An explicit byte limit applies to the length of the stored values, current or not. If it exceeds the
+ * default, it is also the memory limit.
  *
  * @param bytesMax the default memory limit of one namespace
  */
@@ -31,9 +31,6 @@ public record NamespaceQuota(long bytesMax) {
 
     private static final int RESERVE_BYTES_MIN = 4 * ChangeEffects.CORRECTION_BYTES_MAX;
     private static final long MB = 1_000_000;
-
-    /** A value is stored as a znode and as a version, and each copy can take up to twice its length in the heap. */
-    private static final int MEMORY_PER_VALUE_BYTE = 4;
 
     /** @param dataBytesMax the data limit of the cluster */
     public static NamespaceQuota of(long dataBytesMax) {
@@ -119,8 +116,7 @@ public record NamespaceQuota(long bytesMax) {
 
     /** The memory limit of the namespace, in bytes. */
     public long memoryBytesMax(DataTree tree, String namespace) {
-        long explicit = explicitLimit(tree, namespace);
-        return Math.max(bytesMax, Math.min(explicit, Long.MAX_VALUE / MEMORY_PER_VALUE_BYTE) * MEMORY_PER_VALUE_BYTE);
+        return Math.max(bytesMax, explicitLimit(tree, namespace));
     }
 
     /** The fraction of its limit that a namespace uses: of the memory limit or the explicit limit, whichever is higher. */

@@ -103,16 +103,18 @@ class NamespaceQuotaTest {
     }
 
     @Test
-    void explicit_namespace_limit_replaces_the_default() {
+    void explicit_limit_raises_the_memory_limit_only_to_its_own_value() {
         int keys = fill(0);
         assertThat(put(keys).statusCode()).isEqualTo(409);
-        JsonObject more = new JsonObject().put("bytes", VALUE.length() * (keys + 1));
+        server.put(NS + "wild/settings", "{\"bytes\": 1400000}", "Content-Type", "application/json");
+        assertThat(put(keys).statusCode()).as("with a limit below the default").isEqualTo(409);
+
+        JsonObject more = new JsonObject().put("bytes", 2_100_000);
         assertThat(server.put(NS + "wild/settings", more.encode(), "Content-Type", "application/json")
                         .statusCode())
                 .isEqualTo(200);
         assertThat(put(keys).statusCode()).isEqualTo(201);
         assertThat(put(keys + 1).statusCode()).isEqualTo(409);
-        assertThat(alerts()).isEqualTo("[]");
     }
 
     @Test
