@@ -66,6 +66,11 @@ public final class FileDescriptorBudget {
         return max == 0 || inUse() < max - (first ? reserved / 2 : reserved);
     }
 
+    /** Returns whether regular connections are about to be rejected. */
+    public boolean isNearlyFull() {
+        return max > 0 && ClientShares.isNearlyFull(inUse(), max - reserved);
+    }
+
     private long inUse() {
         return connections.get() + others;
     }

@@ -62,6 +62,22 @@ public final class MemoryLedger {
         expansions = new ExpansionQueue(budget, rendering);
     }
 
+    /**
+     * Returns whether the connections of a port are about to exhaust their memory, or that for their subscriptions. A
+     * shortage of shared memory is attributed to the port that uses more, unless that is nearly empty.
+     *
+     * @param port {@link #clients} or {@link #httpClients}
+     */
+    public boolean isNearlyFull(MemoryAccount port) {
+        return ClientShares.isNearlyFull(port.used(), port.limit())
+                || (!watches.hasCapacity(watches.limit() / 32) && isLargerPort(port) && port.used() > port.limit() / 8);
+    }
+
+    /** Returns whether the port uses at least as much memory as the other. */
+    public boolean isLargerPort(MemoryAccount port) {
+        return 2 * port.used() >= clients.used() + httpClients.used();
+    }
+
     /** Returns the bytes in use on the heap. */
     public long heapBytes() {
         return connectionState.used() + buffers.used();

@@ -1,5 +1,6 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.server.common.ClientShares;
 import io.latchkey.server.replica.SessionIds;
 import java.util.concurrent.Semaphore;
 
@@ -16,6 +17,11 @@ public record LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waits
 
     public LeaseService(SessionIds ids, int ttlMsMin, int ttlMsMax, int waitsMax) {
         this(ids, ttlMsMin, ttlMsMax, waitsMax, new Semaphore(waitsMax));
+    }
+
+    /** Returns whether the lock requests are about to reach their limit. */
+    public boolean isNearlyFull() {
+        return ClientShares.isNearlyFull(waitsMax - freeWaits.availablePermits() + 1, waitsMax);
     }
 
     /** Returns credentials for a new lease. */

@@ -1,6 +1,8 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.protocol.ErrorCode;
+import io.latchkey.server.common.ClientShares;
+import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.Reservation;
 import io.latchkey.server.security.account.SessionBinding;
 import io.latchkey.server.security.authn.SaslDigest;
@@ -51,6 +53,9 @@ final class AuthRequestHandler {
     /** The user whose password was accepted unchecked because no users existed; empty for an access token. */
     private @Nullable String uncheckedUser;
 
+    /** The name under which {@link ZkServer#shares} counts the connection, or null before its first request. */
+    private @Nullable String share;
+
     /** @param certificate the client certificate, or null */
     AuthRequestHandler(
             ZkConnection connection,
@@ -89,10 +94,50 @@ final class AuthRequestHandler {
     private Future<Void> bind(@Nullable Authentication verified) {
         if (verified == null) {
             return Future.succeededFuture();
+        } else if (!tryChargeTo(loop.policy().label(verified.identity()))) {
+            return Future.failedFuture("the client port is nearly full");
         } else if (credentials == null) {
             credentials = new SessionCredentials(connection, loop, false);
         }
         return credentials.add(verified);
+    }
+
+    /** Counts an unauthenticated client under its address. Returns false if it must be disconnected. */
+    boolean admits(ClientRequest request) {
+        return share != null
+                || SessionCredentials.mayPrecedeOwner(request)
+                || loop.policy().isOpen()
+                || tryChargeTo(connection.address);
+    }
+
+    /** Returns false if the remaining connections are reserved for other credentials. */
+    private boolean tryChargeTo(String name) {
+        if (name.equals(share) || !connection.isOpen()) {
+            return true;
+        }
+        ClientShares shares = loop.server.shares;
+        if (loop.isNearlyFull() && shares.isCause(name) && !mayKeepLocks()) {
+            String unused = shares.reject(name, loop.server.alerts());
+            return false;
+        }
+        releaseShare();
+        shares.add(name);
+        share = name;
+        return true;
+    }
+
+    /** A lock holder that moves here from another server may use half of the remaining connections. */
+    private boolean mayKeepLocks() {
+        MemoryAccount clients = loop.server.memory.clients;
+        return SessionBinding.clientEphemeralCount(loop.view().tree(), connection.processor.sessionId()) > 0
+                && clients.hasReservedCapacity(clients.limit() / 32);
+    }
+
+    private void releaseShare() {
+        if (share != null) {
+            loop.server.shares.remove(share);
+            share = null;
+        }
     }
 
     /** Thread-safe. */
@@ -118,6 +163,7 @@ final class AuthRequestHandler {
 
     /** Called when the connection starts to close. */
     void leave() {
+        releaseShare();
         if (credentials != null) {
             credentials.release();
         }

@@ -214,6 +214,8 @@ final class RequestProcessor implements WatchingConnection, LockEntries.Listener
                             + Long.toHexString(sessionId)
                             + " without authenticating as the session's user or access token");
             closeAfterReplies("the client resumed the session without its credential");
+        } else if (!auth.admits(request)) {
+            closeAfterReplies("the client port is nearly full");
         } else if (request instanceof ClientRequest.Local r && order.isEmpty()) {
             perform(r, xid);
         } else if (request instanceof ClientRequest.Update r

@@ -1,6 +1,7 @@
 package io.latchkey.server.zk;
 
 import io.latchkey.server.audit.AuditEventRecorder;
+import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.Reservation;
@@ -309,6 +310,15 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
         // Replace Vert.x's handler, so that requests are decoded without a buffer object each and an idle client costs
         // 1 KB less.
         ctx.pipeline().replace(ctx.name(), "client-protocol", connection);
+    }
+
+    /** Returns whether new connections are about to be rejected. */
+    boolean isNearlyFull() {
+        AcceptedConnections accepted = AcceptedConnections.of(vertx);
+        return server.memory.isNearlyFull(server.memory.clients)
+                || (accepted != null
+                        && accepted.descriptors().isNearlyFull()
+                        && server.memory.isLargerPort(server.memory.clients));
     }
 
     /** Logs a rejection, with rate limiting. */

@@ -2,6 +2,7 @@ package io.latchkey.server.zk;
 
 import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.ActiveAlerts;
+import io.latchkey.server.common.ClientShares;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.WallClock;
@@ -55,6 +56,7 @@ public final class ZkServer {
     final ClientAuthPolicy signIn;
     private final int sharedTlsPort;
     final ConnectionLimiter admission;
+    final ClientShares shares = new ClientShares("the client port");
     final MemoryLedger memory;
     final FourLetterWords allowedWords;
     final ReconfigHandler reconfigurations;

@@ -197,7 +197,7 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("id", ApiJson.session(session.id()))
                 .put("timeoutMs", session.timeoutMs())
                 .put("address", connection == null ? null : connection.address())
-                .put("user", connection == null || connection.user().isEmpty() ? null : connection.user())
+                .put("user", credential(caller, tree, session, connection))
                 .put("connection", place == null ? null : json(place))
                 .put("renewal", json(loop.cluster().renewals().latest(session.id())))
                 .put("application", feeds.isEmpty() ? owner : feeds.get(0).application())
@@ -206,6 +206,16 @@ public record ClusterRoutes(HttpLoopContext loop) {
                 .put("reads", reads)
                 .put("ephemeralCount", ephemerals.size())
                 .put("ephemerals", paths);
+    }
+
+    /** A lease, or a session on another server, has only its binding. */
+    private static @Nullable String credential(
+            AuthenticatedCaller caller, DataTree tree, Session session, @Nullable ClientConnection connection) {
+        if (connection != null && !connection.user().isEmpty()) {
+            return connection.user();
+        }
+        SessionBinding binding = SessionBinding.of(tree, caller.policy(), session.id());
+        return binding == null ? null : binding.credentials().get(0).identity().id();
     }
 
     private static @Nullable JsonObject json(LeaseRenewals.@Nullable Renewal renewal) {

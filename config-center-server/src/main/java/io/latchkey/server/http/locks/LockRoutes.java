@@ -53,6 +53,8 @@ public record LockRoutes(HttpLoopContext loop, QueueKind kind) {
         LockParameters wanted = LockParameters.of(kind, name, body, managed, idleMs - idleMs / WAIT_SHARE);
         LeaseCredentials lease = ApiRequest.lease(BodyFields.text(body, "lease"));
         loop.requireServing();
+        RequestLimiter.beginLockRequest(
+                request.context(), loop.dependencies().leases().isNearlyFull());
         if (!loop.dependencies().leases().freeWaits().tryAcquire()) {
             throw ProblemException.overloaded(
                     "the limit of " + loop.dependencies().leases().waitsMax()

@@ -212,7 +212,7 @@ public final class AuthorizationHandler {
     }
 
     private void enter(RoutingContext context, Endpoint endpoint, Authentication authentication) {
-        put(context, endpoint, authentication);
+        RequestLimiter.identify(context, put(context, endpoint, authentication));
         new RequestCredential(
                         context, endpoint, bindings, loop.config().limits().responseTimeoutMs())
                 .bind(authentication);

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * Limits the connections to one HTTP port and charges their memory. Connections above the limit enter a small reserve,
- * where only {@linkplain Endpoint#essential essential} requests are served. When the reserve is full, its oldest
+ * where {@link RequestLimiter} decides which requests are served. When the reserve is full, its oldest
  * connection is closed, so idle connections cannot keep probes and lease renewals out. Thread-safe.
  */
 public final class ConnectionGate implements Predicate<Channel> {
@@ -67,6 +67,8 @@ public final class ConnectionGate implements Predicate<Channel> {
             }
             enterReserve(slot);
         }
+        // Otherwise a credential would be blamed for the connections that never authenticate.
+        slot.chargeTo("unidentified clients", server.usage().shares);
         accepted.config().setWriteBufferWaterMark(WATER_MARK);
         H2cUpgradeFilter.install(accepted);
         accepted.pipeline().addFirst(slot);
@@ -122,6 +124,7 @@ public final class ConnectionGate implements Predicate<Channel> {
         lock.lock();
         try {
             slot.release();
+            slot.chargeTo(null, server.usage().shares);
             reserve.remove(slot);
             Reservation admission = slot.admission;
             if (admission != null) {

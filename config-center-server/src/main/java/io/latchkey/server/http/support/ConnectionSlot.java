@@ -1,6 +1,7 @@
 package io.latchkey.server.http.support;
 
 import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.ClientShares;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.Reservation;
@@ -12,6 +13,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,11 +41,14 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     /** The memory of a regular connection; null while the connection is in the reserve. */
     volatile @Nullable Reservation admission;
 
-    /** Whether a connection in the reserve has sent an essential request. */
+    /** Whether a connection in the reserve has sent a request that may use it. */
     volatile boolean serving;
 
     /** The HTTP/2 streams that were answered without being admitted, and are still open. */
     int unadmittedStreams;
+
+    /** The admitted requests that have not been answered. */
+    int requests;
 
     /** The bytes that the socket has accepted from all {@link ResponseQueue}s of this connection. */
     long sentBytes;
@@ -52,6 +57,7 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     final Set<ResponseQueue> yielding = new LinkedHashSet<>();
 
     private long undecodedBytes;
+    private @Nullable String credential;
 
     ConnectionSlot(ConnectionGate gate, Channel channel, MemoryLedger ledger, boolean grpc) {
         this.gate = gate;
@@ -124,6 +130,20 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     /** Whether this is a regular connection. One in the reserve becomes regular if capacity has become available. */
     boolean isAdmitted() {
         return admission != null || gate.tryAdmit(this);
+    }
+
+    /** Counts the connection for the credential of its latest request, or for none. */
+    void chargeTo(@Nullable String latest, ClientShares shares) {
+        if (Objects.equals(credential, latest)) {
+            return;
+        }
+        if (credential != null) {
+            shares.remove(credential);
+        }
+        credential = channel.isOpen() ? latest : null;
+        if (credential != null) {
+            shares.add(credential);
+        }
     }
 
     /** Whether the client has left earlier output unread. */

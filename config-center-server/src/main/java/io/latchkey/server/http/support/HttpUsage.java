@@ -1,5 +1,6 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.common.ClientShares;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 
@@ -13,6 +14,11 @@ public final class HttpUsage {
 
     /** Essential requests that were admitted above the limits. */
     final AtomicInteger reserved = new AtomicInteger();
+
+    /** Other requests that were admitted above the limits, at least until their credential is known. */
+    final AtomicInteger overflow = new AtomicInteger();
+
+    final ClientShares shares = new ClientShares("the HTTP port");
 
     /** Whether the server is stopping, so that clients must move to another one. */
     volatile boolean draining;
@@ -38,6 +44,6 @@ public final class HttpUsage {
 
     /** Returns whether a request other than an event stream or a long poll is in progress. */
     public boolean isBusy() {
-        return requests.get() + reserved.get() > waiting.get();
+        return requests.get() + reserved.get() + overflow.get() > waiting.get();
     }
 }

@@ -1,10 +1,13 @@
 package io.latchkey.server.http.support;
 
+import io.latchkey.server.common.AcceptedConnections;
 import io.latchkey.server.common.BufferCharge;
+import io.latchkey.server.common.ClientShares;
 import io.latchkey.server.common.MemoryAccount;
 import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.MemoryLedger;
 import io.latchkey.server.common.Reservation;
+import io.latchkey.server.security.authz.Identity;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -21,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Admits the HTTP requests of one event loop and charges their memory until they are answered. With HTTP/2, one
  * connection can have any number of requests in progress, and each stays charged until its stream is closed.
+ *
+ * <p>While the port is nearly full, the credential that {@linkplain ClientShares#isCause has filled it} can neither start
+ * to wait nor keep an idle connection. Above the limits, all credentials share a bounded overflow, in which waiting
+ * requests and that credential have lower bounds.
  */
 public final class RequestLimiter {
     /** The fixed cost of a request covers a body up to this length, such as that of a lock request. */
@@ -44,6 +51,17 @@ public final class RequestLimiter {
     /** Unread rejections may exceed the memory limit by the limit divided by this. */
     private static final int OVERDRAFT_PARTS = 8;
 
+    /** Leaves a part of the reserved connections for essential requests. */
+    private static final int OVERFLOW_MAX = ConnectionGate.RESERVE * 3 / 4;
+
+    private static final int OVERFLOW_WAITING_MAX = ConnectionGate.RESERVE / 2;
+    private static final int OVERFLOW_OF_CAUSE_MAX = ConnectionGate.RESERVE / 4;
+
+    /** The overflow is not charged to an account. */
+    private static final int OVERFLOW_HEAD_BYTES_MAX = 24 << 10;
+
+    private final HttpLoopContext loop;
+    private final @Nullable AcceptedConnections accepted;
     private final HttpLimits limits;
     private final HttpUsage usage;
     private final MemoryLedger ledger;
@@ -51,6 +69,8 @@ public final class RequestLimiter {
     private final List<Endpoint> essential;
 
     public RequestLimiter(HttpLoopContext loop, PendingOutput output, List<Endpoint> endpoints) {
+        this.loop = loop;
+        this.accepted = AcceptedConnections.of(loop.view().vertx());
         this.limits = loop.config().limits();
         this.usage = loop.dependencies().usage();
         this.ledger = loop.dependencies().ledger();
@@ -125,13 +145,57 @@ public final class RequestLimiter {
         }
         if (usage.reserved.get() < ConnectionGate.RESERVE && isEssential(request)) {
             visit.count(usage.reserved);
-            if (slot != null) {
-                slot.serving = true;
-            }
-            context.next();
+        } else if (usage.overflow.get() < OVERFLOW_MAX
+                && headBytes(request) <= OVERFLOW_HEAD_BYTES_MAX
+                && !loop.policy(loop.view().tree()).isOpen()) {
+            visit.count(usage.overflow);
+            visit.exceededLimit = rejection;
         } else {
-            Responses.fail(context, ProblemException.overloaded(rejection + "; nothing was changed, so retry later"));
+            Responses.fail(context, overloaded(rejection));
+            return;
         }
+        if (slot != null) {
+            slot.serving = true;
+            visit.onComplete.add(() -> slot.serving = visit.exceededLimit == null);
+        }
+        context.next();
+    }
+
+    private static ProblemException overloaded(String reason) {
+        return ProblemException.overloaded(reason + "; nothing was changed, so retry later");
+    }
+
+    private boolean isNearlyFull() {
+        return ClientShares.isNearlyFull(Math.max(usage.connections(), usage.requests.get()), limits.connectionsMax())
+                || ledger.isNearlyFull(ledger.httpClients)
+                || (accepted != null
+                        && accepted.descriptors().isNearlyFull()
+                        && ledger.isLargerPort(ledger.httpClients));
+    }
+
+    /** Charges a request and its connection to the caller, or responds with status 503. Without users, callers cannot be distinguished. */
+    static void identify(RoutingContext context, AuthenticatedCaller caller) {
+        if (caller.policy().isOpen()) {
+            return;
+        }
+        try {
+            visit(context)
+                    .identify(
+                            caller.identity().equals(Identity.NOBODY)
+                                    ? caller.address() + " (" + caller.origin().channel() + ")"
+                                    : caller.policy().label(caller.identity()));
+        } catch (ProblemException overloaded) {
+            Responses.fail(context, overloaded);
+        }
+    }
+
+    /**
+     * Charges a lock request to its credential until it is answered.
+     *
+     * @throws ProblemException if the remaining capacity is reserved for other credentials
+     */
+    public static void beginLockRequest(RoutingContext context, boolean nearLimit) {
+        visit(context).chargeWait(nearLimit);
     }
 
     private boolean isEssential(HttpServerRequest request) {
@@ -265,6 +329,11 @@ public final class RequestLimiter {
         private @Nullable Reservation head;
         private @Nullable Reservation body;
         private @Nullable Context bodyReader;
+        private @Nullable String credential;
+
+        /** Why the request is in the overflow, or null if it is not. */
+        private @Nullable String exceededLimit;
+
         private long expectedLength;
         private boolean waiting;
         private boolean over;
@@ -356,11 +425,70 @@ public final class RequestLimiter {
             return length <= SMALL_BODY_BYTES ? 0 : HttpLimits.COPIES * length;
         }
 
+        void identify(String name) {
+            if (over) {
+                return;
+            }
+            credential = name;
+            ConnectionSlot connection = slot;
+            if (connection != null) {
+                connection.chargeTo(name, usage.shares);
+                connection.requests++;
+                onComplete.add(() -> connection.requests--);
+            }
+            if (exceededLimit != null) {
+                chargeShare(name);
+            }
+            if ((exceededLimit != null || isNearlyFull()) && usage.shares.isCause(name)) {
+                closeWhenIdle();
+                if (exceededLimit != null && usage.overflow.get() > OVERFLOW_OF_CAUSE_MAX) {
+                    throw shareExceeded(name);
+                }
+            }
+        }
+
+        private void closeWhenIdle() {
+            ConnectionSlot connection = slot;
+            if (request.version() != HttpVersion.HTTP_2) {
+                request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+            } else if (connection != null) {
+                onClose.add(() -> {
+                    if (connection.requests == 0) {
+                        request.connection().shutdown();
+                    }
+                });
+            }
+        }
+
+        private void chargeShare(String name) {
+            usage.shares.add(name);
+            onComplete.add(() -> usage.shares.remove(name));
+        }
+
+        private ProblemException shareExceeded(String name) {
+            return overloaded(usage.shares.reject(name, loop.dependencies().alerts()));
+        }
+
+        void chargeWait(boolean nearLimit) {
+            String name = credential;
+            if (name == null || over) {
+                return;
+            } else if ((nearLimit || exceededLimit != null || isNearlyFull()) && usage.shares.isCause(name)) {
+                throw shareExceeded(name);
+            } else if (exceededLimit != null && usage.overflow.get() > OVERFLOW_WAITING_MAX) {
+                throw overloaded(exceededLimit);
+            }
+            chargeShare(name);
+        }
+
         void beginWaiting() {
             if (waiting || over) {
                 return;
             }
-            if (usage.waiting.get() >= limits.streamsMax()) {
+            boolean full = usage.waiting.get() >= limits.streamsMax();
+            chargeWait(full);
+            // For the other credentials, the limit on requests remains.
+            if (full && (credential == null || !usage.shares.hasCause())) {
                 throw ProblemException.overloaded("the limit of " + limits.streamsMax()
                         + " event streams and long polls is reached (http.waitingMax); close some, or retry later");
             }

@@ -184,6 +184,12 @@ public final class AccessPolicy {
         return tokens.get(id);
     }
 
+    /** Returns the identity as messages show it, with the name of an access token. */
+    public String label(Identity identity) {
+        Token token = identity.kind() == Identity.IdentityType.TOKEN ? token(identity.name()) : null;
+        return token == null ? identity.id() : identity.id() + " (" + token.name() + ")";
+    }
+
     /** Like {@link #isValid}, but accepts expired tokens. */
     public boolean isKnown(Identity identity) {
         return isValid(identity, 0);

@@ -18,6 +18,9 @@ public final class SubscriptionHandler {
     /** The maximum number of subscriptions per connection. */
     static final int FEEDS_MAX = 1_000;
 
+    /** A connection with more leaves a sixteenth of the memory to the others, as with watches. */
+    private static final int FEW_FEEDS = 64;
+
     /** A connection with this many subscriptions cannot add one that waits for its permission. */
     private static final int DENIED_FEEDS_MAX = 32;
 
@@ -38,7 +41,7 @@ public final class SubscriptionHandler {
             connection.respond(xid, ErrorCode.BAD_ARGUMENTS);
         } else if (!seen && !mayAwaitPermission(subscriber, r)) {
             connection.respond(xid, ErrorCode.NO_AUTH);
-        } else if (subscribers.size() >= FEEDS_MAX && !subscribers.containsKey(r.id())) {
+        } else if (!hasCapacity() && !subscribers.containsKey(r.id())) {
             connection.respond(xid, ErrorCode.THROTTLED);
         } else {
             SubscriptionCharge charge = new SubscriptionCharge(
@@ -93,6 +96,11 @@ public final class SubscriptionHandler {
                         connection.address(),
                         r.labels())
                 .authenticatedAs(SubscriberIdentity.onClientPort(connection.caller()));
+    }
+
+    private boolean hasCapacity() {
+        return subscribers.size() < FEEDS_MAX
+                && (subscribers.size() < FEW_FEEDS || loop.memory.hasCapacity(loop.memory.limit() / 16));
     }
 
     public void acknowledge(int xid, ClientRequest.AckDelivery r) {
