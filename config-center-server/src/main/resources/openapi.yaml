@@ -2396,6 +2396,15 @@ paths:
                       properties:
                         path: {type: string}
                         bytes: {type: integer, format: int64}
+                  scopes:
+                    type: array
+                    description: The largest scopes of locks and elections
+                    items:
+                      type: object
+                      properties:
+                        path: {type: string}
+                        bytes: {type: integer, format: int64}
+                        minHoldBytes: {type: integer, format: int64}
                   accounts:
                     type: array
                     description: Memory that the clients of this server use in addition to the data
@@ -2646,6 +2655,40 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ForcedRelease"}
+        "401": {$ref: "#/components/responses/AdminKeyRequired"}
+        default: {$ref: "#/components/responses/Problem"}
+  /api/v1/locks/clear:
+    post:
+      tags: [cluster]
+      operationId: clearLocks
+      x-permission: "administer lock:NAME"
+      summary: End the minimum holds under a prefix
+      description: Current holders and waiters are not affected. Not atomic; repeat the request while `more` is true.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [prefix, reason]
+              properties:
+                prefix: {type: string, minLength: 1, maxLength: 600, description: "Scope or lock name; a final `*` matches the rest of a segment"}
+                reason: {type: string, minLength: 1, maxLength: 500, description: Reason for the audit log}
+                withData: {type: boolean, default: false, description: "Also delete counters, latches, barriers and semaphore limits"}
+      security: [{adminKey: []}, {}]
+      responses:
+        "200":
+          description: The deleted minimum holds and znodes
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [minHolds, znodes, more]
+                properties:
+                  minHolds: {type: integer}
+                  znodes: {type: integer}
+                  more: {type: boolean}
         "401": {$ref: "#/components/responses/AdminKeyRequired"}
         default: {$ref: "#/components/responses/Problem"}
   /api/v1/leases:
@@ -5180,7 +5223,7 @@ components:
               id: {$ref: "#/components/schemas/SessionId"}
               timeoutMs: {type: integer}
               address: {type: [string, "null"], description: Null if the session is connected to another server}
-              user: {type: [string, "null"], description: "The authenticated user, or null if the session is unauthenticated"}
+              user: {type: [string, "null"], description: "The user or access token of the session or lease, if any"}
               connection:
                 type: [object, "null"]
                 description: The session's connection to any server, as far as this server can determine

@@ -261,6 +261,7 @@ async function cluster() {
   await done(client.GET("/api/v1/sessions"));
   await refused(404, client.DELETE("/api/v1/sessions/{session}", { params: { path: { session: "0x1" } } }));
   await done(client.GET("/api/v1/memory"));
+  await done(client.POST("/api/v1/locks/clear", { body: { prefix: "unused", reason: "a test" } }));
   await done(client.POST("/api/v1/memory/free", { body: { dryRun: true } }));
   const { events } = await done(client.GET("/api/v1/cluster/timeline", { params: { query: { limit: 5 } } }));
   expect(events.length > 0, "something has happened");

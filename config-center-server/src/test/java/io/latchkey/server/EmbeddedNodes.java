@@ -77,7 +77,7 @@ public final class EmbeddedNodes implements AutoCloseable {
         start(id, config(id, Path.of("memory"), settings), disk -> storage);
     }
 
-    private void start(int id, ServerConfig config, NodeEnvironment environment) throws Exception {
+    void start(int id, ServerConfig config, NodeEnvironment environment) throws Exception {
         Waiting.get(deploy(id, config, environment));
         if (servers.isEmpty()) {
             Waiting.until("the server is ready", node(id)::isReady);

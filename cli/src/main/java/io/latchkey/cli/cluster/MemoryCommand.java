@@ -2,6 +2,7 @@ package io.latchkey.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.latchkey.cli.support.AdminCommand;
+import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.ApiCommand;
 import io.latchkey.cli.support.CommandResult;
 import io.latchkey.cli.support.ConfirmationOption;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "memory",
         description = "Show what uses the memory of a server; 'free' purges deleted keys and old versions.",
         synopsisSubcommandLabel = "[COMMAND]",
-        subcommands = MemoryCommand.Free.class,
+        subcommands = {MemoryCommand.Free.class, MemoryCommand.Clear.class},
         footer = {
             "  latchkey memory",
             "  latchkey memory free --dry-run",
@@ -52,6 +53,8 @@ public final class MemoryCommand extends ApiCommand {
         });
         add(lines, new Table("OTHER ZNODES", "TOTAL"), memory.path("znodes"), each ->
                 new String[] {each.path("path").asText(), size(each.path("bytes"))});
+        add(lines, new Table("SCOPE", "TOTAL", "MINIMUM HOLDS"), memory.path("scopes"), each ->
+                new String[] {each.path("path").asText(), size(each.path("bytes")), size(each.path("minHoldBytes"))});
         Table accounts =
                 new Table("SERVER " + memory.path("serverId").asText(), "IN USE", "LIMIT", "REJECTED", "PURPOSE");
         add(lines, accounts, memory.path("accounts"), each -> new String[] {
@@ -90,6 +93,57 @@ public final class MemoryCommand extends ApiCommand {
             return bytes + " B";
         }
         return bytes < 1_000_000 ? bytes / 1_000 + " KB" : String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
+    }
+
+    @Command(
+            name = "clear",
+            description =
+                    "End the minimum holds of all locks under a prefix. Current holders and waiters are not affected.",
+            footer = {
+                "  latchkey memory clear mail/message --reason 'one lock per message'",
+                "  latchkey memory clear 'order-*' --reason 'one lock per order'"
+            })
+    static final class Clear extends AdminCommand {
+        @Parameters(
+                paramLabel = "PREFIX",
+                description = "Scope, full lock name or path under /locks. A final * matches the rest of a segment.")
+        private String prefix = "";
+
+        @Option(
+                names = "--reason",
+                paramLabel = "TEXT",
+                required = true,
+                description = "Reason for the audit log. 1 to 500 characters.")
+        private String reason = "";
+
+        @Option(names = "--with-data", description = "Also delete counters, latches, barriers and semaphore limits.")
+        private boolean withData;
+
+        @Option(
+                names = {"-y", "--yes"},
+                description = "Do not prompt for confirmation.")
+        private boolean confirmed;
+
+        @Override
+        protected CommandResult execute() throws InterruptedException {
+            if (!confirmed) {
+                confirm("end all minimum holds" + (withData ? " and delete all data" : "") + " under " + prefix
+                        + "? The work that they protect can then run again.");
+            }
+            Map<String, Object> body =
+                    Map.of("prefix", prefix.replaceFirst("^/locks/", ""), "reason", reason, "withData", withData);
+            long minHolds = 0;
+            long znodes = 0;
+            JsonNode step;
+            do {
+                step = send("POST", "/locks/clear", body);
+                minHolds += step.path("minHolds").asLong();
+                znodes += step.path("znodes").asLong();
+            } while (step.path("more").asBoolean());
+            return new CommandResult(
+                    ApiClient.object().put("minHolds", minHolds).put("znodes", znodes),
+                    "Minimum holds ended: " + minHolds + ". Znodes deleted: " + znodes + ".");
+        }
     }
 
     @Command(

@@ -138,13 +138,22 @@ public final class AuditEventRecorder {
      */
     public static @Nullable Request request(
             DataTree tree, RequestAttribution by, String action, String target, String result) {
+        return request(tree, AuditRecord.buildFields(by, action, target, result, ""));
+    }
+
+    private static @Nullable Request request(DataTree tree, JsonObject fields) {
         if (AuditTrail.node(tree) == null) {
             return null;
         }
-        byte[] record = AuditRecord.buildFields(by, action, target, result, "")
-                .toBuffer()
-                .getBytes();
+        byte[] record = fields.toBuffer().getBytes();
         return new Request.SetData(AuditTrail.PATH, record, Request.ANY_VERSION);
+    }
+
+    /** Like {@link #request}, for the cleanup of the locks under a path. */
+    public static @Nullable Request lockCleanup(DataTree tree, RequestAttribution by, String path, String detail) {
+        return request(
+                tree,
+                AuditRecord.buildFields(by, "delete", "lock", "done", detail).put("path", path));
     }
 
     /** Writes several records atomically. Fails if they could not be written. */

@@ -46,7 +46,18 @@ public record WritePriorities(PendingStores stores) implements WriteClassifier {
             List.of(ReservedPath.ACCESS, ReservedPath.FORCED_RELEASES, ReservedPath.DEADLOCKS, ReservedPath.BACKUP);
 
     @Override
-    public WritePriority classify(Submission submission, DataTree before, DataTree.Applied applied) {
+    public WritePriority classify(Submission submission, DataTree before, DataTree.Applied applied, long bytesMax) {
+        WritePriority priority = byKind(submission, before, applied);
+        DataShortage shortage = new DataShortage(before, bytesMax);
+        if (priority == WritePriority.DATA) {
+            return shortage.isBystander(applied.changes()) ? WritePriority.BYSTANDER_DATA : priority;
+        }
+        return priority.isSessionScoped() && shortage.addsToLockFlood(applied.changes())
+                ? WritePriority.DATA
+                : priority;
+    }
+
+    private WritePriority byKind(Submission submission, DataTree before, DataTree.Applied applied) {
         WritePriority ofOperations = priority(submission.request(), before, applied.tree());
         WritePriority ofEffects = switch (ChangeEffects.urgency(
                 stores, before, applied.tree(), applied.changes(), submission.caller(), submission.note())) {

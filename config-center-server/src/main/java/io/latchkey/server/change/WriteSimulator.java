@@ -110,7 +110,9 @@ public final class WriteSimulator {
 
         private boolean fits(DataTree.Applied applied, Submission submission, long limit, boolean useReserve) {
             long bytes = applied.tree().memoryBytes() + reservedBytes;
-            if (bytes <= limit) {
+            if (bytes <= limit
+                    || (bytes <= limit / 100 * WritePriority.BYSTANDER_DATA.ceiling
+                            && new DataShortage(tree, limit).isBystander(applied.changes()))) {
                 return true;
             }
             return (useReserve || bytes <= limit / 100 * WritePriority.CORRECTION.ceiling)

@@ -40,6 +40,7 @@ import io.latchkey.server.http.config.SplitRoutes;
 import io.latchkey.server.http.config.SubscriptionRoutes;
 import io.latchkey.server.http.locks.ForcedReleaseRoutes;
 import io.latchkey.server.http.locks.LeaseRoutes;
+import io.latchkey.server.http.locks.LockCleanupRoutes;
 import io.latchkey.server.http.locks.LockEventRoutes;
 import io.latchkey.server.http.locks.LockHistoryRoutes;
 import io.latchkey.server.http.locks.LockRoutes;
@@ -143,6 +144,7 @@ final class ApiRouter {
         endpoints.addAll(new LockViewRoutes(loop).endpoints());
         endpoints.addAll(new LockHistoryRoutes(loop).endpoints());
         endpoints.addAll(new ForcedReleaseRoutes(loop).endpoints());
+        endpoints.addAll(new LockCleanupRoutes(loop).endpoints());
         endpoints.addAll(new LeaseRoutes(loop).endpoints());
         endpoints.addAll(new LockRoutes(loop, QueueKind.LOCK).endpoints());
         endpoints.addAll(new LockRoutes(loop, QueueKind.ELECTION).endpoints());

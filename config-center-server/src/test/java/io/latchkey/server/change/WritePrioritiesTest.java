@@ -68,7 +68,7 @@ class WritePrioritiesTest {
         submit(create("/latchkey/drafts/app", CreateMode.PERSISTENT, 0));
         submit(new Request.Create(
                 path, (head + "\"version\":1}").getBytes(StandardCharsets.UTF_8), Acl.OPEN, CreateMode.PERSISTENT));
-        max = tree.memoryBytes();
+        max = tree.memoryBytes() * 100 / 103;
 
         assertThat(submit(new Request.SetData(
                         path, (head + "\"version\":2}\na much longer value").getBytes(StandardCharsets.UTF_8), -1)))
@@ -80,6 +80,9 @@ class WritePrioritiesTest {
 
     @Test
     void only_listed_requests_may_use_the_reserve() {
+        assertThat(flood(i -> create("/latchkey/unknown/" + i, CreateMode.PERSISTENT, 0)))
+                .as("writes of a bystander")
+                .isPositive();
         for (String path : List.of("drafts/app", "gray/app", "namespaces/app/formats", "unknown/feature")) {
             assertThat(submit(create("/latchkey/" + path, CreateMode.PERSISTENT, 1)))
                     .as(path)
@@ -123,7 +126,7 @@ class WritePrioritiesTest {
                 .isPositive();
         assertThat(flood(i -> create("/latchkey/access/" + i, CreateMode.PERSISTENT, 100)))
                 .isPositive();
-        assertThat(tree.memoryBytes()).isLessThan(max * 110 / 100);
+        assertThat(tree.memoryBytes()).isLessThan(max * 113 / 100);
         assertThat(flood(i -> create("/latchkey/history/" + i, CreateMode.PERSISTENT, 0)))
                 .isPositive();
         assertThat(flood(i -> create("/locks/lock-", CreateMode.EPHEMERAL_SEQUENTIAL, 100)))

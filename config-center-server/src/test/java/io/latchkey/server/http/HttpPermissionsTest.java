@@ -46,6 +46,8 @@ class HttpPermissionsTest extends AuthenticatedServerTestBase {
                     .put("entry", "x")
                     .put("token", "1")
                     .put("reason", "to see"),
+            "POST /locks/clear",
+            JsonObject.of("prefix", "orders/17", "reason", "to see"),
             "POST /memory/free",
             new JsonObject().put("namespace", "orders").put("dryRun", true),
             "POST /tree/copy",

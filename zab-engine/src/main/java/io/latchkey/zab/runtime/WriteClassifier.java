@@ -9,8 +9,11 @@ import io.latchkey.zab.tree.Submission;
  */
 public interface WriteClassifier {
     /** Grants no request a part of the reserve. */
-    WriteClassifier NO_RESERVE = (submission, before, applied) -> WritePriority.DATA;
+    WriteClassifier NO_RESERVE = (submission, before, applied, bytesMax) -> WritePriority.DATA;
 
-    /** @param applied the result of the request, including what write rules add */
-    WritePriority classify(Submission submission, DataTree before, DataTree.Applied applied);
+    /**
+     * @param applied the result of the request, including what write rules add
+     * @param bytesMax the data limit
+     */
+    WritePriority classify(Submission submission, DataTree before, DataTree.Applied applied, long bytesMax);
 }

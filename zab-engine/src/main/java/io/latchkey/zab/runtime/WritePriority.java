@@ -6,18 +6,20 @@ package io.latchkey.zab.runtime;
  */
 public enum WritePriority {
     DATA(100, 0),
+    /** Ordinary writes of the applications that have not caused the shortage. */
+    BYSTANDER_DATA(103, 0),
     /** Small sequential ephemerals, which other libraries use for locks and elections. */
-    RECIPE_ENTRY(102, 1),
+    RECIPE_ENTRY(105, 1),
     /** Empty containers, which other libraries create before a lock entry. */
-    LOCK_PARENT(104, 2),
+    LOCK_PARENT(107, 2),
     /** Small writes that replace harmful data. They can be repeated at will. */
-    CORRECTION(105, 1),
+    CORRECTION(108, 1),
     /** Operations that an operator needs to free memory: signing in and changing retention settings. */
-    ADMINISTRATION(106, 2),
+    ADMINISTRATION(109, 2),
     /** A deletion can grow the tree, because write rules record it. */
-    DELETION(115, 1),
+    DELETION(118, 1),
     /** Writes that stop something in progress, and whose number is therefore bounded. */
-    WITHDRAWAL(120, 2),
+    WITHDRAWAL(121, 2),
     /** Sessions and lock entries. */
     LOCK(125, 8);
 

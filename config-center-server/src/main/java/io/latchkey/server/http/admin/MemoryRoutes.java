@@ -29,6 +29,7 @@ import io.latchkey.server.security.authz.Action;
 import io.latchkey.server.security.authz.Resource;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NamespaceUse;
+import io.latchkey.zab.tree.PrefixUse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -40,6 +41,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -81,6 +83,16 @@ public record MemoryRoutes(HttpLoopContext loop) {
                     .put("sessionScopedBytes", tree.sessionScopedBytes())
                     .put("namespaces", namespaces(tree, caller, NamespaceQuota.of(limit), purgesNamespaces))
                     .put("znodes", znodes(tree, caller))
+                    .put(
+                            "scopes",
+                            ApiJson.array(
+                                    scopes(tree, caller),
+                                    scope -> new JsonObject()
+                                            .put("path", scope.getKey())
+                                            .put("bytes", scope.getValue().bytes())
+                                            .put(
+                                                    "minHoldBytes",
+                                                    scope.getValue().tombstoneBytes())))
                     .put("accounts", ApiJson.array(loop.dependencies().ledger().accounts(), MemoryRoutes::json)));
         });
     }
@@ -121,6 +133,17 @@ public record MemoryRoutes(HttpLoopContext loop) {
                 ? new NamespacePurge(namespace, loop.dependencies().pending()).bytes(tree)
                 : 0;
         return remains == 0 ? memory : memory.asDeleted(remains);
+    }
+
+    /** The large scopes of locks and elections that the caller may read, largest first. */
+    static List<Map.Entry<String, PrefixUse>> scopes(DataTree tree, AuthenticatedCaller caller) {
+        return tree.largePrefixes().entrySet().stream()
+                .filter(each ->
+                        ZPath.isAtOrBelow(each.getKey(), "/locks") || ZPath.isAtOrBelow(each.getKey(), "/elections"))
+                .filter(each -> caller.canRead(each.getKey()))
+                .sorted(Comparator.comparingLong(each -> -each.getValue().bytes()))
+                .limit(LISTED_MAX)
+                .toList();
     }
 
     /** The top-level znodes, without what is charged to namespaces. */

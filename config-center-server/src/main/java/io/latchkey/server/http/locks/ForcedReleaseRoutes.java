@@ -66,12 +66,17 @@ public record ForcedReleaseRoutes(HttpLoopContext loop) {
                 }));
     }
 
-    private static ForcedReleases.ReleaseRequest order(ApiRequest request, JsonObject json) {
+    static String reason(JsonObject json) {
         String reason = BodyFields.text(json, "reason").strip();
         if (reason.isEmpty() || reason.length() > REASON_MAX) {
             throw ProblemException.badRequest(
                     "\"reason\" is required and must have 1 to " + REASON_MAX + " characters");
         }
+        return reason;
+    }
+
+    private static ForcedReleases.ReleaseRequest order(ApiRequest request, JsonObject json) {
+        String reason = reason(json);
         return new ForcedReleases.ReleaseRequest(
                 BodyFields.text(json, "path"),
                 BodyFields.text(json, "entry"),

@@ -85,15 +85,16 @@ public record LeaseRoutes(HttpLoopContext loop) {
                     .put("lease", lease.encode())
                     .put("session", ApiJson.session(lease.sessionId()))
                     .put("ttlMs", ttlMs);
-            // A session that cannot be bound expires unused.
-            return sessions.bind(sessions.sessionIn(lease, committed.tree())).map(bound -> {
+            return sessions.bind(sessions.sessionIn(lease, committed.tree())).compose(bound -> {
                 if (!bound) {
-                    throw outOfMemory();
+                    // Otherwise the retries of a rejected client would use up the reserve for sessions.
+                    return loop.submit(Submission.ofServer(new Request.CloseSession(lease.sessionId())))
+                            .transform(closed -> Future.failedFuture(outOfMemory()));
                 }
                 loop.cluster()
                         .renewals()
                         .renewed(lease.sessionId(), sessions.caller().address(), ttlMs);
-                return new ApiResponse(201, Map.of(), json);
+                return Future.succeededFuture(new ApiResponse(201, Map.of(), json));
             });
         });
     }

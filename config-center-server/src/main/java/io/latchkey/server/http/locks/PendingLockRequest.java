@@ -264,6 +264,9 @@ public final class PendingLockRequest {
             case NO_CHILDREN_FOR_EPHEMERALS ->
                 ProblemException.conflict(
                         "the path of lock '" + wanted.name() + "' contains an ephemeral znode; choose another name");
+            case QUOTA_EXCEEDED ->
+                ProblemException.conflict("the leader rejected the lock request: " + reason
+                        + "; release locks, or see 'latchkey memory' and 'latchkey memory clear'");
             default -> ProblemException.conflict("the leader rejected the lock request: " + reason);
         };
     }

@@ -74,6 +74,7 @@ class AdminKeyTest {
                         "POST /api/v1/cluster/backup",
                         "DELETE /api/v1/sessions/{session}",
                         "POST /api/v1/memory/free",
+                        "POST /api/v1/locks/clear",
                         "GET /api/v1/webhooks",
                         "POST /api/v1/webhooks",
                         "DELETE /api/v1/webhooks/{webhook}",

@@ -175,7 +175,7 @@ final class AccessOperations {
         List.of(moving, staying).forEach(lease -> run.send(actor, "DELETE", "/api/v1/leases/" + lease, "", ""));
     }
 
-    private static String openLease(Run run, Actor actor) {
+    static String openLease(Run run, Actor actor) {
         return run.send(actor, "POST", "/api/v1/leases", JSON, "{\"ttlMs\":40000}")
                 .json()
                 .getString("lease");

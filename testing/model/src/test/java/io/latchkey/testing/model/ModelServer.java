@@ -245,10 +245,15 @@ final class ModelServer implements AutoCloseable {
 
     /** Stores ever smaller znodes until even an empty one is rejected. */
     void fill() {
-        submit(new Request.Create(BALLAST, null, Acl.OPEN, CreateMode.PERSISTENT));
+        fill(BALLAST);
+        fill(BALLAST + "-bystander"); // Otherwise the namespaces could still use the reserve.
+    }
+
+    private void fill(String root) {
+        submit(new Request.Create(root, null, Acl.OPEN, CreateMode.PERSISTENT));
         for (int bytes = BALLAST_BYTES_MAX; bytes > 0; bytes /= 8) {
             Request create =
-                    new Request.Create(BALLAST + "/", new byte[bytes], Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
+                    new Request.Create(root + "/", new byte[bytes], Acl.OPEN, CreateMode.PERSISTENT_SEQUENTIAL);
             boolean stored = true;
             while (stored) {
                 stored = submit(create);
@@ -258,10 +263,15 @@ final class ModelServer implements AutoCloseable {
 
     /** Deletes what {@link #fill} stored. */
     void free() {
-        ZNode ballast = tree().node(BALLAST);
+        free(BALLAST);
+        free(BALLAST + "-bystander");
+    }
+
+    private void free(String root) {
+        ZNode ballast = tree().node(root);
         if (ballast != null) {
             submit(new Request.Multi(ballast.childNames().stream()
-                    .<Request>map(name -> new Request.Delete(BALLAST + "/" + name, Request.ANY_VERSION))
+                    .<Request>map(name -> new Request.Delete(root + "/" + name, Request.ANY_VERSION))
                     .toList()));
         }
     }

@@ -15,7 +15,10 @@ final class NamespaceOperations {
             new Operation("formats", 25, NamespaceOperations::formats),
             new Operation("delete namespace", 6, NamespaceOperations::delete),
             new Operation("create namespace", 12, NamespaceOperations::create),
-            new Operation("purge", 4, (run, random) -> purge(administration(run, random), random)));
+            new Operation("purge", 4, (run, random) -> {
+                purge(administration(run, random), random);
+                LockOperations.clear(run, random);
+            }));
 
     private NamespaceOperations() {}
 

@@ -20,6 +20,7 @@ enum Operation {
     MOVE_JOURNAL(Impact.NONE),
     RENEW_CERTIFICATES(Impact.NONE),
     BACK_UP(Impact.NONE),
+    CLEAR_LOCKS(Impact.NONE),
     ROTATE_TOKEN(Impact.NONE),
     ROTATE_DURING_FAILOVER(Impact.UNANSWERED_PUBLISH, "LatchkeyMemberMissing"),
     EXPIRE_TOKEN(Impact.OUTAGE, "LatchkeyTokenRejected"),

@@ -98,6 +98,7 @@ final class Operator {
                 case MOVE_JOURNAL -> moveJournal(target(servers));
                 case RENEW_CERTIFICATES -> renewCertificates();
                 case BACK_UP -> cluster.run("latchkey backup backups --keep 14");
+                case CLEAR_LOCKS -> clearLocks();
                 case ROTATE_TOKEN -> {
                     rotateToken("90d");
                     endOverlap();
@@ -168,6 +169,14 @@ final class Operator {
                 printf %d >git/orders/pool.max-size""".formatted(++lastSize));
         change(lastSize, "latchkey apply -f git --prune --timeout 90s --token-file ci.token");
         cluster.run("latchkey namespace orders --require-rollout false --no-plan");
+    }
+
+    /** Ends the minimum hold of another team, which must not affect those of the applications. */
+    private void clearLocks() throws IOException, InterruptedException {
+        cluster.run("""
+                latchkey lock mail/message/1 --try --min-hold 1h -- true
+                latchkey memory clear mail/message --reason 'one lock per message' --yes
+                latchkey lock mail/message/1 --try -- true""");
     }
 
     private void deploy(Application application) throws IOException, InterruptedException {

@@ -33,7 +33,13 @@ final class DataLimitChecks {
                 || request instanceof Request.Acquire
                 || request instanceof Request.TakePermits
                 || MinHold.requestedBy(request) != null;
-        boolean justified = reserved
+        // Locks lose the reserve if they have caused the shortage.
+        boolean flooded = (request instanceof Request.Acquire || request instanceof Request.TakePermits)
+                && (tree.smallPrefixes().sessionScopedBytes() > limit / 100 * 25
+                        || tree.smallPrefixes().tombstoneBytes() > limit / 100 * 2
+                        || tree.largePrefixes().values().stream()
+                                .anyMatch(use -> use.sessionScopedBytes() > limit / 100 * 8));
+        boolean justified = reserved && !flooded
                 ? bytes + LOCK_BYTES_MAX > limit / 100 * 125
                 : bytes + REQUEST_BYTES_MAX > limit && !(request instanceof Request.CloseSession);
         verdict.that(
@@ -48,7 +54,7 @@ final class DataLimitChecks {
                 && !create.path().startsWith(SimLocker.ROOT + "/")) {
             long bytes = tree.memoryBytes() + create.data().length;
             verdict.that(
-                    bytes <= sim.limits().dataBytesMax(),
+                    bytes / 103 <= sim.limits().dataBytesMax() / 100,
                     CHECKER,
                     () -> "creating " + create.path() + " exceeded the limit, with " + bytes + " bytes");
         }

@@ -45,7 +45,7 @@ public final class DataLimit {
         if (bytes <= max || mustSucceed(submission.request())) {
             return true;
         }
-        WritePriority priority = classifier.classify(submission, before, applied);
+        WritePriority priority = classifier.classify(submission, before, applied, max);
         long percent = max / 100;
         if (bytes <= percent * priority.ceiling) {
             return true;
