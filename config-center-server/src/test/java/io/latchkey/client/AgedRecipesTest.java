@@ -101,6 +101,25 @@ class AgedRecipesTest {
 
     @Nested
     class Semaphores extends SemaphoreTest {
+        /** Curator misorders wrapped numbers, so its tests first follow the advice of the server's warning. */
+        private void restartSequence() throws Exception {
+            bench.server.remove("/locks/pool/locks");
+        }
+
+        @Test
+        @Override
+        void curator_and_latchkey_semaphores_wait_for_each_other() throws Exception {
+            restartSequence();
+            super.curator_and_latchkey_semaphores_wait_for_each_other();
+        }
+
+        @Test
+        @Override
+        void curator_and_latchkey_holders_never_exceed_the_maximum() throws Exception {
+            restartSequence();
+            super.curator_and_latchkey_holders_never_exceed_the_maximum();
+        }
+
         @Override
         ClientTestBed bench(Path home) {
             return aged(SIGNED_WRAP, false, "/locks/pool/locks", "/locks/pool/leases");
