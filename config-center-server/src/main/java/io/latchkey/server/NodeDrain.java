@@ -25,7 +25,10 @@ final class NodeDrain {
 
     private static final long TRANSFER_MS = 1_000;
 
-    /** The time for clients to read their last response, or to send the request for which they have just connected. */
+    /** The time for a distant client to complete its TLS handshake, and send the request for which it has connected. */
+    private static final long FIRST_REQUEST_MS = 1_500;
+
+    /** The time for clients to read their last response. */
     private static final long LINGER_MS = 250;
 
     private static final long POLL_MS = 5;
@@ -72,7 +75,8 @@ final class NodeDrain {
         http.drain();
         Future<?> drained = clients.drain();
         BooleanSupplier responded = () -> drained.isComplete() && !http.isBusy();
-        return await(TOTAL_MS, responded)
+        return await(FIRST_REQUEST_MS, () -> !http.expectsFirstRequest())
+                .compose(done -> await(TOTAL_MS, responded))
                 .compose(done -> await(LINGER_MS, () -> !clients.hasConnections() && http.connections() == 0))
                 .compose(done -> await(TOTAL_MS, responded));
     }

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ClientOptions;
 import io.latchkey.client.ConfigClient;
+import io.latchkey.client.testing.SlowLink;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.http.CheckedHttpClient;
 import io.vertx.core.json.JsonObject;
+import java.io.OutputStream;
 import java.net.ConnectException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,6 +87,29 @@ class NodeDrainTest {
                             .as(stored)
                             .isEqualTo(each.writes().get());
                 }
+            }
+        }
+    }
+
+    @Test
+    void a_distant_client_that_has_just_connected_gets_its_response() throws Exception {
+        try (EmbeddedNodes nodes = EmbeddedNodes.standalone()) {
+            nodes.start(1, Map.of());
+            nodes.awaitAll();
+            URI key = nodes.request(1, KEYS + "a").build().uri();
+            try (Socket socket = new Socket(key.getHost(), key.getPort());
+                    OutputStream link = new SlowLink(Duration.ofSeconds(1), 10).to(socket.getOutputStream(), true)) {
+                put(CheckedHttpClient.create(), key, 1); // The server accepts connections in order.
+                link.write("PUT %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\nv2"
+                        .formatted(key.getPath())
+                        .getBytes(StandardCharsets.US_ASCII));
+
+                Waiting.get(nodes.node(1).drain().toCompletionStage());
+                nodes.stop(1);
+
+                assertThat(socket.getInputStream())
+                        .asString(StandardCharsets.UTF_8)
+                        .startsWith("HTTP/1.1 200");
             }
         }
     }

@@ -69,6 +69,9 @@ public final class ConnectionGate implements Predicate<Channel> {
         }
         // Otherwise a credential would be blamed for the connections that never authenticate.
         slot.chargeTo("unidentified clients", server.usage().shares);
+        if (!grpc) {
+            slot.countAsNew(server.usage().newConnections);
+        }
         accepted.config().setWriteBufferWaterMark(WATER_MARK);
         H2cUpgradeFilter.install(accepted);
         accepted.pipeline().addFirst(slot);

@@ -15,6 +15,7 @@ import io.vertx.core.http.impl.HttpServerConnection;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,7 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     /** The large HTTP/2 responses that wait until the connection is no longer congested, in FIFO order. */
     final Set<ResponseQueue> yielding = new LinkedHashSet<>();
 
+    private @Nullable AtomicInteger newConnections;
     private long undecodedBytes;
     private @Nullable String credential;
 
@@ -111,8 +113,22 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Counts this connection until its first request arrives or it closes. */
+    void countAsNew(AtomicInteger count) {
+        newConnections = count;
+        count.incrementAndGet();
+    }
+
+    private void stopCountingAsNew() {
+        if (newConnections != null) {
+            newConnections.decrementAndGet();
+            newConnections = null;
+        }
+    }
+
     /** Reports that the decoder has delivered the head of an HTTP request. */
     void headDecoded() {
+        stopCountingAsNew();
         undecodedBytes = 0;
     }
 
@@ -160,6 +176,7 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
     }
 
     void release() {
+        stopCountingAsNew();
         charge.resize(0);
     }
 }

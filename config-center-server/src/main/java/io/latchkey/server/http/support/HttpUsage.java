@@ -20,6 +20,9 @@ public final class HttpUsage {
 
     final ClientShares shares = new ClientShares("the HTTP port");
 
+    /** Open connections whose first request has not arrived. */
+    final AtomicInteger newConnections = new AtomicInteger();
+
     /** Whether the server is stopping, so that clients must move to another one. */
     volatile boolean draining;
 
@@ -31,6 +34,10 @@ public final class HttpUsage {
 
     public int connections() {
         return connections.getAsInt();
+    }
+
+    public boolean expectsFirstRequest() {
+        return newConnections.get() > 0;
     }
 
     public int waiting() {
