@@ -32,6 +32,12 @@ function HoldRow({ hold, named }) {
   </tr>`;
 }
 
+/** @param named whether the table has a column for the lock */
+export const HoldTable = ({ holds, named, label }) => html`<div class="scroll" role="group" tabindex="0" aria-label=${label}><table class="stacked">
+  <${TableHead} names=${[...(named ? ['name'] : []), 'holder', 'granted.long', 'duration', 'wait', 'token', 'outcome']} />
+  <tbody>${holds.map(hold => html`<${HoldRow} key=${hold.token + hold.path} hold=${hold} named=${named} />`)}</tbody>
+</table></div>`;
+
 function Gaps({ history: { gaps, servers } }) {
   const line = gap => html`<p>${t(gap.fromMs ? 'holds.missing' : 'holds.missing.before',
     { from: formatDateTime(gap.fromMs), to: formatDateTime(gap.toMs), reason: t(`holds.gap.${gap.reason}`) })}</p>`;
@@ -81,10 +87,7 @@ export function LockHistory({ path }) {
     ${answer?.preceding && html`<p class="banner plain" role="status">${t('holds.preceding')}</p>`}
     ${answer?.holds.length > 0 && html`
       <${HoldTimeline} history=${answer} span=${spanOf(answer.holds, answer.nowMs, selected)} selected=${selected} labelOf=${path ? holderOf : hold => hold.name} />
-      <div class="scroll" role="group" tabindex="0" aria-label=${t('holds.title')}><table class="stacked">
-        <${TableHead} names=${[...(path ? [] : ['name']), 'holder', 'granted.long', 'duration', 'wait', 'token', 'outcome']} />
-        <tbody>${answer.holds.map(hold => html`<${HoldRow} key=${hold.token + hold.path} hold=${hold} named=${!path} />`)}</tbody>
-      </table></div>`}
+      <${HoldTable} holds=${answer.holds} named=${!path} label=${t('holds.title')} />`}
     <div class="row">
       ${filters.before && html`<button type="button" onClick=${() => setQuery({ before: '' })}>${t('holds.newest')}</button>`}
       ${answer?.next && html`<button type="button" onClick=${() => setQuery({ before: answer.next })}>${t('holds.older')}</button>`}

@@ -1,4 +1,4 @@
-// All locks that are held or requested.
+// All locks that are held or requested, and the latest holds.
 import { html, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Chart } from '../components/chart.js';
@@ -15,6 +15,8 @@ import { parseFencingToken } from '../logic/zxid.js';
 import { link, route, setQuery, useTitle } from '../state.js';
 import { Deadlocks } from './deadlocks.js';
 import { findFreeLocks, historyLink } from './free-locks.js';
+import { useLatestHolds } from './latest-holds.js';
+import { HoldTable } from './lock-history.js';
 import { RemoveEntryDialog } from './remove-entry-dialog.js';
 import { HeldSince, LockKind, MinHold, TableHead, TokenCell } from './shared.js';
 
@@ -70,8 +72,8 @@ function FreeLocks({ filter, shown }) {
 function Table({ answer, at, filter, sessions, onTake }) {
   const locks = answer.locks.map(lock => ({ ...lock, holders: withOwnerLabels(lock.holders, sessions), queue: withOwnerLabels(lock.queue, sessions) }));
   const shown = filterLocks(locks, filter, PLACES);
+  if (!filter && !shown.length) return null;
   return html`<section class="panel scroll" tabindex="0" aria-label=${t('locks.title')}>
-    ${!filter && !shown.length && html`<div class="empty"><p>${t('locks.none')}</p><${LockSnippet} /></div>`}
     ${shown.length > 0 && html`<table id="locks" class="stacked">
       <${TableHead} names=${['name', 'holder', 'since.held', 'waiting', 'token']} last=${t('locks.actions')} />
       <tbody>${shown.slice(0, SHOWN).map(lock => html`<${Row} key=${lock.path} lock=${lock} answer=${answer} at=${at} onTake=${onTake} />`)}</tbody>
@@ -83,6 +85,19 @@ function Table({ answer, at, filter, sessions, onTake }) {
     ${answer.locks.length < answer.total && html`<p class="quiet">${
       t(filter ? 'locks.searched' : 'locks.cut', { shown: formatNumber(answer.locks.length), total: formatNumber(answer.total) })}</p>`}
   </section>`;
+}
+
+/** The latest holds, or the first steps if no lock has been used. */
+function LatestHolds({ answer, at }) {
+  const holds = useLatestHolds(answer.nowMs - at);
+  const idle = !answer.locks.length;
+  if (!holds) return html`<${Skeleton} />`;
+  if (!holds.length) return idle && html`<section class="panel"><div class="empty"><p>${t('locks.none')}</p><${LockSnippet} /></div></section>`;
+  return html`${idle && html`<p class="quiet">${t('locks.none')}</p>`}
+    <section class="panel" id="latest-holds"><h2>${t('holds.latest')}</h2>
+      <${HoldTable} holds=${holds} named label=${t('holds.latest')} />
+      <details><summary>${t('locks.example')}</summary><${LockSnippet} /></details>
+    </section>`;
 }
 
 /** Chart of the number of lock waiters. */
@@ -118,6 +133,7 @@ export function LockList() {
     <${Deadlocks} sessions=${sessions} onTake=${mayTake && setTaking} />
     ${answer ? html`<${Table} answer=${answer} at=${at} filter=${filter.trim()} sessions=${sessions} onTake=${mayTake && setTaking} />`
       : !error && html`<${Skeleton} />`}
+    ${answer && !filtered && html`<${LatestHolds} answer=${answer} at=${at} />`}
     <${Contention} />
     <${ForcedReleases} filter=${filter} />
     ${taking && html`<${RemoveEntryDialog} ...${taking} onClose=${() => setTaking(null)} onDone=${() => { setTaking(null); refresh(); }} />`}

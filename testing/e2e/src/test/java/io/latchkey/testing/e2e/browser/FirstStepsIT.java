@@ -164,6 +164,8 @@ class FirstStepsIT extends BrowserTestBase {
         second.interrupt();
 
         go("locks");
+        browser.see("#latest-holds a", "demo");
+        accessibility.checkContrast("latest holds");
         browser.fill("main input[type=search]", "DEM");
         browser.see("#free-locks a", "demo");
         browser.pressWithControl("k");
@@ -207,7 +209,7 @@ class FirstStepsIT extends BrowserTestBase {
 
         cluster.configure(1, "client:\n  tlsPort: " + Ports.free() + "\n");
         restartAndOpen("locks");
-        browser.see("#lock-snippet pre", "--tls");
+        assertThat(lockSnippet()).contains("--tls");
         runAllSnippets("eleven", "twelve");
     }
 
@@ -217,9 +219,16 @@ class FirstStepsIT extends BrowserTestBase {
         browser.open(address(1, page).replace("http:", "https:"));
     }
 
+    /** The snippet is collapsed once a lock has been used. */
+    private String lockSnippet() {
+        browser.see("#latest-holds, .empty #lock-snippet");
+        browser.run("document.querySelector('#latest-holds details')?.setAttribute('open', '')");
+        return browser.see("#lock-snippet pre").getText();
+    }
+
     private void runAllSnippets(String before, String after) throws Exception {
         browser.run("location.hash = '#/locks'");
-        Terminal lock = run("exec " + browser.see("#lock-snippet pre").getText());
+        Terminal lock = run("exec " + lockSnippet());
         browser.see("#locks th", "demo");
         lock.interrupt();
 

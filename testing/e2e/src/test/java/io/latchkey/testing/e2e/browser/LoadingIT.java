@@ -2,6 +2,8 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.LockClient;
+import io.latchkey.testing.e2e.TolerantClients;
 import java.net.URI;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +50,22 @@ class LoadingIT extends BrowserTestBase {
         proxy.restore("/attention");
         browser.awaitAbsent("main", "Pending work is unknown");
         assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/attention"));
+    }
+
+    @Test
+    void locks_page_works_without_a_history_until_the_server_has_one() throws Exception {
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1))) {
+            client.lock("brief").acquire().close();
+        }
+        proxy.hide("/locks/history");
+
+        browser.open(proxy.address() + "/#/locks");
+        browser.see("main .empty", "No lock is held");
+        browser.awaitAbsent("main .banner.bad", "");
+
+        proxy.restore("/locks/history");
+        browser.see("#latest-holds a", "brief");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("/locks/history"));
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.latchkey.testing.e2e.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.client.LockClient;
 import io.latchkey.testing.e2e.StockClients;
+import io.latchkey.testing.e2e.TolerantClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -199,6 +201,30 @@ class SignInIT extends BrowserTestBase {
         browser.press(Keys.ENTER);
         browser.see(".toast", "Your password was changed");
         openAs("pat", "another horse", "home");
+    }
+
+    @Test
+    void locks_page_shows_the_latest_holds_of_the_users_scope() throws Exception {
+        putUser("sue", PASSWORD, "scope:prod");
+        try (LockClient client = TolerantClients.lockClient(cluster.server(1))) {
+            client.lock("test/report").acquire().close();
+            openAs("sue", PASSWORD, "locks");
+            browser.see(".empty #lock-snippet");
+
+            client.lock("prod/report").acquire().close();
+            client.lock("prod/orders/42").acquire().close();
+
+            browser.see("#latest-holds tbody tr:first-child", "prod/orders/42");
+            browser.see("#latest-holds tbody tr:nth-child(2):last-child", "prod/report");
+            browser.awaitAbsent(".empty #lock-snippet", "");
+            browser.screenshot("latest-holds");
+            setLanguage("zh", "首页");
+            browser.see("#latest-holds h2", "最近的持有记录");
+            browser.screenshot("latest-holds-chinese");
+            setLanguage("en", "Home");
+        }
+        assertThat(browser.consoleErrors()) // the cluster-wide panels are denied
+                .allMatch(error -> error.contains("status of 403") && !error.contains("/history"));
     }
 
     @Test
