@@ -21,13 +21,15 @@ import org.springframework.aot.AotDetector;
 import org.springframework.aot.generate.FileSystemGeneratedFiles;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.aot.TestContextAotGenerator;
 
 /** Generates, compiles and runs a test context as {@code process-test-aot} does. AOT mode applies to a whole JVM. */
-@Tag("e2e")
+@Tag("long")
 class EmbeddedServerAotTest {
     @Configuration(proxyBeanMethods = false)
     static class Shop {}
@@ -41,6 +43,9 @@ class EmbeddedServerAotTest {
         @Autowired
         LockClient locks;
 
+        @Autowired
+        GenericApplicationContext context;
+
         @Value("${greeting}")
         String greeting;
 
@@ -52,6 +57,12 @@ class EmbeddedServerAotTest {
             }
             Sample test = new Sample();
             new TestContextManager(Sample.class).prepareTestInstance(test);
+            // Spring Boot 3 lets a customizer replace a generated definition, whereas Spring Boot 4 fails to start.
+            var imports =
+                    (AbstractBeanDefinition) test.context.getBeanDefinition("io.latchkey.test.spring.StarterImports");
+            assertThat(imports.getInstanceSupplier())
+                    .as("the generated supplier")
+                    .isNotNull();
             test.server.lockClient("other").lock("job").acquire();
             System.out.println(test.greeting + ", excluded "
                     + test.locks.lock("job").tryAcquire().isEmpty());
