@@ -153,7 +153,7 @@ public final class AuditEventRecorder {
     public static @Nullable Request lockCleanup(DataTree tree, RequestAttribution by, String path, String detail) {
         return request(
                 tree,
-                AuditRecord.buildFields(by, "delete", "lock", "done", detail).put("path", path));
+                AuditRecord.buildFields(by, "delete", "lock", "done", detail).put(AuditRecord.PATH, path));
     }
 
     /** Writes several records atomically. Fails if they could not be written. */
