@@ -5,6 +5,7 @@ import static io.latchkey.testing.rehearsal.Deployment.SERVERS;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.SlowLink;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,8 @@ final class Topology implements AutoCloseable {
                     new InetSocketAddress(RELAY_HOST, peerPort(id)),
                     peerPort(id)));
             for (int port : List.of(clientPort(id), httpPort(id))) {
-                relays.add(FaultProxy.over(distant, new InetSocketAddress("127.0.0.1", distantPort(port)), port));
+                relays.add(FaultProxy.over(
+                        distant, new InetSocketAddress(InetAddress.getLoopbackAddress(), distantPort(port)), port));
             }
         }
     }
