@@ -542,6 +542,8 @@ class ArchitectureRulesTest {
                     (JavaClass type) -> type.getCodeUnits().stream()
                             .flatMap(unit -> unit.getTryCatchBlocks().stream())
                             .flatMap(block -> block.getCaughtThrowables().stream())
+                            // A try-with-resources statement catches and rethrows Throwable.
+                            .filter(caught -> !caught.isEquivalentTo(Throwable.class))
                             .anyMatch(caught -> caught.isAssignableFrom(RuntimeException.class)))));
 
     /** Otherwise text from a server could reach the terminal unescaped. Backups are binary and never go to a terminal. */
