@@ -107,7 +107,7 @@
 
     <!-- Maven runs the default tier, which needs no other tool. Options of bin/test run the other tiers. -->
     <test.groups.excluded>${test.e2e.groups},disk,long</test.groups.excluded>
-    <!-- Whether to skip the repeats of tests with other versions of their libraries. -->
+    <!-- The starter's repeats on other Spring Boot versions and with Jasypt belong to the e2e tier, including their untagged tests. -->
     <test.variants.skip>true</test.variants.skip>
     <!-- What the e2e tier runs in a module. The modules of the default tier narrow it to the tag e2e. -->
     <test.e2e.groups>any() | none()</test.e2e.groups>

@@ -45,7 +45,6 @@
     <jasypt.version>3.0.5</jasypt.version>
     <!-- Empty, because applications need no JVM options. -->
     <test.jvm.args/>
-    <!-- The repeats on other Spring Boot versions and with Jasypt belong to the e2e tier, including their untagged tests. -->
     <test.e2e.groups>e2e</test.e2e.groups>
   </properties>
 
