@@ -19,7 +19,7 @@ enum Invariant {
     GATED,
     /** The scheduled changes of a key start in the order of their times. */
     ORDERED,
-    /** Only the latest failed rollout retains its values, until they are discarded. */
+    /** Only the latest failed rollout and cancelled schedules retain their values, until they are discarded. */
     RETAINED,
     /** Each release and its webhook event carry the original author, approvers, override and kind. */
     ATTRIBUTED,
@@ -33,7 +33,7 @@ enum Invariant {
     READS_AUDITED,
     /** Only subscribers that may read a key, and were sent it, affect its rollout. */
     REPORTS_TRUSTED,
-    /** A revoked credential holds and acquires nothing. */
+    /** A revoked credential or an expired previous secret cannot read, write, keep a stream or renew a lease. */
     REVOKED,
     /** A Java view that may no longer read one of its keys keeps all its values, and reports the denial. */
     LAST_VALUES_KEPT,

@@ -14,6 +14,7 @@ enum Scenario {
     /** Input and durable tickets arrive during a borrowed turn. */
     STALLED_TURNS(Pipeline::submit, 2, Feature.STALLS),
 
+    /** The engine thread finishes a turn that exceeded its budget. */
     UNFINISHED_TURNS(Pipeline::submit, 2, Feature.NO_BUDGET),
 
     /** Input that was held back must be processed when the disk catches up. */
@@ -22,11 +23,13 @@ enum Scenario {
     /** A tick wakes the engine thread, which races with the event loop for a promised turn. */
     TICK(Pipeline::tick, 1, Feature.LOOP_WRITES),
 
+    /** Frames reach the engine once and in order. */
     PEER_FRAMES(Pipeline::receiveFrames, 3),
 
     /** The server shuts down while the write may be in flight. */
     SHUTDOWN(Pipeline::close, 1, Feature.LOOP_WRITES, Feature.STALLS),
 
+    /** A disk error stops the engine, and nothing is acknowledged or written afterwards. */
     FAILED_FSYNC(Pipeline::submit, 2, Feature.LOOP_WRITES, Feature.FSYNC_FAILS);
 
     final Consumer<Pipeline> otherThread;
