@@ -32,6 +32,9 @@ public record NamespaceQuota(long bytesMax) {
     private static final int RESERVE_BYTES_MIN = 4 * ChangeEffects.CORRECTION_BYTES_MAX;
     private static final long MB = 1_000_000;
 
+    /** Earlier releases let the memory of a namespace grow to this multiple of its explicit limit. */
+    private static final int FORMER_LIMIT_FACTOR = 4;
+
     /** @param dataBytesMax the data limit of the cluster */
     public static NamespaceQuota of(long dataBytesMax) {
         return new NamespaceQuota(dataBytesMax / 2);
@@ -54,7 +57,7 @@ public record NamespaceQuota(long bytesMax) {
             NamespaceUse was = before.namespaceUse(namespace);
             NamespaceUse now = after.namespaceUse(namespace);
             if (now.memoryBytes() > Math.max(bytesMax, was.memoryBytes())
-                    && now.memoryBytes() > ceiling(memoryBytesMax(after, namespace), withReserve)) {
+                    && now.memoryBytes() > memoryCeiling(after, namespace, was, withReserve)) {
                 return describe(after, namespace);
             }
             if (now.retainedBytes() > was.retainedBytes()) {
@@ -67,6 +70,14 @@ public record NamespaceQuota(long bytesMax) {
             }
         }
         return null;
+    }
+
+    /** A namespace that an upgrade has left above its reserve must still accept rollbacks. */
+    private long memoryCeiling(DataTree tree, String namespace, NamespaceUse was, boolean withReserve) {
+        long ceiling = ceiling(memoryBytesMax(tree, namespace), withReserve);
+        return withReserve && was.memoryBytes() > ceiling
+                ? ceiling(FORMER_LIMIT_FACTOR * explicitLimit(tree, namespace), true)
+                : ceiling;
     }
 
     private static long ceiling(long limit, boolean withReserve) {

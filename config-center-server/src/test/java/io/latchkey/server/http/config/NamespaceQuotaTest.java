@@ -103,6 +103,20 @@ class NamespaceQuotaTest {
     }
 
     @Test
+    void namespace_that_grew_under_a_higher_limit_still_accepts_rollbacks() {
+        server.receiveStatus(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 6_000_000));
+        server.publish("wild", "mode", "good");
+        server.publish("wild", "mode", "bad");
+        int keys = fill(0);
+        server.put(NS + "wild/settings", "{\"bytes\": 1800000}", "Content-Type", "application/json");
+        server.receiveStatus(2, new JsonObject().put("role", "FOLLOWING").put("dataBytesMax", 4_000_000));
+
+        assertThat(put(keys).statusCode()).isEqualTo(409);
+        assertThat(server.post(NS + "wild/releases/2/undo", new JsonObject()).statusCode())
+                .isBetween(200, 201);
+    }
+
+    @Test
     void explicit_limit_raises_the_memory_limit_only_to_its_own_value() {
         int keys = fill(0);
         assertThat(put(keys).statusCode()).isEqualTo(409);
