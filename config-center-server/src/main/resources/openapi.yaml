@@ -2663,7 +2663,7 @@ paths:
       operationId: clearLocks
       x-permission: "administer lock:NAME"
       summary: End the minimum holds under a prefix
-      description: Current holders and waiters are not affected. Not atomic; repeat the request while `more` is true.
+      description: Skips holders, waiters and running lock-delays. Not atomic; repeat the request while `more` is true.
       requestBody:
         required: true
         content:

@@ -98,7 +98,7 @@ public final class MemoryCommand extends ApiCommand {
     @Command(
             name = "clear",
             description =
-                    "End the minimum holds of all locks under a prefix. Current holders and waiters are not affected.",
+                    "End the minimum holds of all locks under a prefix. Skips holders, waiters and running lock-delays.",
             footer = {
                 "  latchkey memory clear mail/message --reason 'one lock per message'",
                 "  latchkey memory clear 'order-*' --reason 'one lock per order'"

@@ -1,5 +1,7 @@
 package io.latchkey.server.lock;
 
+import io.latchkey.protocol.LockDelay;
+import io.latchkey.protocol.MinHoldRequest;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.MinHold;
@@ -15,8 +17,9 @@ import java.util.List;
  * @param namePrefix selects the children of that znode, and is empty for all
  * @param withData whether to delete persistent znodes, such as counters
  * @param untilZxid znodes that were created later stay, so that the cleanup ends
+ * @param nowMs the time in epoch milliseconds
  */
-public record LockPrefixCleanup(String path, String namePrefix, boolean withData, long untilZxid) {
+public record LockPrefixCleanup(String path, String namePrefix, boolean withData, long untilZxid, long nowMs) {
     /** Keeps a transaction short, so that other writes are not delayed. */
     private static final int BATCH_CHARACTERS = 100_000;
 
@@ -61,7 +64,7 @@ public record LockPrefixCleanup(String path, String namePrefix, boolean withData
                 || !selected.isEmpty()
                 || ZPath.depth(at) < 2
                 || batch.characters > 2 * BATCH_CHARACTERS
-                || !isDeletable(node)) {
+                || !isDeletable(at, node)) {
             return false;
         }
         batch.deletions.add(new Request.Delete(at, Request.ANY_VERSION));
@@ -70,10 +73,16 @@ public record LockPrefixCleanup(String path, String namePrefix, boolean withData
         return true;
     }
 
-    private boolean isDeletable(ZNode node) {
+    /** The holder of an expired session may still be working. A tombstone does not record whether it has expired. */
+    private boolean isInLockDelay(String at, ZNode tombstone) {
+        int delayMs = LockDelay.ms(at);
+        return delayMs > MinHoldRequest.NOMINAL_DELAY_MS && nowMs <= tombstone.ctime() + delayMs;
+    }
+
+    private boolean isDeletable(String at, ZNode node) {
         return node.czxid() <= untilZxid
                 && switch (node.kind()) {
-                    case TOMBSTONE -> MinHold.of(node) != null;
+                    case TOMBSTONE -> MinHold.of(node) != null && !isInLockDelay(at, node);
                     // The container of a lock that is in constant use would fail every batch.
                     case CONTAINER -> node.childCount() > 0 || node.pzxid() <= untilZxid;
                     case PERSISTENT -> withData;

@@ -64,7 +64,8 @@ public record LockCleanupRoutes(HttpLoopContext loop) {
                 path,
                 partial ? pattern.substring(path.length() + 1, pattern.length() - 1) : "",
                 BodyFields.isTrue(body, "withData"),
-                tree.zxid());
+                tree.zxid(),
+                loop.wallClockMs());
         request.respond(new Run(loop, request, cleanup, prefix, reason).next(tree));
     }
 
