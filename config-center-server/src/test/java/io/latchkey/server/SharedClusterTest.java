@@ -11,10 +11,14 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.LockOptions;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.common.MemoryBudget;
+import io.latchkey.server.common.ServerClock;
+import io.latchkey.server.http.support.ConnectionGate;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.zk.authn.ClientAuthenticator;
 import io.latchkey.zab.storage.DiskConfig;
 import io.latchkey.zab.storage.MemoryStorage;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -33,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs;
@@ -59,8 +64,29 @@ class SharedClusterTest {
     private final EmbeddedNodes nodes = EmbeddedNodes.standalone();
     private final ApiUser admin = new ApiUser(nodes, "admin");
     private final List<AutoCloseable> clients = new ArrayList<>();
+    private final PausableClock clock = new PausableClock();
     private JsonObject mail = new JsonObject();
     private JsonObject pay = new JsonObject();
+
+    private static final class PausableClock implements ServerClock {
+        private volatile long pausedAtMs = Long.MAX_VALUE;
+        private volatile long aheadMs;
+
+        @Override
+        public long wallMs() {
+            return SYSTEM.wallMs() + aheadMs;
+        }
+
+        @Override
+        public long monotonicMs() {
+            return Math.min(pausedAtMs, SYSTEM.monotonicMs());
+        }
+
+        @Override
+        public void every(Vertx vertx, long periodMs, Supplier<Future<?>> task) {
+            SYSTEM.every(vertx, periodMs, task);
+        }
+    }
 
     @BeforeEach
     void start() throws Exception {
@@ -84,6 +110,11 @@ class SharedClusterTest {
             @Override
             public MemoryBudget memory() {
                 return MEMORY;
+            }
+
+            @Override
+            public ServerClock clock() {
+                return clock;
             }
         });
         admin.ok("PUT", "access/users/ann", "{\"password\":\"ann-secret-12\",\"roles\":[\"admin\"]}");
@@ -137,7 +168,10 @@ class SharedClusterTest {
 
     /** Returns the status of a request on a new connection, which stays open. */
     private int leakRequest(String secret, String method, String path) throws IOException {
-        Socket socket = socket(nodes.node(1).httpPort());
+        return request(socket(nodes.node(1).httpPort()), secret, method, path);
+    }
+
+    private static int request(Socket socket, String secret, String method, String path) throws IOException {
         socket.getOutputStream()
                 .write((method + " /api/v1/" + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + secret
                                 + "\r\n\r\n")
@@ -259,6 +293,37 @@ class SharedClusterTest {
         assertThat(client.counter("seen").get()).isEqualTo(1);
         clear("_counters", true);
         assertThat(client.counter("seen").get()).isZero();
+    }
+
+    @Test
+    void clearing_spares_the_lock_delay_of_an_expired_holder() throws Exception {
+        clients.add(Waiting.get(connect(mail).lock("mail/1").acquireAsync(ONCE.withLockDelay(Duration.ofMinutes(1)))));
+        String session =
+                admin.get("sessions").getJsonArray("sessions").getJsonObject(0).getString("id");
+        assertThat(leakRequest(ApiUser.ADMIN_KEY, "DELETE", "sessions/" + session))
+                .isEqualTo(204);
+
+        assertThat(clear("mail", true).getInteger("minHolds")).isZero();
+        clock.aheadMs = 61_000;
+        assertThat(clear("mail", false).getInteger("minHolds")).isEqualTo(1);
+    }
+
+    @Test
+    void burst_of_connections_does_not_close_one_whose_request_is_unread() throws Exception {
+        clock.pausedAtMs = clock.monotonicMs();
+        int port = nodes.node(1).httpPort();
+        for (int i = 0; i < HTTP_CONNECTIONS_MAX; i++) {
+            socket(port);
+        }
+        Socket operator = socket(port);
+        for (int i = 0; i < ConnectionGate.RESERVE; i++) {
+            socket(port);
+        }
+
+        assertThat(leakRequest(pay.getString("token"), "GET", "namespaces/pay/keys/limit"))
+                .isEqualTo(200);
+        assertThat(request(operator, ApiUser.ADMIN_KEY, "DELETE", "access/tokens/" + mail.getString("id")))
+                .isEqualTo(204);
     }
 
     @ParameterizedTest

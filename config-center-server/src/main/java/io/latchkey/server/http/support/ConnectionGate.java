@@ -4,9 +4,11 @@ import io.latchkey.server.common.MemoryBudget;
 import io.latchkey.server.common.RateLimitedLogger;
 import io.latchkey.server.common.Reservation;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -24,18 +26,28 @@ public final class ConnectionGate implements Predicate<Channel> {
     /** The size of the reserve while the process is short of file descriptors. */
     private static final int SMALL_RESERVE = 16;
 
+    /** A burst can exceed the reserve before any of its requests has been read, so the excess stays for this long. */
+    private static final int BURST_MS = 2_000;
+
+    /** The usual length of the kernel's accept queue. */
+    private static final int BURST_MAX = 4_096;
+
     private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(8 << 10, 16 << 10);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final RateLimitedLogger rejections = new RateLimitedLogger(ConnectionGate.class);
     private final AtomicInteger open = new AtomicInteger();
-    private final Set<ConnectionSlot> reserve = new LinkedHashSet<>();
+
+    /** The arrival times in milliseconds, oldest first. */
+    private final Map<ConnectionSlot, Long> reserve = new LinkedHashMap<>();
+
     private final String port;
     private final int max;
     private final int bytes;
     private final boolean grpc;
     private final HttpDependencies server;
     private final BooleanSupplier hasDescriptors;
+    private boolean trimScheduled;
 
     /**
      * @param port the name of the port in log messages
@@ -65,7 +77,7 @@ public final class ConnectionGate implements Predicate<Channel> {
             if (grpc) {
                 return false;
             }
-            enterReserve(slot);
+            enterReserve(slot, accepted.parent().eventLoop());
         }
         // Otherwise a credential would be blamed for the connections that never authenticate.
         slot.chargeTo("unidentified clients", server.usage().shares);
@@ -106,21 +118,54 @@ public final class ConnectionGate implements Predicate<Channel> {
         server.alerts().raiseTransient("connections to " + port, rejection);
     }
 
-    private void enterReserve(ConnectionSlot slot) {
+    private void enterReserve(ConnectionSlot slot, EventLoop acceptor) {
         lock.lock();
         try {
-            if (reserve.size() >= (hasDescriptors.getAsBoolean() ? RESERVE : SMALL_RESERVE)) {
-                ConnectionSlot oldest = reserve.stream()
-                        .filter(each -> !each.serving)
-                        .findFirst()
-                        .orElse(reserve.iterator().next());
-                reserve.remove(oldest);
-                oldest.close();
+            // The reserve is not charged to an account, so the heap limits a burst.
+            long burst = Math.min(BURST_MAX, server.ledger().connectionState.limit() / 8 / bytes);
+            if (reserve.size() >= (hasDescriptors.getAsBoolean() ? RESERVE + burst : SMALL_RESERVE)) {
+                evict(nextToEvict().getKey());
             }
-            reserve.add(slot);
+            reserve.put(slot, server.clock().monotonicMs());
+            if (!trimScheduled) {
+                trimReserve(acceptor);
+            }
         } finally {
             lock.unlock();
         }
+    }
+
+    private void trimReserve(EventLoop acceptor) {
+        lock.lock();
+        try {
+            trimScheduled = false;
+            while (reserve.size() > RESERVE && !trimScheduled) {
+                Map.Entry<ConnectionSlot, Long> next = nextToEvict();
+                long remainingMs = next.getValue() + BURST_MS - server.clock().monotonicMs();
+                if (remainingMs > 0) {
+                    var unused = acceptor.schedule(() -> trimReserve(acceptor), remainingMs, TimeUnit.MILLISECONDS);
+                    trimScheduled = true;
+                } else {
+                    evict(next.getKey());
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Searches only the oldest connections, so that those which once sent a request cannot displace a burst. */
+    private Map.Entry<ConnectionSlot, Long> nextToEvict() {
+        return reserve.entrySet().stream()
+                .limit(RESERVE)
+                .filter(each -> !each.getKey().serving)
+                .findFirst()
+                .orElse(reserve.entrySet().iterator().next());
+    }
+
+    private void evict(ConnectionSlot slot) {
+        reserve.remove(slot);
+        slot.close();
     }
 
     private void leave(ConnectionSlot slot) {
