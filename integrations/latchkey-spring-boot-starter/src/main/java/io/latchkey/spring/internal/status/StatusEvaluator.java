@@ -341,10 +341,19 @@ public final class StatusEvaluator {
         void outdatedConfirmations() {
             confirmed.forEach((name, later) -> blame(
                     later.from,
-                    covered(name, later),
+                    changedInputs(name, later),
                     new KeyStatus(
                             KeyStatus.Kind.UNCONFIRMED,
                             "a listener confirmed an earlier value of '" + name + "', but not this one")));
+        }
+
+        /** Also returns the changed targets of the placeholders under the name, but not those of added or removed ones. */
+        private Set<ConfigurationPropertyName> changedInputs(String name, PropertyChanges later) {
+            Set<ConfigurationPropertyName> changed = later.under(ConfigurationPropertyName.EMPTY);
+            changed.retainAll(later.from.byProperty().keySet());
+            changed.retainAll(later.to.byProperty().keySet());
+            changed.addAll(covered(name, later));
+            return changed;
         }
 
         private Set<ConfigurationPropertyName> covered(String confirmedName, PropertyChanges changes) {
