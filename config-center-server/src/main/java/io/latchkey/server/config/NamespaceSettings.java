@@ -130,21 +130,34 @@ public record NamespaceSettings(
         if (plus < 0 || plus == namespace.length() - 1) {
             return null;
         }
-        for (int end = namespace.lastIndexOf('-', plus); end > 0; end = namespace.lastIndexOf('-', end - 1)) {
-            String base = namespace.substring(0, end) + namespace.substring(plus);
-            if (matches.test(of(tree, base))) {
+        String name = namespace.substring(plus + 1);
+        for (int end = plus; end > 0; end = namespace.lastIndexOf('-', end - 1)) {
+            String base = inAnyCase(tree, namespace.substring(0, end) + "+", name, matches);
+            if (base != null) {
                 return base;
             }
         }
-        String shared = namespace.substring(plus + 1);
-        return matches.test(of(tree, shared)) ? shared : null;
+        return inAnyCase(tree, "", name, matches);
+    }
+
+    /** Apollo ignores the case of a namespace's name, but not that of the application or cluster before it. */
+    private static @Nullable String inAnyCase(
+            DataTree tree, String prefix, String name, Predicate<NamespaceSettings> matches) {
+        String wanted = prefix + name;
+        return first(tree, other -> other.equalsIgnoreCase(wanted) && other.startsWith(prefix), matches);
     }
 
     private static @Nullable String first(DataTree tree, Predicate<NamespaceSettings> matches) {
+        return first(tree, name -> true, matches);
+    }
+
+    private static @Nullable String first(
+            DataTree tree, Predicate<String> names, Predicate<NamespaceSettings> matches) {
         ZNode all = tree.node(ROOT);
         return all == null
                 ? null
                 : all.childNames().stream()
+                        .filter(names)
                         .sorted()
                         .filter(name -> matches.test(of(tree, name)))
                         .findFirst()

@@ -418,13 +418,31 @@ class ReviewTest extends AuthenticatedServerTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"toll, 'toll,prod'", "toll, 'application,prod'", "toll+db, toll-us-east+db", "pool, toll+pool"})
+    @CsvSource({
+        "toll, 'toll,prod'",
+        "toll, 'application,prod'",
+        "toll+db, toll-us-east+db",
+        "pool, toll+pool",
+        "cache, toll+CACHE",
+        "toll+mq, toll-east+MQ",
+        "toll+Mail, toll+mail"
+    })
     void review_covers_the_overlays_of_every_client(String base, String overlay) {
         assertOk(server.put(API + base + "/keys/a", "1", "Authorization", admin));
         putSettings(base, admin, new JsonObject().put("review", true));
         HttpResponse<String> response = server.put(API + overlay + "/keys/a", "2", "Authorization", admin);
         disableReview(base);
         assertProblem(response, 409, "review-needed");
+    }
+
+    @Test
+    void review_of_an_apollo_namespace_does_not_cover_unrelated_ones() {
+        assertOk(server.put(API + "fare+db/keys/a", "1", "Authorization", admin));
+        putSettings("fare+db", admin, new JsonObject().put("review", true));
+        for (String other : List.of("Fare+db", "fares+db", "fare+dbs", "fare+mq")) {
+            assertOk(server.put(API + other + "/keys/a", "2", "Authorization", admin));
+        }
+        disableReview("fare+db");
     }
 
     @ParameterizedTest
