@@ -2,6 +2,7 @@ package io.latchkey.server.config.history;
 
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.Change;
 import io.latchkey.zab.tree.DataTree;
 import io.latchkey.zab.tree.NodeKind;
@@ -18,7 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * Deletes the prefixes that a deletion of keys leaves empty, in the same transaction. It applies only to writes with a
- * note, which Latchkey's own APIs attach. A ZooKeeper client manages its parent znodes, and expects them to stay.
+ * note, which Latchkey's own APIs attach. Clients of ZooKeeper and of the znode endpoints manage their parent znodes,
+ * and expect them to stay. A prefix with an ACL also stays, because the Java client would re-create it without one.
  */
 public final class EmptyPrefixRule implements WriteRule {
     // Together, these fit into what a maximum-size release leaves of a transaction. EmptyPrefixPurge deletes the rest.
@@ -27,7 +29,8 @@ public final class EmptyPrefixRule implements WriteRule {
 
     @Override
     public List<Txn> finalTxns(DataTree before, Supplier<DataTree> after, List<Change> changes, Context context) {
-        if (context.note() == null) {
+        boolean ofZnodeEndpoint = context.sessionId() == 0 && !context.caller().trusted();
+        if (context.note() == null || ofZnodeEndpoint) {
             return List.of();
         }
         // In descending order, a prefix follows all prefixes under it.
@@ -49,7 +52,10 @@ public final class EmptyPrefixRule implements WriteRule {
             Map.Entry<String, Integer> prefix = emptiedChildren.pollLastEntry();
             String path = prefix.getKey();
             ZNode node = tree.node(path);
-            if (node != null && node.childCount() == prefix.getValue() && isPlainPrefix(tree, path, node)) {
+            if (node != null
+                    && node.childCount() == prefix.getValue()
+                    && node.acl().equals(Acl.OPEN)
+                    && isPlainPrefix(tree, path, node)) {
                 txns.add(new Txn.Delete(path));
                 charsLeft -= path.length();
                 emptiedChildren.merge(ZPath.parent(path), 1, Integer::sum);
@@ -58,7 +64,7 @@ public final class EmptyPrefixRule implements WriteRule {
         return txns;
     }
 
-    /** Returns whether the znode has served as a prefix, and the next key under it would re-create it unchanged. */
+    /** Returns whether the znode has served as a prefix, and has no ACL or quota other than that of its parent. */
     static boolean isPlainPrefix(DataTree tree, String path, ZNode node) {
         return node.data() == null
                 && node.kind() == NodeKind.PERSISTENT

@@ -2,10 +2,12 @@ package io.latchkey.server.config.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.latchkey.client.ConfigClient;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.http.HttpTestServer;
 import io.latchkey.zab.tree.Acl;
 import io.latchkey.zab.tree.CreateMode;
+import io.latchkey.zab.tree.Id;
 import io.latchkey.zab.tree.Request;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -41,6 +43,30 @@ class EmptyPrefixTest {
 
         server.post("/api/v1/namespaces/shop/rollback/jobs/1/limit", new JsonObject().put("version", 1));
         assertThat(children("/jobs/1")).containsExactly("limit");
+    }
+
+    @Test
+    void prefix_keeps_an_inherited_acl_when_a_java_client_replaces_its_last_key() {
+        List<Acl> restricted = List.of(new Acl(Acl.ALL, new Id("ip", "127.0.0.1")));
+        server.submit(new Request.Create("/config/shop", null, restricted, CreateMode.PERSISTENT));
+        server.publish("shop", "db/url", "1");
+
+        try (ConfigClient client = ConfigClient.connect("127.0.0.1:" + server.clientPort())) {
+            client.remove("shop/db/url").toCompletableFuture().join();
+            client.publish("shop/db/url", "2").toCompletableFuture().join();
+        }
+
+        assertThat(server.tree().node("/config/shop/db").acl()).isEqualTo(restricted);
+    }
+
+    @Test
+    void znode_endpoint_keeps_the_parent_because_it_does_not_create_one() {
+        String znode = "/api/v1/tree?path=/config/shop/db/url";
+        server.publish("shop", "db/url", "1");
+
+        assertThat(server.delete(znode).statusCode()).isEqualTo(204);
+
+        assertThat(server.put(znode, "2").statusCode()).isEqualTo(204);
     }
 
     @Test
