@@ -71,6 +71,6 @@ public final class SequenceWrapDetector {
         return "the sequence numbers of " + subject + " have passed " + WARNING_COUNT + " and wrap at "
                 + Integer.MAX_VALUE
                 + ", after which Curator and kazoo can grant a lock twice; pause its clients and delete the empty znode"
-                + " with a ZooKeeper client to restart the numbers";
+                + " in the admin UI or with a ZooKeeper client to restart the numbers";
     }
 }
