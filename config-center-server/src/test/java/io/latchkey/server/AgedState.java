@@ -9,6 +9,7 @@ import io.latchkey.server.audit.AuditRetentionClass;
 import io.latchkey.server.audit.AuditTrail;
 import io.latchkey.server.audit.AuditWriteRule;
 import io.latchkey.server.config.ConfigKey;
+import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.draft.DraftRecords;
 import io.latchkey.server.config.effect.PendingStores;
@@ -16,10 +17,19 @@ import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.config.history.ReleaseRule;
 import io.latchkey.server.config.history.RevisionRule;
 import io.latchkey.server.config.release.ReleaseStore;
+import io.latchkey.server.lock.ForcedReleases;
+import io.latchkey.server.replica.ReservedPath;
+import io.latchkey.server.rollout.RolloutEvents;
 import io.latchkey.server.security.account.AccessChange;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.server.security.authz.RequestAttribution;
 import io.latchkey.server.security.authz.Token;
+import io.latchkey.server.webhook.Webhook;
+import io.latchkey.server.webhook.WebhookCredentials;
+import io.latchkey.server.webhook.WebhookFormat;
+import io.latchkey.server.webhook.WebhookQueue;
+import io.latchkey.server.webhook.WebhookRule;
+import io.latchkey.server.webhook.WebhookStore;
 import io.latchkey.zab.codec.TreeFormat;
 import io.latchkey.zab.core.Zxid;
 import io.latchkey.zab.storage.JournalRecord;
@@ -38,14 +48,17 @@ import io.latchkey.zab.tree.ZNode;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Generates the tree of a cluster that has run for years. Its counters are just below their wrap, and the leader's own
- * rules have filled its retained collections.
+ * rules have filled its retained collections. The numbers of gray releases, rollouts, drafts, users, roles and
+ * memberships are not aged: one such change per second would take 68 years to exhaust them.
  */
 public final class AgedState {
     /** The number of writes that each counter has left. */
@@ -133,6 +146,48 @@ public final class AgedState {
                 new Request.Create(AccessStore.ROOT + "/uses", uses, AccessChange.SERVER_ONLY, CreateMode.PERSISTENT));
         submit(new Preparer(List.of()), requests);
         return withZnodes(NEAR_WRAP, AccessStore.ROOT, AccessStore.TOKENS, AccessStore.ROOT + "/uses");
+    }
+
+    /** Fills the records of forced releases and of broken deadlocks. */
+    public AgedState withLockRecords() {
+        createWithParents(ReservedPath.FORCED_RELEASES);
+        createWithParents(ReservedPath.DEADLOCKS);
+        List<Acl> acl = ConfigTree.WORLD_READS;
+        byte[] order = AccessStore.bytes(JsonObject.of("path", "/locks/old", "reason", "it hangs"));
+        Request forced = new Request.Create(ForcedReleases.PATH + "/", order, acl, CreateMode.PERSISTENT_SEQUENTIAL);
+        for (int i = 0; i < ForcedReleases.RETAINED_MAX; i++) {
+            String path = String.format(Locale.ROOT, "%s/%020d", ReservedPath.DEADLOCKS, tree.zxid());
+            Request deadlock = new Request.Create(path, Leader.bytes("a cycle"), acl, CreateMode.PERSISTENT);
+            submit(new Preparer(List.of()), List.of(forced, deadlock));
+        }
+        return this;
+    }
+
+    /** Adds a webhook with a full queue. It also receives the events of the namespace of {@link #BUSY_KEY}. */
+    public AgedState withWebhookBacklog(String url) {
+        ConfigKey source = new ConfigKey("feed", "busy");
+        Webhook webhook = Webhook.create(
+                "old",
+                url,
+                List.of(),
+                List.of(source.namespace(), BUSY_KEY.namespace()),
+                WebhookFormat.STANDARD,
+                new WebhookCredentials(null, null),
+                new SecureRandom());
+        Preparer publisher = new Preparer(List.of(
+                new RevisionRule(HistoryLimits.DEFAULT),
+                new ReleaseRule(ReleaseStore.DEFAULT_RETAINED),
+                new WebhookRule(stores, new RolloutEvents())));
+        submit(publisher, ((Request.Multi) new WebhookStore(tree).add(webhook)).ops());
+        String status = ReservedPath.WEBHOOK_STATE + "/" + webhook.id();
+        setCounters(status, NEAR_WRAP, 1);
+        setCounters(status + "/queue", NEAR_WRAP, NEAR_WRAP - WebhookQueue.EVENTS_MAX);
+        createWithParents(source.path());
+        for (int i = 0; i < WebhookQueue.EVENTS_MAX; i++) {
+            submit(publisher, List.of(new Request.SetData(source.path(), Leader.bytes("v" + i), Request.ANY_VERSION)));
+        }
+        assertThat(new WebhookStore(tree).queue(webhook).pending()).isEqualTo(WebhookQueue.EVENTS_MAX);
+        return this;
     }
 
     /** Fills every retention class of the audit log. */

@@ -6,21 +6,20 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.testing.Waiting;
-import io.latchkey.protocol.ErrorCode;
-import io.latchkey.protocol.OpCode;
 import io.latchkey.server.AgedState;
 import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.history.HistoryLimits;
 import io.latchkey.server.config.release.ReleaseStore;
 import io.latchkey.server.replica.ReservedPath;
 import io.latchkey.server.security.authz.AccessStore;
+import io.latchkey.server.webhook.WebhookQueue;
 import io.latchkey.zab.testing.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.apache.zookeeper.proto.DeleteRequest;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,11 +28,20 @@ import org.junit.jupiter.api.Timeout;
 class AgedClusterTest {
     private static final String ARCHIVE = "/namespaces/" + AgedState.BUSY_KEY.namespace();
 
-    private static AgedState fullState() {
+    private final WebhookInbox backlog = new WebhookInbox();
+
+    @AfterEach
+    void stopReceiver() {
+        backlog.close();
+    }
+
+    private AgedState fullState() {
         return new AgedState()
                 .withZnodes(Integer.MAX_VALUE - AgedState.MARGIN, ReservedPath.DRAFTS, ReservedPath.DELETED_KEYS)
                 .withHistory(HistoryLimits.DEFAULT.deletedKeys())
                 .withEndedTokens()
+                .withLockRecords()
+                .withWebhookBacklog(backlog.url())
                 .withFullAuditLog();
     }
 
@@ -69,8 +77,10 @@ class AgedClusterTest {
 
             lifecycles.configuration(AgedState.BUSY_KEY.namespace(), "second");
             lifecycles.all("second");
+            lifecycles.forcedRelease("stuck");
 
             assertThat(lifecycles.storedPaths().size()).isEqualTo(znodes);
+            assertThat(backlog.drain(run.server)).hasSizeGreaterThan(WebhookQueue.EVENTS_MAX);
         }
     }
 
@@ -133,13 +143,7 @@ class AgedClusterTest {
             Waiting.until("the warning is raised", () -> status.get().contains("/locks/busy"));
             assertThat(status.get()).contains("/locks/wrapped").doesNotContain("/locks/young");
 
-            try (ClientPortSession session = new ClientPortSession(run.server.clientPort())) {
-                assertThat(session.authenticate(run.accounts.get(Actor.ANN).token()))
-                        .isTrue();
-                assertThat(session.call(OpCode.DELETE, new DeleteRequest("/locks/busy", -1))
-                                .error())
-                        .isEqualTo(ErrorCode.OK);
-            }
+            api.send("DELETE", "/tree?path=/locks/busy", null);
 
             Waiting.until("the warning is cleared", () -> !status.get().contains("/locks/busy"));
         }

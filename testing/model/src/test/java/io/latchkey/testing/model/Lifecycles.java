@@ -9,6 +9,7 @@ import io.latchkey.protocol.ZPath;
 import io.latchkey.server.security.authz.AccessStore;
 import io.latchkey.zab.tree.NodeKind;
 import io.latchkey.zab.tree.ZNode;
+import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
@@ -113,6 +114,16 @@ record Lifecycles(Run run) {
             client.group(nested).join(new byte[1]).close();
         }
         run.server.awaitTree("the sessions are closed", tree -> tree.sessions().isEmpty());
+    }
+
+    void forcedRelease(String name) {
+        String lease = send("POST", "/leases", "{'ttlMs': 40000}").json().getString("lease");
+        JsonObject hold = send("POST", "/locks/acquire/" + name, "{'lease': '" + lease + "'}")
+                .json();
+        JsonObject order = JsonObject.of("reason", "it hangs");
+        Set.of("path", "entry", "token").forEach(field -> order.put(field, hold.getValue(field)));
+        send("POST", "/locks/forced-releases", order.encode());
+        send("DELETE", "/leases/" + lease, null);
     }
 
     /** Returns all paths, except for the used containers, which the leader deletes once they are empty. */
