@@ -151,23 +151,35 @@ final class Dialer {
                 reason -> fail(caller, address + ": " + reason));
     }
 
-    /**
-     * Returns the addresses for {@link HedgedResume}, with the current one last. There are none if several servers are
-     * listed, because the next attempt then reaches another server.
-     */
-    List<InetSocketAddress> hedgeAddresses() {
-        return servers.size() > 1
-                ? List.of()
-                : resolved.stream()
-                        .sorted(Comparator.comparing(address -> address.equals(current) || address.equals(established)))
-                        .toList();
+    boolean hasSeveralServers() {
+        return servers.size() > 1;
     }
 
-    /** Abandons the attempt in progress in favor of a connection to this address. */
-    void onHedgeWon(InetSocketAddress address) {
+    /** An address, and the index of the listed server that it belongs to. */
+    record Target(int server, InetSocketAddress address) {}
+
+    /** Finds the target of a round's nth {@link HedgedResume} attempt, if it resolves. The current one comes last. */
+    void findHedgeTarget(int n, Consumer<Target> then) {
+        int index = (next + n) % servers.size();
+        ConnectString.HostPort server = servers.get(index);
+        if (hasSeveralServers()) {
+            var unused = network.lookUp(server.host())
+                    .thenAccept(all -> then.accept(
+                            new Target(index, new InetSocketAddress(all.get(n % all.size()), server.port()))));
+        } else if (!resolved.isEmpty()) {
+            List<InetSocketAddress> ordered = resolved.stream()
+                    .sorted(Comparator.comparing(address -> address.equals(current) || address.equals(established)))
+                    .toList();
+            then.accept(new Target(index, ordered.get(n % ordered.size())));
+        }
+    }
+
+    /** Abandons the attempt in progress in favor of a connection to this target. */
+    void onHedgeWon(Target target) {
         cancelTimer();
         attempt++;
-        current = address;
+        current = target.address();
+        next = (target.server() + 1) % servers.size();
     }
 
     /** Resets the backoff after a server accepted the session. */

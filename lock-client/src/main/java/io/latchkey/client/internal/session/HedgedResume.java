@@ -3,7 +3,6 @@ package io.latchkey.client.internal.session;
 import io.latchkey.client.internal.net.Network;
 import io.latchkey.client.internal.net.Network.Connection;
 import io.latchkey.client.session.MonotonicClock;
-import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +21,19 @@ final class HedgedResume {
     private static final int INTERVAL_DIVISOR = 15;
     /** A connection that has made progress within this part of the session timeout needs no alternative. */
     private static final int SILENCE_DIVISOR = 8;
+    /** With a list of servers, the only attempt starts when this part of the session timeout remains. */
+    private static final int LIST_REMAINING_DIVISOR = 10;
 
     private final Network network;
     private final Dialer dialer;
     private final MonotonicClock clock;
     private final BiFunction<Connection, ServerSession, ServerConnection> resume;
     /** The connections that await their connect response. */
-    private final Map<ServerConnection, InetSocketAddress> pending = new LinkedHashMap<>();
+    private final Map<ServerConnection, Dialer.Target> pending = new LinkedHashMap<>();
 
     private int round;
     private int attempts;
+    private boolean leftUnresponsiveServer;
     private long lastAttemptNanos;
 
     /** @param resume sends the connect request for a session */
@@ -57,25 +59,42 @@ final class HedgedResume {
             return;
         }
         long now = clock.nanos();
-        if ((main != null && main.silentNanos(now) < part(session, SILENCE_DIVISOR))
-                || (attempts > 0 && now - lastAttemptNanos < part(session, INTERVAL_DIVISOR))) {
+        if (!isDue(session, main, now)) {
             return;
         }
-        List<InetSocketAddress> addresses = dialer.hedgeAddresses();
-        if (!addresses.isEmpty()) {
-            lastAttemptNanos = now;
-            connect(addresses.get(attempts++ % addresses.size()), session);
-        }
+        lastAttemptNanos = now;
+        int startedIn = round;
+        dialer.findHedgeTarget(attempts++, target -> {
+            if (startedIn == round) {
+                connect(target, session);
+            }
+        });
     }
 
-    private void connect(InetSocketAddress address, ServerSession session) {
+    /** Records that the session has abandoned a connection for lack of a response. */
+    void onUnresponsive() {
+        leftUnresponsiveServer = true;
+    }
+
+    private boolean isDue(ServerSession session, @Nullable ServerConnection main, long now) {
+        if (dialer.hasSeveralServers()) {
+            // A list can include a load balancer, but usually does not, and more attempts would slow a mass reconnect.
+            return leftUnresponsiveServer
+                    && attempts == 0
+                    && session.remainingNanos() < part(session, LIST_REMAINING_DIVISOR);
+        }
+        return (main == null || main.silentNanos(now) >= part(session, SILENCE_DIVISOR))
+                && (attempts == 0 || now - lastAttemptNanos >= part(session, INTERVAL_DIVISOR));
+    }
+
+    private void connect(Dialer.Target target, ServerSession session) {
         int startedIn = round;
         network.connect(
-                address,
+                target.address(),
                 session.timeoutMillis() / REMAINING_DIVISOR,
                 connection -> {
                     if (startedIn == round && isNeeded(session)) {
-                        pending.put(resume.apply(connection, session), address);
+                        pending.put(resume.apply(connection, session), target);
                     } else {
                         connection.close();
                     }
@@ -97,12 +116,12 @@ final class HedgedResume {
 
     /** Hands a connection over to the session, and ends all other attempts. Returns false if it was cancelled. */
     boolean promote(ServerConnection winner) {
-        InetSocketAddress address = pending.remove(winner);
-        if (address != null) {
-            dialer.onHedgeWon(address);
+        Dialer.Target target = pending.remove(winner);
+        if (target != null) {
+            dialer.onHedgeWon(target);
             cancel();
         }
-        return address != null;
+        return target != null;
     }
 
     void discard(ServerConnection failed) {
@@ -113,6 +132,7 @@ final class HedgedResume {
     void cancel() {
         round++;
         attempts = 0;
+        leftUnresponsiveServer = false;
         List.copyOf(pending.keySet()).forEach(this::discard);
     }
 }

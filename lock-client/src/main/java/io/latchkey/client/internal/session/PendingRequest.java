@@ -13,6 +13,7 @@ final class PendingRequest<R> {
     private @Nullable ServerSession sentIn;
     private long sentNanos;
     private int xid;
+    private int bytes;
 
     PendingRequest(
             ZkRequest<R> request,
@@ -33,7 +34,12 @@ final class PendingRequest<R> {
         return xid;
     }
 
-    void sent(int xid, @Nullable ServerSession serverSession, long nanos) {
+    int bytes() {
+        return bytes;
+    }
+
+    void sent(int xid, int bytes, @Nullable ServerSession serverSession, long nanos) {
+        this.bytes = bytes;
         this.xid = xid;
         this.sentIn = serverSession;
         this.sentNanos = nanos;

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerConnection {
     private static final int SET_WATCHES_BYTES_MAX = 64 * 1024;
+    /** More than this can take seconds to send on a slow link. */
+    private static final int UPLOAD_BYTES_MIN = 128 * 1024;
 
     private static final WatchEvent.EventType[] KINDS = WatchEvent.EventType.values();
 
@@ -85,6 +87,7 @@ final class ServerConnection {
     private boolean discarded;
     private boolean flushing;
     private int nextXid = 1;
+    private long inFlightBytes;
     private long handshakeNanos;
     private long authNanos;
     private long closeNanos;
@@ -136,11 +139,13 @@ final class ServerConnection {
         int xid = nextXid;
         nextXid = nextXid == Integer.MAX_VALUE ? 1 : nextXid + 1;
         long now = clock.nanos();
-        pending.sent(xid, serverSession, now);
+        int start = out.size();
         int frame = header(xid, pending.request.op());
         pending.request.write(out, chroot);
         out.endFrame(frame);
+        pending.sent(xid, out.size() - start, serverSession, now);
         inFlight.add(pending);
+        inFlightBytes += pending.bytes();
         flushLater();
     }
 
@@ -254,7 +259,14 @@ final class ServerConnection {
     private void flush() {
         flushing = false;
         if (!discarded && out.size() > 0) {
-            connection.write(out.take());
+            byte[] frames = out.take();
+            if (frames.length > UPLOAD_BYTES_MIN && !inFlight.isEmpty() && !pinging && !authenticating) {
+                sendPing(); // No later ping can overtake the upload.
+                connection.write(out.take());
+            }
+            if (!discarded) {
+                connection.write(frames);
+            }
         }
     }
 
@@ -373,7 +385,7 @@ final class ServerConnection {
         }
         // If the response is malformed, the request stays in flight and fails with the connection.
         Runnable completion = pending.readResponse(error, zxid, in, chroot, watches);
-        inFlight.remove();
+        inFlightBytes -= inFlight.remove().bytes();
         if (error == ErrorCode.NOT_READ_ONLY.code() && !closing && (draining || listener.onReadOnly())) {
             draining = true;
             rejected.add(pending);
@@ -456,6 +468,16 @@ final class ServerConnection {
 
     int inFlightCount() {
         return inFlight.size();
+    }
+
+    long inFlightBytes() {
+        return inFlightBytes;
+    }
+
+    /** Returns whether the oldest request is so large that the server may still be receiving it. */
+    boolean isUploading() {
+        PendingRequest<?> oldest = inFlight.peek();
+        return oldest != null && oldest.bytes() > UPLOAD_BYTES_MIN;
     }
 
     SeenZxids seen() {

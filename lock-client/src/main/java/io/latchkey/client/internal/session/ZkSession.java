@@ -43,6 +43,8 @@ public final class ZkSession {
 
     /** The in-flight limit per connection. More could delay pings until the session expires. */
     private static final int IN_FLIGHT_MAX = 1_024;
+    /** The same limit for a slow link, which one request may exceed. */
+    private static final int IN_FLIGHT_BYTES_MAX = 512 * 1024;
 
     /**
      * The number of rejections after which credentials are considered invalid. One server may not know a new user or
@@ -319,7 +321,7 @@ public final class ZkSession {
     /** Sends queued requests up to the in-flight limit. Called again after each response. */
     private void sendQueued() {
         for (ServerConnection open = readyConnection();
-                open != null && open.inFlightCount() < IN_FLIGHT_MAX;
+                open != null && open.inFlightCount() < IN_FLIGHT_MAX && open.inFlightBytes() < IN_FLIGHT_BYTES_MAX;
                 open = readyConnection()) {
             PendingRequest<?> next = queue.poll();
             if (next == null) {
@@ -811,8 +813,12 @@ public final class ZkSession {
         long timeoutNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L;
         long partNanos = timeoutNanos / TIMEOUT_DIVISOR;
         ServerConnection open = link.connection();
-        if (open != null && open.silentNanos(now) > partNanos) {
+        // Socket buffers hide the progress of an upload, so it gets all the time that a failover does not need.
+        boolean uploading =
+                open != null && open.isUploading() && current != null && current.remainingNanos() > partNanos;
+        if (open != null && open.silentNanos(now) > partNanos && !uploading) {
             sessionToClose = null; // The server may have renewed it.
+            hedges.onUnresponsive();
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
         } else if (open != null && link.state() == SessionLink.State.ESTABLISHED && open.idleNanos(now) > partNanos) {
             open.sendPing();

@@ -85,10 +85,25 @@ class HedgedResumeTest {
     }
 
     @Test
-    void client_that_lists_the_servers_makes_one_attempt_at_a_time() {
+    void client_that_lists_the_servers_makes_one_attempt_at_a_time_after_a_crash() {
         connectToUnresponsiveServer("a:1,b:2,c:3");
+        network.delayNewLinks(9_000);
+        first.disconnect();
         network.advance(8_000);
 
         assertThat(network.newLinkCount()).isEqualTo(1);
+    }
+
+    @Test
+    void session_survives_if_the_next_listed_address_leads_to_the_same_server() {
+        connectToUnresponsiveServer("a:1,b:2,c:3,balancer:4");
+        Link unanswered = network.awaitNewLink();
+        Link second = network.awaitNewLink();
+        network.advance(600);
+        second.acceptSession();
+        network.advance(60_000);
+
+        assertThat(session.serverSession()).isSameAs(before);
+        assertThat(unanswered.isClosed()).isTrue();
     }
 }

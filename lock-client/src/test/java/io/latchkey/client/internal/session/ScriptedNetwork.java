@@ -186,6 +186,11 @@ final class ScriptedNetwork implements Network {
             sendReply(ByteBuffer.wrap(lastRequest).getInt(Integer.BYTES));
         }
 
+        /** Responds to a write with a stat of zeros. */
+        void acceptWrite(int xid) {
+            sendReply(xid, new int[17]);
+        }
+
         void sendEventOfTransaction(long zxid) {
             send(new int[] {0, 0, 0, 0}, out -> {
                 out.writeInt(Xid.EVENT);
