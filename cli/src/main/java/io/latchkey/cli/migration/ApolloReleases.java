@@ -6,6 +6,7 @@ import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.Json;
 import io.latchkey.cli.support.KeyName;
+import io.latchkey.cli.support.TextExchange;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -93,8 +94,7 @@ public final class ApolloReleases {
         URI uri = URI.create(service + "/configfiles/json/" + KeyName.encode(application) + "/"
                 + KeyName.encode(cluster) + "/" + KeyName.encode(of.name()));
         try {
-            HttpResponse<String> response =
-                    http.send(HttpRequest.newBuilder(uri).timeout(WAIT).build(), HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = TextExchange.send(http, HttpRequest.newBuilder(uri), WAIT);
             if (response.statusCode() == NOT_FOUND) {
                 return new TreeMap<>(); // The namespace was never released.
             } else if (response.statusCode() != OK) {

@@ -57,8 +57,7 @@ final class ApiTransport {
     /** The problem types with which a server declines a request that another server may accept. */
     private static final Set<String> DECLINED = Set.of(NOT_SERVING, "read-only", "overloaded");
 
-    static final Exchange AS_TEXT =
-            (client, request, wait) -> client.send(request.timeout(wait).build(), HttpResponse.BodyHandlers.ofString());
+    static final Exchange AS_TEXT = TextExchange::send;
 
     final HttpClient http;
     final List<URI> nodes;
@@ -172,9 +171,7 @@ final class ApiTransport {
                 error = new CliException(ExitCode.UNAVAILABLE, "timed out connecting to " + node);
                 continue;
             } catch (ConnectException e) {
-                if (node.equals(nodes.get(0))
-                        && e.getCause() instanceof ConnectException cause
-                        && cause.getCause() instanceof UnresolvedAddressException) {
+                if (node.equals(nodes.get(0)) && e.getCause() instanceof UnresolvedAddressException) {
                     error = new CliException(
                             ExitCode.UNAVAILABLE, "cannot resolve host " + node.getHost() + " of " + node);
                 }

@@ -16,6 +16,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -235,5 +237,20 @@ class ApiClientTest {
                     return ApiTransport.AS_TEXT.send(http, request.GET(), wait);
                 })
                 .send("POST", "/namespaces/a/releases", Map.of(), new byte[4_000_000]);
+    }
+
+    @Test
+    @Timeout(30)
+    void read_fails_over_if_the_response_body_stalls() throws InterruptedException {
+        failing.createContext("/api/v1/locks", exchange -> {
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        });
+        ApiClient impatient = client().withExchange((http, request, wait) -> ApiTransport.AS_TEXT.send(
+                http,
+                request,
+                request.build().uri().getPort() == uri(failing).getPort() ? Duration.ofSeconds(1) : wait));
+        assertThat(impatient.get("/locks")).isEmpty();
     }
 }
