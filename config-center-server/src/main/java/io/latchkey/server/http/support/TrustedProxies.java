@@ -77,10 +77,15 @@ public record TrustedProxies(List<IpSubnetFilterRule> networks) {
         return !parts.matches() ? hop : parts.group(1) != null ? parts.group(1) : parts.group(2);
     }
 
-    /** Returns whether the client uses TLS. A trusted proxy may connect with another scheme than its client. */
+    /**
+     * Returns whether the client uses TLS. The header never downgrades a TLS port, because a proxy behind a load balancer
+     * that terminates TLS reports {@code http} for HTTPS clients.
+     */
     public boolean isSecure(HttpServerRequest request) {
         String schemes = request.getHeader(SCHEME);
-        if (schemes == null || !trusts(request.remoteAddress().hostAddress())) {
+        if (request.isSSL()
+                || schemes == null
+                || !trusts(request.remoteAddress().hostAddress())) {
             return request.isSSL();
         }
         return schemes.split(",", 2)[0].strip().equalsIgnoreCase("https");

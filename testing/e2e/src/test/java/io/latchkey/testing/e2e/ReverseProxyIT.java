@@ -2,17 +2,21 @@ package io.latchkey.testing.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
+import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Tools;
 import io.latchkey.testing.e2e.browser.Browser;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -286,10 +290,42 @@ class ReverseProxyIT {
     }
 
     @Test
-    void a_trusted_proxy_can_serve_plaintext_clients_from_a_tls_port() throws Exception {
+    void a_proxy_behind_tls_termination_does_not_downgrade_a_tls_port() throws Exception {
         String host = "localhost:" + cluster.httpPort(1);
         assertThat(outputOf(curl("https://" + host + "/apollo/services/config", "-H", "X-Forwarded-Proto: http")))
-                .contains("http://" + host + "/apollo/");
+                .contains("https://" + host + "/apollo/");
+    }
+
+    /** One server is down, and the others fail after they have received the write. */
+    @ParameterizedTest
+    @ValueSource(strings = {NGINX, HAPROXY})
+    void a_write_reaches_exactly_one_server(String tool) throws Exception {
+        List<String> received = new CopyOnWriteArrayList<>();
+        HttpServer failing = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        failing.createContext("/", exchange -> {
+            received.add(exchange.getRequestMethod() + exchange.getRequestBody().readAllBytes().length);
+            exchange.close();
+        });
+        failing.start();
+        String plaintext = ReverseProxy.documented(tool)
+                .replace("https://latchkey", "http://latchkey")
+                .replaceFirst("default-server .*", "")
+                .replace("a.example:8080", "127.0.0.1:" + Ports.free())
+                .replaceAll(
+                        "[bc]\\.example:8080",
+                        "127.0.0.1:" + failing.getAddress().getPort());
+        try (ReverseProxy proxy = new ReverseProxy(tool, plaintext, dir, cluster)) {
+            for (String method : List.of("PUT", "PUT", "DELETE", "DELETE", "POST", "POST")) {
+                received.clear();
+                try (Program write = curl(proxy.url(), "-X", method, "-d", "value")) {
+                    write.awaitExit();
+                    assertThat(write.output()).contains("502");
+                }
+                assertThat(received).containsExactly(method + "value".length());
+            }
+        } finally {
+            failing.stop(0);
+        }
     }
 
     @Test
@@ -383,6 +419,7 @@ class ReverseProxyIT {
             for (int i = 0; i < 6; i++) {
                 newLease(NGINX);
                 newLease(HAPROXY);
+                command(NGINX, "put", "nginx/after-crash", String.valueOf(i).repeat(200_000));
             }
         } finally {
             cluster.startMissing();
