@@ -7,6 +7,7 @@ import io.latchkey.client.testing.Ports;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.server.backup.BackupRestore;
 import io.latchkey.server.backup.OfflineServerData;
+import io.latchkey.server.membership.MemberReportedValuesFile;
 import io.latchkey.server.settings.Setting;
 import io.latchkey.server.settings.Settings;
 import io.latchkey.server.setup.ServerConfig;
@@ -123,6 +124,10 @@ class OperatorMistakesTest {
         start(1, 2, 3);
         write(1);
         awaitClusterId();
+        Path peerCache = data(MISTAKEN).resolve("member-features");
+        Waiting.until(
+                "the server has stored the reports of both peers",
+                () -> MemberReportedValuesFile.servers(peerCache).size() == 2);
         stop(1, 2, 3);
         for (int id = 1; id <= 3; id++) {
             copy(data(id), older(id));

@@ -147,7 +147,8 @@ class OtherLanguagesIT {
     void redirect_and_invalid_token_errors_are_reported(Language language) throws Exception {
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String address = "http://127.0.0.1:" + other.getAddress().getPort();
-        byte[] unknown = "{\"detail\": \"the token has ended\"}".getBytes(StandardCharsets.UTF_8);
+        byte[] unknown = "{\"type\": \"urn:latchkey:problem:sign-in-required\", \"detail\": \"the token has ended\"}"
+                .getBytes(StandardCharsets.UTF_8);
         other.createContext("/moved/", exchange -> {
             exchange.getResponseHeaders().set("Location", address + "/elsewhere/");
             exchange.sendResponseHeaders(302, -1);
