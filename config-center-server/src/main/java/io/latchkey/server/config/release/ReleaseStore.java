@@ -87,6 +87,12 @@ public final class ReleaseStore {
         return release == null ? 0 : release.ctime();
     }
 
+    /** Returns whether the transaction created a release that is still retained. */
+    public boolean hasReleaseAt(long zxid) {
+        ZNode release = node(latest(each -> each.czxid() <= zxid));
+        return release != null && release.czxid() == zxid;
+    }
+
     /** Returns the latest release at or before the time, or 0 if none is retained. */
     int at(long timeMs) {
         return latest(release -> release.ctime() <= timeMs);

@@ -60,6 +60,30 @@ class EmptyPrefixTest {
     }
 
     @Test
+    void parent_that_a_zookeeper_client_created_outlives_its_last_key() {
+        server.publish("shop", "name", "1");
+        server.submit(new Request.Create("/config/shop/jobs", null, Acl.OPEN, CreateMode.PERSISTENT));
+        List<String> keys = List.of("jobs/1/limit", "jobs/1/owner");
+        keys.forEach(key -> server.publish("shop", key, "1"));
+
+        keys.forEach(key -> server.delete(KEYS + key));
+
+        assertThat(children("")).containsExactlyInAnyOrder("name", "jobs");
+        assertThat(children("/jobs")).isEmpty();
+    }
+
+    @Test
+    void prefix_is_deleted_with_its_first_key_after_their_release_was_purged() {
+        server.publish("shop", "db/url", "1");
+        server.publish("shop", "name", "1");
+        server.post("/api/v1/memory/free", JsonObject.of("namespace", "shop", "oldVersions", true));
+
+        server.delete(KEYS + "db/url");
+
+        assertThat(children("")).containsExactly("name");
+    }
+
+    @Test
     void znode_endpoint_keeps_the_parent_because_it_does_not_create_one() {
         String znode = "/api/v1/tree?path=/config/shop/db/url";
         server.publish("shop", "db/url", "1");
