@@ -35,6 +35,7 @@ class LeaderSearchTest {
 
     private final List<Server> servers = new ArrayList<>();
     private final ShiftedClock clock = new ShiftedClock();
+    private Duration roundTrip = Duration.ZERO;
     private LockClient client;
 
     @AfterEach
@@ -52,13 +53,15 @@ class LeaderSearchTest {
     private static final class Server {
         final ServerSocket socket;
         final boolean leads;
+        final Runnable onHandshake;
         final List<Integer> preferences = new CopyOnWriteArrayList<>();
         final AtomicInteger requestCount = new AtomicInteger();
         volatile boolean unresponsive;
         volatile boolean readOnly;
 
-        Server(boolean leads) {
+        Server(boolean leads, Runnable onHandshake) {
             this.leads = leads;
+            this.onHandshake = onHandshake;
             try {
                 socket = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
             } catch (IOException e) {
@@ -103,6 +106,7 @@ class LeaderSearchTest {
             assertThat(in.readInt()).isEqualTo(4);
             int preference = in.readInt();
             preferences.add(preference);
+            onHandshake.run();
             boolean redirect = preference == 1 && !leads;
             out.writeInt(49);
             out.writeInt(0);
@@ -134,7 +138,7 @@ class LeaderSearchTest {
 
     private void connect(boolean... leading) {
         for (boolean leads : leading) {
-            servers.add(new Server(leads));
+            servers.add(new Server(leads, () -> clock.jump(roundTrip)));
         }
         client = LockClient.connect(ClientOptions.builder(servers.stream()
                         .map(server -> "127.0.0.1:" + server.socket.getLocalPort())
@@ -158,6 +162,14 @@ class LeaderSearchTest {
         assertThat(servers.stream().flatMap(server -> server.preferences.stream()))
                 .as("two rounds over three possible leaders")
                 .containsExactlyInAnyOrder(1, 1, 1, 1, 0);
+    }
+
+    @Test
+    void distant_client_accepts_the_third_server() {
+        roundTrip = Duration.ofMillis(300);
+        connect(false, false, false, false, false);
+        assertThat(servers.stream().flatMap(server -> server.preferences.stream()))
+                .containsExactlyInAnyOrder(1, 1, 0);
     }
 
     @Test

@@ -29,6 +29,10 @@ final class Dialer {
      * the first round.
      */
     private static final int ROUNDS_TO_LEADER = 2;
+    /** The number of redirects that even a distant client accepts, enough to find the leader among three servers. */
+    private static final int DISTANT_REDIRECTS = 2;
+    /** The time limit for further redirects, counting one of the three round trips that each takes with TLS. */
+    private static final long REDIRECT_MILLIS_MAX = 500;
 
     /** The minimum interval between searches for a writable server, which are futile if all servers are read-only. */
     private static final long WRITABLE_SEARCH_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -197,9 +201,13 @@ final class Dialer {
         onRedirected++;
     }
 
-    /** Returns whether another redirect is acceptable. Redirects are limited because the leader may be unreachable. */
-    boolean mayAcceptRedirect() {
-        return !seeksWritable && onRedirected < ROUNDS_TO_LEADER * otherServerCount();
+    /**
+     * Returns whether another redirect is acceptable. Redirects are limited because the leader may be unreachable, and
+     * because they would use up the connect timeout of a distant client.
+     */
+    boolean mayAcceptRedirect(long roundTripMillis) {
+        boolean hasTime = onRedirected < DISTANT_REDIRECTS || onRedirected * roundTripMillis < REDIRECT_MILLIS_MAX;
+        return hasTime && !seeksWritable && onRedirected < ROUNDS_TO_LEADER * otherServerCount();
     }
 
     private int otherServerCount() {

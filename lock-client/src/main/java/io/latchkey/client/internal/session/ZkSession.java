@@ -461,7 +461,9 @@ public final class ZkSession {
             return config.offer();
         }
         boolean hasTime = wanted == null || wanted.remainingNanos() > wanted.timeoutMillis() * 1_000_000L / 2;
-        return hasTime && dialer.mayAcceptRedirect() ? RequestedFeatures.LEADER : RequestedFeatures.EXTENDED;
+        return hasTime && dialer.mayAcceptRedirect(roundTripMillis())
+                ? RequestedFeatures.LEADER
+                : RequestedFeatures.EXTENDED;
     }
 
     private void onHandshake(ServerConnection from, HandshakeReply reply) {

@@ -158,11 +158,11 @@ class DialerTest {
         Dialer dialer = dialer("many:2");
         dial(dialer);
         dialer.onRedirected();
-        assertThat(dialer.mayAcceptRedirect()).isTrue();
+        assertThat(dialer.mayAcceptRedirect(0)).isTrue();
         for (int i = 0; i < 3; i++) {
             dialer.onRedirected();
         }
-        assertThat(dialer.mayAcceptRedirect()).isFalse();
+        assertThat(dialer.mayAcceptRedirect(0)).isFalse();
     }
 
     @Test
