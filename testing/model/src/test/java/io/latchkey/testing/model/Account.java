@@ -37,6 +37,10 @@ record Account(
         return !disabled && canRead(namespace, key) && canWrite(namespace, key);
     }
 
+    boolean canAdminister(Namespace namespace) {
+        return !disabled && administers.contains(namespace.name);
+    }
+
     boolean canReadAny(Namespace namespace) {
         return reads.stream().anyMatch(scope -> scope.startsWith(namespace.name));
     }

@@ -39,10 +39,13 @@ final class NamespaceOperations {
         boolean review = random.nextInt(3) == 0;
         boolean auditReads = random.nextBoolean();
         boolean limited = random.nextInt(12) == 0;
-        // Disabling review requires an override, or requests from two people.
+        // Disabling review requires an override, or requests from two current administrators.
         boolean asksToEnd = old.review() && !review && !attempt.requestsOverride();
-        boolean waits = asksToEnd
-                && (old.reviewDisableRequestedBy() == null || old.reviewDisableRequestedBy() == attempt.actor);
+        Actor first = old.reviewDisableRequestedBy();
+        boolean isSecond = first != null
+                && first != attempt.actor
+                && run.accounts.get(first).canAdminister(namespace);
+        boolean waits = asksToEnd && !isSecond;
         attempt.rejectIf(!namespace.exists, Rejection.NOT_FOUND)
                 .rejectIf(asksToEnd && attempt.actor == Actor.BOT, Rejection.UNREVIEWED);
         JsonObject body = new JsonObject()
