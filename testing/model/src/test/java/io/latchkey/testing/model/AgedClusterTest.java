@@ -6,6 +6,8 @@ import io.latchkey.client.ConfigClient;
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.protocol.ErrorCode;
+import io.latchkey.protocol.OpCode;
 import io.latchkey.server.AgedState;
 import io.latchkey.server.config.HistoryLayout;
 import io.latchkey.server.config.history.HistoryLimits;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.zookeeper.proto.DeleteRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -144,8 +147,15 @@ class AgedClusterTest {
             assertThat(status.get()).contains("/locks/wrapped").doesNotContain("/locks/young");
 
             api.send("DELETE", "/tree?path=/locks/busy", null);
+            try (ClientPortSession session = new ClientPortSession(run.server.clientPort())) {
+                assertThat(session.authenticate(run.accounts.get(Actor.ANN).token()))
+                        .isTrue();
+                assertThat(session.call(OpCode.DELETE, new DeleteRequest("/locks/wrapped", -1))
+                                .error())
+                        .isEqualTo(ErrorCode.OK);
+            }
 
-            Waiting.until("the warning is cleared", () -> !status.get().contains("/locks/busy"));
+            Waiting.until("the warnings are cleared", () -> !status.get().contains("the sequence numbers of"));
         }
     }
 }
