@@ -815,10 +815,11 @@ public final class ZkSession {
         long timeoutNanos = (current == null ? config.timeoutMillis() : current.timeoutMillis()) * 1_000_000L;
         long partNanos = timeoutNanos / TIMEOUT_DIVISOR;
         ServerConnection open = link.connection();
-        // Socket buffers hide the progress of an upload, so it gets all the time that a failover does not need.
-        boolean uploading =
-                open != null && open.isUploading() && current != null && current.remainingNanos() > partNanos;
-        if (open != null && open.silentNanos(now) > partNanos && !uploading) {
+        // An upload and a password check show no progress, and would start over on another server. They get all the
+        // time that a failover does not need.
+        boolean slow = open != null && (open.isUploading() || link.state() == SessionLink.State.AUTHENTICATING);
+        boolean keepsWaiting = slow && current != null && current.remainingNanos() > partNanos;
+        if (open != null && open.silentNanos(now) > partNanos && !keepsWaiting) {
             sessionToClose = null; // The server may have renewed it.
             hedges.onUnresponsive();
             broken("no response for " + open.silentNanos(now) / 1_000_000 + " ms");
