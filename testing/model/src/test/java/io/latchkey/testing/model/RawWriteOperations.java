@@ -165,6 +165,8 @@ final class RawWriteOperations {
             namespace.settings = policy.withFormats(policy.check(), policy.maximum(), json);
         }
         attempt.delivers(changes, attempt.origin());
+        // An adapter syncs after it has admitted a request, and enabling authentication ends the requests in progress.
+        attempt.mayRejectIf(run.writesToFollowerWithoutUsers(), Rejection.UNAUTHENTICATED);
         String form = value == null ? "" : "content=" + Run.encode(value) + (declares ? "&type=json" : "");
         if (attempt.sendForeign(
                 value == null ? "DELETE" : "POST",

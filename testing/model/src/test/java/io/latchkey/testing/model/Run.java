@@ -57,6 +57,7 @@ final class Run implements AutoCloseable {
     EnvironmentOperations.SavedState backup;
 
     private boolean writesToFollower;
+    private boolean hasWrittenToFollower;
     private int lastId;
     private double percentUsed;
 
@@ -93,6 +94,11 @@ final class Run implements AutoCloseable {
         trace.add(step.operation().name() + (writesToFollower ? ", through the lagging follower:" : ":"));
         step.operation().action().accept(this, new Random(step.seed()));
         verify();
+    }
+
+    /** Returns whether the next write reaches a follower that may not have applied the first user. */
+    boolean writesToFollowerWithoutUsers() {
+        return writesToFollower && !hasWrittenToFollower;
     }
 
     /** Compares the server's state with the model. */
@@ -187,6 +193,7 @@ final class Run implements AutoCloseable {
         Response response = lags
                 ? server.sendToFollower(method, path, headers, body)
                 : server.http().send(method, path, headers, body);
+        hasWrittenToFollower |= lags;
         OpenApiResponses.check(method, path, response.status(), response.contentType(), response.text());
         if (response.isSuccess() || method.equals("GET")) {
             int query = path.indexOf('?');
