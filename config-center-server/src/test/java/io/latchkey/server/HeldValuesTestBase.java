@@ -76,10 +76,14 @@ abstract class HeldValuesTestBase {
     ClientOptions.Builder options() {
         ClientOptions.Builder options =
                 ClientOptions.builder("127.0.0.1:" + port).connectTimeout(Waiting.BOUND);
-        return token.isEmpty() ? options.sessionTimeout(Duration.ofSeconds(4)) : options.token(token);
+        return token.isEmpty() ? options : options.token(token);
     }
 
     ConfigView open(ClientOptions.Builder options) {
+        if (token.isEmpty()) {
+            // A client needs a whole session timeout to conclude that the cluster has lost data.
+            options.sessionTimeout(Duration.ofSeconds(4));
+        }
         ConfigClient client = ConfigClient.connect(options.build());
         clients.add(client);
         return client.view("shop");
