@@ -62,7 +62,7 @@ class ManyWaitersTest {
         }
         until("all waiters are queued", () -> node.tree().queue(DOOR).size() == waiters + 1);
         assertThat(CurrentTestClass.threadsStarted() - threads)
-                .as("started threads, including server threads")
+                .as("started threads")
                 .isLessThan(20);
 
         held.close();

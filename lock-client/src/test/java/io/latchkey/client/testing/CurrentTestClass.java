@@ -18,21 +18,23 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class CurrentTestClass implements BeforeAllCallback {
     private static final Path DIR = Path.of("target", "test-output");
-    private static final String SERVER_THREAD_PREFIX = "vert.x-";
+    private static final String CLIENT_THREAD_PATTERN = "latchkey-(client|callback|handover).*";
 
     private static final InheritableThreadLocal<@Nullable Run> RUN = new InheritableThreadLocal<>() {
         @Override
         protected @Nullable Run childValue(@Nullable Run parentRun) {
-            if (parentRun != null && !Thread.currentThread().getName().startsWith(SERVER_THREAD_PREFIX)) {
+            Thread parent = Thread.currentThread();
+            if (parentRun != null
+                    && (parent.equals(parentRun.testThread) || parent.getName().matches(CLIENT_THREAD_PATTERN))) {
                 parentRun.threads.incrementAndGet();
             }
             return parentRun;
         }
     };
 
-    private record Run(String name, OutputStream output, AtomicInteger threads) {
+    private record Run(String name, OutputStream output, Thread testThread, AtomicInteger threads) {
         Run(String name, OutputStream output) {
-            this(name, output, new AtomicInteger());
+            this(name, output, Thread.currentThread(), new AtomicInteger());
         }
     }
 
@@ -43,8 +45,8 @@ public final class CurrentTestClass implements BeforeAllCallback {
     }
 
     /**
-     * Returns the number of threads that the class or nested class has started so far, directly or indirectly. Threads
-     * of an in-process server are not counted, because it starts its workers on demand.
+     * Returns the number of threads that the class or nested class and its clients have started so far. Other threads
+     * that inherit the class do not count: a server starts workers on demand, and JVM-wide pools serve other classes.
      */
     public static int threadsStarted() {
         Run run = RUN.get();
