@@ -45,10 +45,10 @@ final class StepPolicy {
     Decision decide() {
         boolean paused = rollout.state() == RolloutState.PAUSED;
         Cause pausedFor = paused ? rollout.latest().cause() : null;
-        Harm harm = pausedFor != null && pausedFor.isHarm()
-                ? null
-                : Harm.find(evidence, rollout.canaries().waived());
-        if (harm != null && !(rollout.isStepAccepted() && harm.report() == null)) {
+        Harm harm = Harm.find(evidence, rollout.canaries().waived());
+        // A pause for harm is not repeated, but it must not prevent a rollback.
+        boolean handled = harm != null && pausedFor != null && pausedFor.isHarm() && onlyPauses(harm);
+        if (harm != null && !handled && !(rollout.isStepAccepted() && harm.report() == null)) {
             return onHarm(harm);
         } else if (closeInvitations()) {
             return withSelection(rollout);
@@ -151,10 +151,14 @@ final class StepPolicy {
                         .toList());
     }
 
+    private boolean onlyPauses(Harm harm) {
+        return plan.pauseOnHarm() || harm.isDoubtful(evidence.coverage());
+    }
+
     private Decision onHarm(Harm harm) {
         boolean doubtful = harm.isDoubtful(evidence.coverage());
         RolloutEvent event = event(
-                        plan.pauseOnHarm() || doubtful ? Transition.PAUSED : Transition.ROLLED_BACK,
+                        onlyPauses(harm) ? Transition.PAUSED : Transition.ROLLED_BACK,
                         harm.summary() + (doubtful ? ", but its application was already crashing" : ""))
                 .withCause(harm.cause());
         ProcessReport report = harm.report();

@@ -197,6 +197,23 @@ class RolloutCoverageTest {
         assertOutcome(RolloutState.COMPLETED, true);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"REJECTS", "UNHEALTHY", "CRASHES"})
+    void pause_for_an_application_that_keeps_crashing_does_not_hide_harm_to_another(Reaction reaction) {
+        shop.repeat("broken", 10_000, 6_000, process -> process.stop(false));
+        service(2);
+        shop.start("1,all");
+        assertOutcome(RolloutState.PAUSED, false);
+        int events = shop.rollout().eventCount();
+        shop.run(HOLD_MS);
+        assertThat(shop.rollout().eventCount()).isEqualTo(events);
+
+        shop.reactions = subscriber -> subscriber.application().equals("app") ? reaction : Reaction.APPLIES;
+        shop.run(HOLD_MS);
+
+        assertOutcome(RolloutState.ROLLED_BACK, false);
+    }
+
     @Test
     void overriding_canary_does_not_replace_a_witness_that_has_exited() {
         service(2);

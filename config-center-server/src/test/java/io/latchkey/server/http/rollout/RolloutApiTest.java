@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.latchkey.client.ConfigView;
 import io.latchkey.client.testing.Waiting;
+import io.latchkey.server.delivery.RejectedValue;
 import io.latchkey.server.http.RolloutApiTestBase;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +86,37 @@ class RolloutApiTest extends RolloutApiTestBase {
 
         assertThat(ok(send("frozen/rollouts/1/abort", "")).getString("state")).isEqualTo("aborted");
         ok(send("frozen/rollouts/1/abort", ""));
+        awaitValue(views, "1");
+    }
+
+    /** Starts a process of the application {@code broken}, which reports a crash with this version of the key. */
+    private void crash(String namespace, int version) {
+        String id = UUID.randomUUID().toString();
+        ok(send(
+                namespace + "/subscriptions",
+                "'id': '" + id + "', 'instance': '" + id + "', 'application': 'broken', 'sequence': 1, 'waitMs': 0,"
+                        + " 'rejected': [{'key': 'max', 'version': " + version
+                        + ", 'reason': 'unhealthy: crashed: no database'}]"));
+    }
+
+    @Test
+    void rejection_causes_a_rollback_during_the_pause_for_an_application_that_was_already_crashing() throws Exception {
+        List<ConfigView> views = fleet("masked", 1);
+        crash("masked", 1);
+        crash("masked", 1);
+        ok(start("masked", "'steps': ['all'], " + LONG_HOLD));
+        String rollout = "masked/rollouts/1";
+        int grayVersion = RejectedValue.grayVersion(awaitHold(rollout).getInteger("gray"));
+        JsonObject paused = await(rollout, json -> {
+            crash("masked", grayVersion);
+            return json.containsKey("outcome");
+        });
+        assertThat(paused.getString("state")).isEqualTo("paused");
+
+        views.get(0).refuse("max", "too many");
+
+        assertThat(awaitState(rollout, "rolled-back").getJsonObject("outcome").getMap())
+                .containsEntry("cause", "rejected");
         awaitValue(views, "1");
     }
 
