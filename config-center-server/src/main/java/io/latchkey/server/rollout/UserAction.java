@@ -4,6 +4,7 @@ import io.latchkey.server.config.ConfigFailureReason;
 import io.latchkey.server.config.ConfigWriteException;
 import io.latchkey.server.rollout.RolloutEvent.Transition;
 import io.latchkey.zab.tree.Submission.Note;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A transition that a user requests. Repeating one has no effect. */
@@ -61,7 +62,10 @@ public enum UserAction {
                         summary(author))
                 .withAuthor(author)
                 .withReason("", note.comment());
-        if (event.type() != Transition.RESUMED) {
+        if (this == REPEAT) {
+            // Otherwise a later resume, for example at a gate, would waive the suspects of this pause.
+            return rollout.after(event).withCanaries(rollout.canaries().withSuspects(List.of()));
+        } else if (event.type() != Transition.RESUMED) {
             return rollout.after(event);
         }
         RolloutEvent.Cause cause = rollout.latest().cause();

@@ -64,6 +64,24 @@ class RolloutGateTest {
     }
 
     @Test
+    void passing_a_gate_does_not_excuse_the_canary_of_a_repeated_step() {
+        shop.reactions = subscriber -> SimulatedRollout.Reaction.HANGS;
+        shop.failAfterMs = 0;
+        assertThat(shop.start("1,gate,all").runToOutcome().cause()).isEqualTo(Cause.NO_EVIDENCE);
+        String canary = shop.canaries().get(0).subscriber.instance();
+        shop.reactions = subscriber -> SimulatedRollout.Reaction.APPLIES;
+        shop.act(UserAction.REPEAT);
+        assertThat(shop.runToOutcome().cause()).isEqualTo(Cause.GATE);
+
+        shop.act(UserAction.RESUME);
+        shop.reactions = subscriber -> subscriber.instance().equals(canary)
+                ? SimulatedRollout.Reaction.REJECTS
+                : SimulatedRollout.Reaction.APPLIES;
+
+        assertThat(shop.runToOutcome().type().state).isEqualTo(RolloutState.ROLLED_BACK);
+    }
+
+    @Test
     void repeated_step_pauses_again_if_the_canary_crashes_again() {
         shop.reactions = subscriber -> SimulatedRollout.Reaction.CRASHES;
         shop.start("1,all", true, null).runToOutcome();

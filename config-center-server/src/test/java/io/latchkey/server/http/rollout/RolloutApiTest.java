@@ -89,6 +89,27 @@ class RolloutApiTest extends RolloutApiTestBase {
         awaitValue(views, "1");
     }
 
+    @Test
+    void canary_of_a_repeated_step_is_still_observed_after_a_later_resume() throws Exception {
+        ConfigView canary = fleet("repeated", 1).get(0);
+        ok(start("repeated", "'steps': ['all'], 'onHarm': 'pause', " + LONG_HOLD));
+        String rollout = "repeated/rollouts/1";
+        awaitHold(rollout);
+        canary.refuse("max", "the database is down");
+        awaitState(rollout, "paused");
+        canary.accept("max");
+        await(rollout, json -> json.getInteger("applied") == 1);
+        ok(send(rollout + "/repeat", ""));
+        awaitHold(rollout);
+
+        ok(send(rollout + "/pause", ""));
+        ok(send(rollout + "/resume", ""));
+        canary.refuse("max", "too many");
+
+        assertThat(awaitState(rollout, "paused").getJsonObject("outcome").getMap())
+                .containsEntry("cause", "rejected");
+    }
+
     /** Starts a process of the application {@code broken}, which reports a crash with this version of the key. */
     private void crash(String namespace, int version) {
         String id = UUID.randomUUID().toString();
