@@ -173,8 +173,12 @@ public final class EmbeddedNodes implements AutoCloseable {
 
     /** @param servers a ZooKeeper connect string */
     static ZooKeeper connected(String servers) throws Exception {
+        return connected(servers, SESSION_MS);
+    }
+
+    static ZooKeeper connected(String servers, int sessionMs) throws Exception {
         CompletableFuture<Void> connected = new CompletableFuture<>();
-        ZooKeeper client = new ZooKeeper(servers, SESSION_MS, event -> {
+        ZooKeeper client = new ZooKeeper(servers, sessionMs, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.complete(null);
             }
