@@ -327,7 +327,7 @@ class SessionRevocationTest extends ThreeServerTestBase {
         String unbound = addUser("unbound");
         stop(3);
         stop(1);
-        Files.delete(dataDirs.get(1).resolve("member-features")); // Server 3 now counts as level 0.
+        Files.writeString(dataDirs.get(1).resolve("member-features"), "3 4\n"); // Server 3 last reported level 4.
         start(1);
         until("server 1 is ready", () -> status(1, "GET", "/readyz", ADMIN_KEY_HEADER) == 200);
         ConnectResponse session;
