@@ -49,6 +49,8 @@ final class SessionHandshake implements ReplyHandle {
         ServerState server = loop.view().state();
         if (!server.serving() && !(request.acceptsReadOnly() && ReadOnlyMode.isAvailable(loop.server))) {
             connection.close("this server is not serving");
+        } else if (!server.serving() && !loop.journal().load().succeeded()) {
+            awaitJournaledAccess();
         } else if (request.lastZxidSeen() > loop.view().tree().zxid()) {
             clientIsAhead();
         } else if (request.sessionId() != 0
@@ -76,6 +78,17 @@ final class SessionHandshake implements ReplyHandle {
             replies.sent(0);
             connection.closeAfterReplies("the client prefers a connection to the leader");
         }
+    }
+
+    /** A restarted server has applied only its snapshot, which would let revoked credentials read. */
+    private void awaitJournaledAccess() {
+        loop.journal().load().onComplete(loaded -> {
+            if (loaded.succeeded()) {
+                proceed();
+            } else {
+                connection.close("this server cannot read the credentials in its journal");
+            }
+        });
     }
 
     private void open() {

@@ -12,6 +12,7 @@ import io.latchkey.server.monitoring.ServerReport;
 import io.latchkey.server.replica.LocalTreeView;
 import io.latchkey.server.replica.LoopObserver;
 import io.latchkey.server.security.account.CredentialBindings;
+import io.latchkey.server.security.account.JournaledAccess;
 import io.latchkey.server.security.account.TokenUsageTracker;
 import io.latchkey.server.security.authn.PasswordChecker;
 import io.latchkey.server.security.authz.AccessPolicy;
@@ -115,6 +116,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
 
     private @Nullable DataTree rightsTree;
     private @Nullable CredentialBindings credentials;
+    private @Nullable JournaledAccess journal;
     private @Nullable LocalTreeView view;
 
     ZkLoop(ZkServer server) {
@@ -140,7 +142,8 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
                 vertx, v, feeds, server.keys, server.deliveries, server.memory.watches, readAuditCache);
         PasswordChecker signIns = server.signIn.passwords();
         TokenUsageTracker usage = signIns == null ? new TokenUsageTracker() : signIns.tokens();
-        credentials = CredentialBindings.attach(vertx, v, usage, WallClock::nowMs);
+        journal = new JournaledAccess(v, server.engine);
+        credentials = CredentialBindings.attach(vertx, v, journal::newest, usage, WallClock::nowMs);
         v.addObserver(this);
         v.setEager(false);
         vertx.setPeriodic(sweepMs, id -> sweep());
@@ -184,7 +187,7 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
      * Returns the access policy in this event loop's tree. Every read calls this, usually for the same tree as before.
      */
     AccessPolicy policy() {
-        DataTree tree = view().tree();
+        DataTree tree = journal().newest(view().tree());
         if (tree != rightsTree) {
             AccessPolicy current = access.of(tree);
             PasswordChecker signIns = server.signIn.passwords();
@@ -195,6 +198,10 @@ final class ZkLoop extends VerticleBase implements LoopObserver {
             rightsTree = tree;
         }
         return policy;
+    }
+
+    JournaledAccess journal() {
+        return Objects.requireNonNull(journal, "the loop has not been started");
     }
 
     CredentialBindings credentials() {
