@@ -261,6 +261,22 @@ class ClusterClientPermissionsTest extends ThreeServerTestBase {
         }
     }
 
+    @Test
+    void new_password_keeps_sasl_unless_the_request_disables_it() throws Exception {
+        createSaslUser("sam");
+        JsonObject change = JsonObject.of("password", "another horse");
+
+        assertThat(put(1, ACCESS + "users/sam", change, ADMIN_KEY_HEADER).statusCode())
+                .isEqualTo(200);
+
+        try (RawClient client = RawClient.opened(clientPort(1))) {
+            assertThat(authenticateWithSasl(client, "sam", "another horse")).isZero();
+        }
+        assertThat(json(put(1, ACCESS + "users/sam", change.put("sasl", false), ADMIN_KEY_HEADER))
+                        .getBoolean("sasl"))
+                .isFalse();
+    }
+
     private void createSaslUser(String name) {
         assertThat(put(1, ACCESS + "users/" + name, user("viewer").put("sasl", true), ADMIN_KEY_HEADER)
                         .statusCode())

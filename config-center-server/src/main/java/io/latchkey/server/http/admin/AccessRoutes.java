@@ -154,7 +154,6 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
         if (sasl && password == null) {
             throw ProblemException.badRequest("\"sasl\": true requires a new \"password\"");
         }
-        String secret = sasl && password != null ? SaslDigest.secret(name, password) : null;
         loop.requireServing();
         requireFeatureLevel();
         AuthenticatedCaller caller = request.caller();
@@ -172,6 +171,8 @@ public record AccessRoutes(HttpLoopContext loop, RolloutLister rollouts) {
                             roles != null ? roles : there.roles(), disabled != null ? disabled : there.disabled());
                     PrivilegeEscalationGuard.requireGrantable(caller, change.policy(), now.roles());
                     requireNotOidcUser(there, hashed != null || !now.roles().equals(there.roles()));
+                    boolean usesSasl = body.containsKey("sasl") ? sasl : there.saslSecret() != null;
+                    String secret = usesSasl && password != null ? SaslDigest.secret(name, password) : null;
                     change.put(hashed == null ? now : now.withPassword(hashed, secret));
                     if (samePerson != null) {
                         change.linkUsers(name, samePerson, caller.identity());
