@@ -11,12 +11,14 @@ import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -82,7 +84,7 @@ public final class LiveImport implements AutoCloseable {
         tasks.addPeriodicCheck(new OutageReporter(source, output)::check);
         tasks.addPeriodicCheck(new OutageReporter(target, output)::check);
         mirror = new TreeReplicator(source, target, problems);
-        sweep = new Sweep(mirror, tasks, plan.resume());
+        sweep = new Sweep(mirror, tasks, plan.resume(), new HashMap<>());
         counters = new SequenceCounters(mirror, tasks);
     }
 
@@ -314,9 +316,13 @@ public final class LiveImport implements AutoCloseable {
      * reported.
      *
      * @param cleaning whether to delete znodes left on the target by an earlier copy that the source no longer has
+     * @param verified the znodes whose content was equal, so that the cutover reads only those that have changed since
      */
-    private record Sweep(TreeReplicator mirror, TaskQueue tasks, boolean cleaning) {
+    private record Sweep(TreeReplicator mirror, TaskQueue tasks, boolean cleaning, Map<String, ContentStat> verified) {
         private static final int OPEN_MAX = 2_000;
+
+        /** The fields that change with a znode's data or ACL on either side. */
+        private record ContentStat(long sourceMzxid, int sourceAversion, long targetMzxid, int targetAversion) {}
 
         /**
          * Blocks until everything is compared and all differences are copied. Previously rejected znodes are retried.
@@ -329,12 +335,13 @@ public final class LiveImport implements AutoCloseable {
             EnsembleConnection target = mirror.target;
             mirror.problems.drain().forEach((path, rejection) -> mirror.retry(path, rejection.where()));
             tasks.runUntil(mirror::isIdle);
+            verified.keySet().retainAll(mirror.copied.keySet());
             for (String path : List.copyOf(mirror.copied.keySet())) {
                 source.send(
                         TreeCopyRequest.readStat(path),
                         theirs -> target.send(
                                 TreeCopyRequest.readStat(path), ours -> compare(path, theirs, ours, behind)));
-                if (source.outstanding() >= OPEN_MAX) {
+                if (source.outstanding() + target.outstanding() >= OPEN_MAX) {
                     tasks.runUntil(() -> source.outstanding() + target.outstanding() < OPEN_MAX / 2);
                 }
             }
@@ -351,25 +358,63 @@ public final class LiveImport implements AutoCloseable {
             if (copied == null) {
                 return; // The znode was deleted concurrently.
             }
-            if (theirs.code() != ResultCode.OK || !copied.equals(TreeReplicator.CopiedStat.of(theirs.get()))) {
+            if (theirs.code() != ResultCode.OK) {
                 mirror.changed(path);
-            } else if (ours.code() == ResultCode.NO_NODE || differs(path, theirs.get(), ours)) {
+            } else if (ours.code() == ResultCode.NO_NODE) {
                 mirror.recopy(path);
             } else if (ours.code() != ResultCode.OK) {
                 mirror.problems.add(mirror.target, path, ours.code());
-            } else if (cleaning
-                    && ours.get().children() > mirror.childrenOf(path).size()) {
-                removeLeftovers(path);
-            } else if (theirs.get().createCount() > ours.get().createCount()) {
-                behind.put(path, theirs.get().createCount() - ours.get().createCount());
+            } else {
+                // A changed Stat need not cause a write, and thus another sweep, so it must not skip the other checks.
+                if (!copied.equals(TreeReplicator.CopiedStat.of(theirs.get()))) {
+                    mirror.changed(path);
+                }
+                compareContent(path, theirs.get(), ours.get());
+                if (cleaning && ours.get().children() > mirror.childrenOf(path).size()) {
+                    removeLeftovers(path);
+                }
+                if (theirs.get().createCount() > ours.get().createCount()) {
+                    behind.put(path, theirs.get().createCount() - ours.get().createCount());
+                }
             }
         }
 
-        private static boolean differs(String path, FullStat theirs, RequestResult<FullStat> ours) {
-            return ours.code() == ResultCode.OK
-                    && !SpecialNodes.isBuiltIn(path)
-                    && !SpecialNodes.isServerComputed(path)
-                    && ours.get().dataLength() != theirs.dataLength();
+        /** Retried and concurrent writes can reach the target out of order, which no Stat reveals. */
+        private void compareContent(String path, FullStat theirs, FullStat ours) {
+            boolean isOwnedByServers = theirs.czxid() == 0 || SpecialNodes.isServerComputed(path);
+            ContentStat stat = new ContentStat(theirs.mzxid(), theirs.aversion(), ours.mzxid(), ours.aversion());
+            if (isOwnedByServers || stat.equals(verified.put(path, stat))) {
+                return;
+            }
+            verify(
+                    path,
+                    TreeCopyRequest.readFullNode(path, null),
+                    (original, copy) -> Arrays.equals(original.data(), copy.data()),
+                    mirror::recopyData);
+            verify(
+                    path,
+                    TreeCopyRequest.readAcl(path),
+                    (original, copy) ->
+                            SpecialNodes.isMasked(copy) || Set.copyOf(original).equals(Set.copyOf(copy)),
+                    mirror::recopyAcl);
+        }
+
+        private <R> void verify(String path, ZkRequest<R> read, BiPredicate<R, R> isSame, Consumer<String> repair) {
+            mirror.source.send(
+                    read,
+                    theirs -> mirror.target.send(read, ours -> {
+                        if (theirs.code() == ResultCode.OK
+                                && ours.code() == ResultCode.OK
+                                && isSame.test(theirs.get(), ours.get())) {
+                            return;
+                        }
+                        verified.remove(path);
+                        if (ours.code() == ResultCode.OK || ours.code() == ResultCode.NO_NODE) {
+                            repair.accept(path);
+                        } else {
+                            mirror.problems.add(mirror.target, path, ours.code());
+                        }
+                    }));
         }
 
         /** Deletes the children that were not copied. */

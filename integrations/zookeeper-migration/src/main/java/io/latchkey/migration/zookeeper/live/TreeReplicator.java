@@ -17,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,22 @@ final class TreeReplicator {
     /** Recopies a znode that is missing from the target. */
     void recopy(String path) {
         forget(path);
+        changed(path);
+    }
+
+    /** Recopies data that differs on the target. */
+    void recopyData(String path) {
+        invalidate(path, was -> new CopiedStat(was.czxid(), -1, was.pzxid(), was.aversion()));
+    }
+
+    /** Recopies an ACL that differs on the target. */
+    void recopyAcl(String path) {
+        invalidate(path, was -> new CopiedStat(was.czxid(), was.mzxid(), was.pzxid(), -1));
+    }
+
+    private void invalidate(String path, UnaryOperator<CopiedStat> change) {
+        writes++; // A read in flight can overwrite the Stat, so the difference itself must require another comparison.
+        copied.computeIfPresent(path, (p, was) -> change.apply(was));
         changed(path);
     }
 

@@ -37,6 +37,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -68,6 +69,7 @@ class LiveImportTest {
     private ZooKeeper source;
     private ZooKeeper target;
     private int port;
+    private int plaintextPort;
 
     private final List<String> output = new CopyOnWriteArrayList<>();
     private final AtomicBoolean enterPressed = new AtomicBoolean();
@@ -101,9 +103,10 @@ class LiveImportTest {
         Waiting.get(vertx.deployVerticle(verticle).toCompletionStage());
         Waiting.until("the server is ready", verticle::isReady);
         port = verticle.clientTlsPort();
+        plaintextPort = verticle.clientPort();
         createUser(verticle);
         source = connected(stock.port());
-        target = connected(verticle.clientPort());
+        target = connected(plaintextPort);
     }
 
     private void createUser(NodeVerticle verticle) throws Exception {
@@ -137,6 +140,10 @@ class LiveImportTest {
         source.create(path, path.getBytes("UTF-8"), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
+    private String nextSequential(ZooKeeper client, String prefix) throws Exception {
+        return client.create(prefix, null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+    }
+
     private LiveImport copy(boolean resume, boolean eachNode) {
         ClientOptions.Builder from = ClientOptions.builder("127.0.0.1:" + stock.port());
         return copy(from.digest("joe", "secret"), resume, eachNode);
@@ -146,6 +153,14 @@ class LiveImportTest {
         ClientOptions.Builder to = ClientOptions.builder("127.0.0.1:" + port)
                 .tls(TLS.resolve("server.crt"))
                 .digest("joe", "secret");
+        return copy(from, to, resume, eachNode);
+    }
+
+    private static ClientOptions.Builder asJoe(String servers) {
+        return ClientOptions.builder(servers).digest("joe", "secret").sessionTimeout(Duration.ofMillis(SESSION_MS));
+    }
+
+    private LiveImport copy(ClientOptions.Builder from, ClientOptions.Builder to, boolean resume, boolean eachNode) {
         Duration timeout = Duration.ofMinutes(2);
         return new LiveImport(
                 new LiveImport.Plan(
@@ -222,6 +237,59 @@ class LiveImportTest {
             Waiting.get(done);
         }
         assertThat(copied(target)).isEqualTo(copied(source));
+    }
+
+    /** The create finds an existing znode, as in a resumed import, so its value is written after the newer one. */
+    @Test
+    void cutover_corrects_a_value_that_an_older_write_overwrote() throws Exception {
+        try (FaultProxy from = new FaultProxy(stock.port());
+                FaultProxy to = new FaultProxy(plaintextPort);
+                LiveImport copy = copy(asJoe(from.address()), asJoe(to.address()), false, false)) {
+            CompletableFuture<Integer> done = running(copy);
+            target.create("/max", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            to.holdNextRequest(OpCode.create);
+            source.create("/max", new byte[] {1}, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            Waiting.until("the create is in flight", to::held);
+            int requests = from.requests();
+            source.setData("/max", new byte[] {2}, -1);
+            createInSource("/later");
+            Waiting.until("both values and the new ACL are requested", () -> from.requests() >= requests + 3);
+            to.heal();
+            enterPressed.set(true);
+            Waiting.get(done);
+        }
+        assertThat(target.getData("/max", false, null)).containsExactly(2);
+    }
+
+    @Test
+    void cutover_compares_data_and_acls() throws Exception {
+        for (String path : List.of("/data", "/acl", "/config", "/config/shop", "/config/shop/max", "/locks")) {
+            createInSource(path);
+        }
+        source.create("/config/shop/folder", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        source.create("/config/shop/empty", new byte[0], SECRET, CreateMode.PERSISTENT);
+        try (LiveImport copy = copy(false, false)) {
+            CompletableFuture<Integer> done = running(copy);
+            target.setData("/data", "/DATA".getBytes(StandardCharsets.UTF_8), -1);
+            target.setACL("/acl", SECRET, -1);
+            enterPressed.set(true);
+            Waiting.get(done);
+        }
+        assertThat(copied(target)).isEqualTo(copied(source));
+    }
+
+    @Test
+    void sequence_numbers_include_those_used_during_replication() throws Exception {
+        createInSource("/queue");
+        try (LiveImport copy = copy(false, false)) {
+            CompletableFuture<Integer> done = running(copy);
+            nextSequential(source, "/queue/job-");
+            source.create("/queue/job-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL);
+            Waiting.until("the job is copied", () -> exists("/queue/job-0000000001"));
+            enterPressed.set(true);
+            Waiting.get(done);
+        }
+        assertThat(nextSequential(target, "/queue/job-")).isEqualTo("/queue/job-0000000002");
     }
 
     /** An expired session loses its watches, as after a long outage. */
