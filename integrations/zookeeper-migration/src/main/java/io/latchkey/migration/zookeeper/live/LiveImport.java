@@ -10,6 +10,7 @@ import io.latchkey.client.internal.session.TreeCopyRequest.FullStat;
 import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.ZPath;
+import io.latchkey.server.replica.ZnodeLimit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -85,7 +86,7 @@ public final class LiveImport implements AutoCloseable {
         tasks.addPeriodicCheck(new OutageReporter(target, output)::check);
         mirror = new TreeReplicator(source, target, problems);
         sweep = new Sweep(mirror, tasks, plan.resume(), new HashMap<>());
-        counters = new SequenceCounters(mirror, tasks);
+        counters = new SequenceCounters(mirror, tasks, this::note);
     }
 
     /**
@@ -191,10 +192,15 @@ public final class LiveImport implements AutoCloseable {
         return false;
     }
 
+    private void note(String notice) {
+        if (notices.add(notice)) {
+            output.accept("note: " + notice);
+        }
+    }
+
     private void checkAllCopied() throws ImportRejectedException {
         Stream.concat(problems.compatibility.violations().stream(), problems.compatibility.notices().stream())
-                .filter(notices::add)
-                .forEach(notice -> output.accept("note: " + notice));
+                .forEach(this::note);
         if (problems.any()) {
             throw new ImportRejectedException("the copy is incomplete: " + problems.report()
                     + ". Copied data is kept; fix the cause and continue with --resume");
@@ -260,18 +266,12 @@ public final class LiveImport implements AutoCloseable {
     }
 
     /**
-     * Ensures that the target's next sequential child gets a higher number than the existing ones. The number counts
+     * Ensures that the target's next sequential child gets a number that the source has not used. The number counts
      * all children ever created, so the difference is made up by creating and deleting children.
      */
-    private record SequenceCounters(TreeReplicator mirror, TaskQueue tasks) {
-        /** The largest difference to make up if there are numbered children. */
+    private record SequenceCounters(TreeReplicator mirror, TaskQueue tasks, Consumer<String> notes) {
+        /** The largest difference to make up, which takes minutes. */
         private static final int RAISED_MAX = 10_000_000;
-
-        /**
-         * The largest difference to make up if there are none. A lower number would be harmless, but raising it is
-         * cheap.
-         */
-        private static final int RAISED_WITHOUT_CHILDREN_MAX = 1_000;
 
         private static final int PAIRS = 250;
         private static final int OPEN_MAX = 16;
@@ -280,8 +280,13 @@ public final class LiveImport implements AutoCloseable {
             for (Map.Entry<String, Integer> counter : behind.entrySet()) {
                 String path = counter.getKey();
                 int missing = counter.getValue();
-                if (missing <= (hasNumbers(mirror.childrenOf(path)) ? RAISED_MAX : RAISED_WITHOUT_CHILDREN_MAX)) {
+                if (missing <= RAISED_MAX) {
                     raise(path, missing);
+                } else {
+                    notes.accept(String.format(
+                            "the sequence number of %s exceeds %,d, so Latchkey will reuse lower numbers; if an"
+                                    + " application depends on them, use the offline import",
+                            ZnodeLimit.abbreviate(path), RAISED_MAX));
                 }
             }
             tasks.runUntil(() -> mirror.target.outstanding() == 0);
@@ -304,10 +309,6 @@ public final class LiveImport implements AutoCloseable {
                 });
                 tasks.runUntil(() -> mirror.target.outstanding() < OPEN_MAX);
             }
-        }
-
-        private static boolean hasNumbers(Set<String> names) {
-            return names.stream().anyMatch(name -> name.matches(".*[0-9]{10}"));
         }
     }
 

@@ -292,6 +292,26 @@ class LiveImportTest {
         assertThat(nextSequential(target, "/queue/job-")).isEqualTo("/queue/job-0000000002");
     }
 
+    /** An ID generator deletes each sequential znode that it creates. */
+    @Test
+    void sequence_numbers_of_a_childless_znode_continue_or_are_reported() throws Exception {
+        for (Map.Entry<String, Integer> used :
+                Map.of("/ids", 1_500, "/busy", 20_000_000).entrySet()) {
+            createInSource(used.getKey());
+            stock.server().getZKDatabase().getDataTree().setCversionPzxid(used.getKey(), used.getValue(), 1);
+        }
+        enterPressed.set(true);
+        try (LiveImport copy = copy(false, false)) {
+            copy.run();
+        }
+        assertThat(nextSequential(target, "/ids/")).isEqualTo("/ids/0000001500");
+        assertThat(output)
+                .filteredOn(line -> line.startsWith("note: "))
+                .singleElement()
+                .asString()
+                .contains("/busy");
+    }
+
     /** An expired session loses its watches, as after a long outage. */
     @Test
     void import_keeps_copying_changes_after_its_session_expires() throws Exception {
