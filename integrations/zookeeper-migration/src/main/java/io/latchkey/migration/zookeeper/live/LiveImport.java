@@ -335,6 +335,7 @@ public final class LiveImport implements AutoCloseable {
             EnsembleConnection source = mirror.source;
             EnsembleConnection target = mirror.target;
             mirror.problems.drain().forEach((path, rejection) -> mirror.retry(path, rejection.where()));
+            mirror.rereadEphemerals();
             tasks.runUntil(mirror::isIdle);
             verified.keySet().retainAll(mirror.copied.keySet());
             for (String path : List.copyOf(mirror.copied.keySet())) {

@@ -71,6 +71,11 @@ final class TreeReplicator {
         return children.getOrDefault(path, Set.of());
     }
 
+    /** Finds the persistent znodes that replaced an ephemeral one while events were lost. */
+    void rereadEphemerals() {
+        List.copyOf(ephemerals).forEach(this::changed);
+    }
+
     int ephemeralCount() {
         return ephemerals.size();
     }

@@ -312,6 +312,22 @@ class LiveImportTest {
                 .contains("/busy");
     }
 
+    /** ZooKeeper does not repeat the events of a recursive watch after a disconnect. */
+    @Test
+    void persistent_znode_that_replaces_an_ephemeral_one_is_copied_without_its_events() throws Exception {
+        source.create("/owner", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+        try (FaultProxy from = new FaultProxy(stock.port());
+                LiveImport copy = copy(asJoe(from.address()), false, false)) {
+            CompletableFuture<Integer> done = running(copy);
+            from.dropEvents();
+            source.delete("/owner", -1);
+            createInSource("/owner");
+            enterPressed.set(true);
+            Waiting.get(done);
+        }
+        assertThat(copied(target)).isEqualTo(copied(source));
+    }
+
     /** An expired session loses its watches, as after a long outage. */
     @Test
     void import_keeps_copying_changes_after_its_session_expires() throws Exception {
