@@ -254,7 +254,8 @@ final class TreeReplicator {
             if (node.stat().mzxid() != 0) {
                 writeData(path, node);
             }
-            if (node.stat().aversion() != 0) {
+            // The root of a chroot is an ordinary znode, which can have any ACL from its creation.
+            if (node.stat().aversion() != 0 || node.stat().czxid() != 0) {
                 writeAcl(path, acl);
             }
             return;

@@ -328,6 +328,22 @@ class LiveImportTest {
         assertThat(copied(target)).isEqualTo(copied(source));
     }
 
+    @Test
+    void chroot_keeps_the_acl_that_it_was_created_with() throws Exception {
+        source.create("/shop", new byte[1], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        createInSource("/shop/max");
+        target.create("/shop", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        enterPressed.set(true);
+        try (LiveImport copy = copy(
+                asJoe("127.0.0.1:" + stock.port() + "/shop"),
+                asJoe("127.0.0.1:" + plaintextPort + "/shop"),
+                false,
+                false)) {
+            copy.run();
+        }
+        assertThat(copied(target)).isEqualTo(copied(source));
+    }
+
     /** An expired session loses its watches, as after a long outage. */
     @Test
     void import_keeps_copying_changes_after_its_session_expires() throws Exception {
