@@ -2,6 +2,7 @@ package io.latchkey.migration.zookeeper.live;
 
 import io.latchkey.client.internal.session.ResultCode;
 import io.latchkey.migration.zookeeper.CompatibilityCheck;
+import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.ZnodeLimit;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,6 +39,15 @@ final class CopyProblems {
 
     void add(EnsembleConnection where, String path, ResultCode code) {
         rejections.put(path, new Rejection(where, code));
+    }
+
+    /** Returns whether an ancestor of the znode was rejected. */
+    boolean hasAncestorOf(String path) {
+        if (path.equals(ZPath.ROOT)) {
+            return false;
+        }
+        String parent = ZPath.parent(path);
+        return rejections.containsKey(parent) || hasAncestorOf(parent);
     }
 
     boolean any() {

@@ -13,6 +13,7 @@ import io.latchkey.protocol.ZPath;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,9 @@ final class TreeReplicator {
     final EnsembleConnection source;
     final EnsembleConnection target;
     final CopyProblems problems;
-    final Map<String, CopiedStat> copied = new HashMap<>();
+    /** In the order of copying, so that a comparison recopies a missing parent before its children. */
+    final Map<String, CopiedStat> copied = new LinkedHashMap<>();
+
     private final Map<String, Set<String>> children = new HashMap<>();
     private final Set<String> ephemerals = new HashSet<>();
     private final Set<String> changed = new LinkedHashSet<>();
@@ -292,8 +295,10 @@ final class TreeReplicator {
     }
 
     private void checkWritten(String path, ResultCode code) {
-        if (code == ResultCode.NO_NODE) { // The znode or its parent was deleted concurrently.
-            recopy(path);
+        if (code == ResultCode.NO_NODE) { // The znode or its parent was deleted concurrently, or never created.
+            if (!problems.hasAncestorOf(path)) { // Otherwise the next comparison retries it after that ancestor.
+                recopy(path);
+            }
         } else if (code != ResultCode.OK) {
             problems.add(target, path, code);
         }

@@ -344,6 +344,26 @@ class LiveImportTest {
         assertThat(copied(target)).isEqualTo(copied(source));
     }
 
+    @Test
+    void rejected_znode_with_descendants_fails_the_import_and_resume_completes_it() throws Exception {
+        for (String path : List.of("/app", "/app/a", "/app/a/b", "/app/a/b/c", "/other")) {
+            createInSource(path);
+        }
+        source.setACL("/app", Ids.READ_ACL_UNSAFE, -1);
+        ClientOptions.Builder asAnn = ClientOptions.builder("127.0.0.1:" + port)
+                .tls(TLS.resolve("server.crt"))
+                .credentials("ann", "correct horse");
+        enterPressed.set(true);
+        try (LiveImport copy = copy(asJoe("127.0.0.1:" + stock.port()), asAnn, false, false)) {
+            assertThatThrownBy(copy::run).hasMessageContaining("Latchkey rejected /app/a (NO_AUTH)");
+        }
+        assertThat(exists("/other")).isTrue();
+        try (LiveImport copy = copy(true, false)) {
+            copy.run();
+        }
+        assertThat(copied(target)).isEqualTo(copied(source));
+    }
+
     /** An expired session loses its watches, as after a long outage. */
     @Test
     void import_keeps_copying_changes_after_its_session_expires() throws Exception {
