@@ -4,10 +4,15 @@ import static io.latchkey.cli.CliRun.assertFails;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -73,6 +78,44 @@ class ImportExportTest {
                 .contains("3 keys", "1 deleted");
         assertThat(server.run("diff", "out", directory.toString()).out()).isEmpty();
         assertFails(server.run("export", "none", directory.toString()), ExitCode.NOT_FOUND, "'none'");
+    }
+
+    @Test
+    void export_of_several_pages_ignores_a_release_between_them() throws Exception {
+        server.runOk(
+                "import", "paged", files("paged-1", Map.of("m", "1", "z", "1")).toString());
+        server.runOk(
+                "import",
+                "renamed",
+                files("paged-2", Map.of("a", "1", "m", "2")).toString());
+        HttpServer relay = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        relay.createContext("/", exchange -> {
+            String query = exchange.getRequestURI().toString();
+            if (query.contains("after=")) {
+                server.runOk("copy", "renamed", "paged", "--prune");
+            }
+            try (exchange;
+                    InputStream page = URI.create(server.api() + query + "&limit=1")
+                            .toURL()
+                            .openStream()) {
+                exchange.getResponseHeaders().add("Content-Type", "application/json");
+                exchange.sendResponseHeaders(200, 0);
+                page.transferTo(exchange.getResponseBody());
+            }
+        });
+        relay.start();
+        Path directory = dir.resolve("paged");
+        try {
+            String api = "http://127.0.0.1:" + relay.getAddress().getPort();
+            CliRun run = CliRun.of("export", "paged", directory.toString(), "--api", api);
+            assertThat(run.exitCode()).as(run.err()).isZero();
+        } finally {
+            relay.stop(0);
+        }
+
+        assertThat(server.runOk("get", "paged/m")).isEqualTo("2\n");
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder("m", "z");
+        assertThat(directory.resolve("m")).hasContent("1");
     }
 
     @Test

@@ -59,9 +59,9 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         }
     }
 
-    /** @param at a release, a zxid or a time, or empty for the present */
+    /** @param at a release, a zxid or a time, or empty for the present, which is that of the first page */
     public static RemoteValues read(ApiClient client, KeyName from, String at) throws InterruptedException {
-        return read(client, from, at, false);
+        return read(client, from, at, at.isEmpty());
     }
 
     private static RemoteValues read(ApiClient client, KeyName from, String at, boolean consistent)
