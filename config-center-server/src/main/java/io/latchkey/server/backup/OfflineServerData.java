@@ -103,7 +103,11 @@ public record OfflineServerData(
         if (problem != null) {
             throw new IOException(problem + ". Use the data directory of another server");
         }
-        return replay(progress);
+        DataTree tree = replay(progress);
+        if (tree.zxid() == Zxid.NONE) {
+            throw new IOException(directory + " contains no transactions; use the data directory of another server");
+        }
+        return tree;
     }
 
     /** Like {@link #latestTree}, for the process that holds the directory. Stops at any corruption in the journal. */
