@@ -25,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -284,7 +285,13 @@ record InputFiles(
         private static void add(String path, ZipFile zip, ZipEntry entry, InputFiles.Collector found)
                 throws IOException {
             try (InputStream in = zip.getInputStream(entry)) {
-                found.add(path, in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1));
+                byte[] value = in.readNBytes(InputFiles.VALUE_BYTES_MAX + 1);
+                CRC32 checksum = new CRC32(); // ZipFile does not verify it.
+                checksum.update(value);
+                if (value.length <= InputFiles.VALUE_BYTES_MAX && checksum.getValue() != entry.getCrc()) {
+                    throw found.rejection(path + " has a wrong checksum, so the archive is corrupt");
+                }
+                found.add(path, value);
             } catch (ZipException e) {
                 throw found.rejection(
                         "cannot extract " + path + " (" + e.getMessage() + "); the archive may be password-protected");

@@ -1,6 +1,7 @@
 package io.latchkey.cli.files;
 
 import static io.latchkey.cli.CliRun.assertFails;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -16,6 +18,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -135,6 +140,20 @@ class ImportExportTest {
                 .contains("\"items\" : 8", "\"keys\" : 8");
         CliRun directory = server.run("export", "odd", dir.resolve("odd").toString());
         assertThat(directory.err()).contains("will skip .git/config, Thumbs.db, notes~");
+    }
+
+    @Test
+    void corrupt_archive_is_rejected() throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.setLevel(Deflater.NO_COMPRESSION);
+            zip.putNextEntry(new ZipEntry("pool"));
+            zip.write("max=10".getBytes(UTF_8));
+        }
+        Path zip = Files.writeString(
+                dir.resolve("corrupt.zip"), bytes.toString(ISO_8859_1).replace("max=10", "max=90"), ISO_8859_1);
+
+        assertFails(server.run("import", "corrupt", zip.toString()), ExitCode.FAILED, "pool", "checksum");
     }
 
     @Test
