@@ -88,6 +88,20 @@ public final class ImportTarget {
         return new DiskConfig(data, log, SEGMENT_BYTES, RECORD_BYTES_MAX, false, 0);
     }
 
+    /** Prevents a server from starting empty if this process is interrupted before {@link #write}. */
+    public void begin() throws IOException {
+        DirectoryOwner owner = DirectoryOwner.of(dataDir);
+        Path data = dataDir.resolve(UNFINISHED);
+        delete(data);
+        DiskStorage.open(config(data, data)).close(); // Creates the directories with a server's permissions.
+        owner.transferOwnership(List.of(data));
+    }
+
+    /** Reverts {@link #begin}. The data directory itself remains. */
+    public void abandon() throws IOException {
+        delete(dataDir.resolve(UNFINISHED));
+    }
+
     /**
      * @param epoch the epoch used to compare histories, which must be the same on all servers
      * @param promised the epoch that the first leader must exceed, which may differ between servers

@@ -55,9 +55,17 @@ public final class OfflineImport {
     public ImportResult run(Path from, Path fromLogs, Path to, Path toLogs) throws IOException {
         ImportTarget target = new ImportTarget(to, toLogs);
         ZooKeeperFiles files = ZooKeeperFiles.scan(from, fromLogs);
-        ZooKeeperTree found = replay(files);
-        int znodes = found.nodeCount();
-        DataTree tree = transfer(found);
+        int znodes;
+        DataTree tree;
+        target.begin();
+        try {
+            ZooKeeperTree found = replay(files);
+            znodes = found.nodeCount();
+            tree = transfer(found);
+        } catch (IOException e) {
+            target.abandon();
+            throw e;
+        }
         progress.report("writing " + to);
         long epoch = Math.max(Math.max(files.epoch(), Zxid.epoch(tree.zxid())), 1);
         long promised = RestoreMarker.epoch(epoch + RestoreMarker.EPOCHS_AHEAD, WallClock.nowMs());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.latchkey.server.backup.DataVerifier;
+import io.latchkey.server.backup.ImportTarget;
 import io.latchkey.server.backup.OfflineServerData;
 import io.latchkey.zab.tree.DataTree;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 import org.apache.zookeeper.server.persistence.SnapStream;
@@ -117,7 +119,26 @@ class OfflineImportTest {
                         .run(dir.resolve("zk1"), dir.resolve("zk-log1"), dir.resolve("other"), dir.resolve("other")))
                 .hasMessageContaining(log + " is corrupt at offset")
                 .hasMessageContaining("another ZooKeeper server");
-        assertThat(dir.resolve("other")).doesNotExist();
+        assertThat(dir.resolve("other")).isEmptyDirectory();
+    }
+
+    /** A server does not start while this marker exists. */
+    @Test
+    void import_that_is_interrupted_while_reading_is_marked_as_unfinished() throws IOException {
+        Path to = dir.resolve("data1");
+        try (RandomHistory history = history(1)) {
+            history.advance(20);
+            OfflineImport interrupted = new OfflineImport(line -> {
+                throw new CancellationException(line);
+            });
+            assertThatThrownBy(() -> interrupted.run(dir.resolve("zk1"), dir.resolve("zk-log1"), to, to))
+                    .isInstanceOf(CancellationException.class);
+            assertThat(to.resolve(ImportTarget.UNFINISHED)).exists();
+
+            importOf(1);
+            assertThat(to.resolve(ImportTarget.UNFINISHED)).doesNotExist();
+            TreeComparison.check(history.tree(), imported(1));
+        }
     }
 
     private static long endOf(Path log) throws IOException {
