@@ -11,6 +11,7 @@ import io.latchkey.client.internal.session.TreeCopyRequest.Listing;
 import io.latchkey.client.internal.session.ZkRequest;
 import io.latchkey.protocol.ZPath;
 import io.latchkey.server.replica.ZnodeLimit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -34,6 +35,9 @@ public final class LiveImport implements AutoCloseable {
      * The maximum number of full comparisons at the cutover, which would never converge while applications still write.
      */
     private static final int SWEEPS_MAX = 4;
+
+    /** Bounds the counters to raise and the content to compare at the cutover, while the applications are stopped. */
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(10);
 
     private static final int STEP = 100_000;
 
@@ -137,7 +141,11 @@ public final class LiveImport implements AutoCloseable {
                         + " applications and press Enter; press Ctrl-C to abort",
                 mirror.copied.size()));
         while (true) {
-            tasks.runUntil(() -> missed || problems.isUnreported() || switchWanted.getAsBoolean());
+            long sweepAtNanos = System.nanoTime() + SWEEP_INTERVAL.toNanos();
+            tasks.runUntil(() -> {
+                missed |= System.nanoTime() - sweepAtNanos > 0;
+                return missed || problems.isUnreported() || switchWanted.getAsBoolean();
+            });
             if (problems.isUnreported()) {
                 output.accept("NOT copied: " + problems.report());
                 continue;
@@ -145,7 +153,7 @@ public final class LiveImport implements AutoCloseable {
             if (missed) {
                 missed = false;
                 restoreWatches();
-                sweep.run();
+                counters.raise(sweep.run());
                 continue;
             }
             if (isInSync()) {

@@ -292,6 +292,21 @@ class LiveImportTest {
         assertThat(nextSequential(target, "/queue/job-")).isEqualTo("/queue/job-0000000002");
     }
 
+    /** A reconnect starts the same comparison as the timer. */
+    @Test
+    void sequence_numbers_are_raised_before_the_cutover() throws Exception {
+        createInSource("/lock");
+        try (FaultProxy from = new FaultProxy(stock.port());
+                LiveImport copy = copy(asJoe(from.address()), false, false)) {
+            CompletableFuture<Integer> done = running(copy);
+            nextSequential(source, "/lock/entry-");
+            from.cut();
+            Waiting.until("the counter is raised", () -> stat("/lock").getCversion() > 0);
+            enterPressed.set(true);
+            Waiting.get(done);
+        }
+    }
+
     /** An ID generator deletes each sequential znode that it creates. */
     @Test
     void sequence_numbers_of_a_childless_znode_continue_or_are_reported() throws Exception {
@@ -390,8 +405,12 @@ class LiveImportTest {
     }
 
     private boolean exists(String path) {
+        return stat(path) != null;
+    }
+
+    private Stat stat(String path) {
         try {
-            return target.exists(path, false) != null;
+            return target.exists(path, false);
         } catch (Exception e) {
             throw new AssertionError(e);
         }
