@@ -1,20 +1,20 @@
 // Namespace, key and version endpoints.
-import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, send, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, read, send, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 const segments = key => key.split('/').map(encodeURIComponent).join('/');
 const keyPath = (ns, key) => `${namespacePath(ns)}/keys/${segments(key)}`;
 export const draftPath = (ns, key) => `${namespacePath(ns)}/drafts/${segments(key)}`;
 
-export const namespaces = () => call('GET', '/namespaces');
+export const namespaces = () => read('/namespaces');
 export const createNamespace = name => call('PUT', namespacePath(name));
 export const deleteNamespace = name => call('DELETE', namespacePath(name));
-export const settings = ns => call('GET', `${namespacePath(ns)}/settings`);
+export const settings = ns => read(`${namespacePath(ns)}/settings`);
 export const saveSettings = (ns, decided) => call('PUT', `${namespacePath(ns)}/settings`, json(decided));
-export const formats = ns => call('GET', `${namespacePath(ns)}/formats`);
+export const formats = ns => read(`${namespacePath(ns)}/formats`);
 export const search = (words, limit, signal) => call('GET', `/search${query({ q: words, limit })}`, { signal });
 
-export const value = (ns, key, signal) => call('GET', keyPath(ns, key), { signal });
+export const value = (ns, key, signal) => read(keyPath(ns, key), { signal });
 /** Loads all values of a namespace. @param {string} ns @return {Promise<import('./types.js').Result<'listValues'>['entries']>} */
 export const values = async ns => (await valuesAt(ns)).entries;
 
@@ -29,7 +29,7 @@ export async function valuesAt(ns, at) {
   let page;
   let gray;
   do {
-    page = await call('GET', `${namespacePath(ns)}/values${query({ after, at, partly: at && 1 })}`);
+    page = await read(`${namespacePath(ns)}/values${query({ after, at, partly: at && 1 })}`);
     entries.push(...page.entries);
     gray ??= { active: page.activeGray ?? [], complete: page.activeGrayComplete !== false };
     after = page.next ?? '';
@@ -43,7 +43,7 @@ export async function valuesOf(ns, names) {
   const found = new Map();
   for (let rest = [...names].sort(); rest.length;) {
     const asked = rest.slice(0, NAMED_KEYS_MAX);
-    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values`, json({ keys: asked }))
+    const { entries, next = asked.at(-1) } = await call('POST', `${namespacePath(ns)}/values?consistency=linearizable`, json({ keys: asked }))
       .catch(orIfUnsupported(async () => ({ entries: (await values(ns)).filter(entry => asked.includes(entry.key)) }))).catch(orIfAbsent({ entries: [] }));
     for (const entry of entries) found.set(entry.key, entry);
     rest = rest.filter(name => name > next);
@@ -55,16 +55,16 @@ const editorPath = (ns, key, window) => `${namespacePath(ns)}/editors/${segments
 /** Registers this window as an editor of the key and returns the other editors. */
 export const openKey = (ns, key, window, author) => send('PUT', editorPath(ns, key, window), { headers: authorHeaders(author, '') });
 export const closeKey = (ns, key, window) => send('DELETE', editorPath(ns, key, window), { keepalive: true });
-export const history = (ns, key) => call('GET', `${namespacePath(ns)}/history/${segments(key)}`);
-export const revision = (ns, key, version) => call('GET', `${namespacePath(ns)}/history/${segments(key)}?version=${version}`);
-export const deletedKeys = (ns, limit) => call('GET', `${namespacePath(ns)}/deleted?limit=${limit}`);
+export const history = (ns, key) => read(`${namespacePath(ns)}/history/${segments(key)}`);
+export const revision = (ns, key, version) => read(`${namespacePath(ns)}/history/${segments(key)}?version=${version}`);
+export const deletedKeys = (ns, limit) => read(`${namespacePath(ns)}/deleted?limit=${limit}`);
 
 /** Loads the metadata of all keys of a namespace. */
 export async function keys(ns, signal) {
   const all = [];
   let after = '';
   do {
-    const page = await call('GET', `${namespacePath(ns)}/keys${query({ limit: 10_000, after })}`, { signal });
+    const page = await read(`${namespacePath(ns)}/keys${query({ limit: 10_000, after })}`, { signal });
     all.push(...page.keys);
     after = page.next ?? '';
   } while (after);

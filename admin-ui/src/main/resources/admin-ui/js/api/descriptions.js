@@ -1,5 +1,5 @@
 // Key description endpoints.
-import { call, json, orIfAbsent, query } from './transport.js';
+import { call, json, orIfAbsent, query, read } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @import { Body, Result } from './types.js' */
@@ -16,7 +16,7 @@ export async function descriptions(ns, key) {
   let after = '';
   do {
     /** @type {Result<'listDescriptions'>} */
-    const page = await call('GET', `${namespacePath(ns)}/descriptions${query({ key, after })}`).catch(
+    const page = await read(`${namespacePath(ns)}/descriptions${query({ key, after })}`).catch(
       orIfAbsent({ descriptions: [] }),
     );
     for (const one of page.descriptions) byKey.set(one.key, one.description);

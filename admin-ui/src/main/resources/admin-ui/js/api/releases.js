@@ -2,7 +2,7 @@
 import { toBase64, toBytes } from '../logic/content.js';
 import { isText } from '../logic/draft.js';
 import { draftPath } from './config.js';
-import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, versionHeaders } from './transport.js';
+import { authorHeaders, call, json, orIfAbsent, orIfUnsupported, query, read, versionHeaders } from './transport.js';
 import { namespacePath } from './urls.js';
 
 /** @typedef {import('../logic/content.js').Content} Content */
@@ -24,7 +24,7 @@ export const toChanges = steps => steps.map(({ key, before, after }) => ({ ...to
 export const versionsOf = steps => Object.fromEntries(steps.map(({ key, before }) => [key, before?.version ?? 0]));
 
 const releasesPath = ns => `${namespacePath(ns)}/releases`;
-export const releases = (ns, limit, before) => call('GET', `${releasesPath(ns)}${query({ limit, before })}`);
+export const releases = (ns, limit, before) => read(`${releasesPath(ns)}${query({ limit, before })}`);
 /** Loads the gray release events of a key, from the newest back to about `sinceMs`. The server lists them with the releases. */
 export async function grayEventsOf(ns, key, sinceMs) {
   const events = [];
@@ -36,7 +36,7 @@ export async function grayEventsOf(ns, key, sinceMs) {
   return events;
 }
 
-export const release = (ns, number) => call('GET', `${releasesPath(ns)}/${number}`);
+export const release = (ns, number) => read(`${releasesPath(ns)}/${number}`);
 /**
  * @param {string} ns
  * @param {{author?: string, comment?: string, changes?: object[], drafts?: {key: string, version: number}[], dryRun?: boolean, override?: boolean, rollout?: boolean}} request
@@ -67,14 +67,14 @@ export async function undoRelease(ns, number, request) {
 export const restore = (ns, request) => call('POST', `${namespacePath(ns)}/restore`, json(request));
 
 export const delivery = (ns, { zxid, known, waitMs }, signal) =>
-  call('GET', `${namespacePath(ns)}/delivery${query({ zxid, known, waitMs })}`, { signal });
+  read(`${namespacePath(ns)}/delivery${query({ zxid, known, waitMs })}`, { signal });
 
 /** Lists the subscribers of a namespace. */
-export const clientsOf = ns => call('GET', `${namespacePath(ns)}/clients`);
+export const clientsOf = ns => read(`${namespacePath(ns)}/clients`);
 
 const grayPath = (ns, number) => `${namespacePath(ns)}/gray${number ? `/${number}` : ''}`;
-export const grayReleases = ns => call('GET', grayPath(ns));
-export const grayRelease = (ns, number) => call('GET', grayPath(ns, number));
+export const grayReleases = ns => read(grayPath(ns));
+export const grayRelease = (ns, number) => read(grayPath(ns, number));
 /** @param {string} ns @param {object} request @param {AbortSignal} [signal] */
 export const startGray = (ns, request, signal) => call('POST', grayPath(ns), { ...json(request), signal });
 /** @param version expected version of the gray release */
@@ -87,8 +87,8 @@ export const abortGray = (ns, number, author) => call('DELETE', grayPath(ns, num
 export const promoteGray = (ns, number, request) => call('POST', `${grayPath(ns, number)}/promote`, json(request));
 
 /** @param {string} ns @param {string} [request] lists only its drafts, with their values @return {Promise<import('./types.js').Result<'listDrafts'>>} */
-export const drafts = (ns, request) => call('GET', `${namespacePath(ns)}/drafts${query({ request })}`);
-export const draft = (ns, key) => call('GET', draftPath(ns, key));
+export const drafts = (ns, request) => read(`${namespacePath(ns)}/drafts${query({ request })}`);
+export const draft = (ns, key) => read(draftPath(ns, key));
 export const saveDrafts = (ns, request) => call('POST', `${namespacePath(ns)}/drafts`, json(request)).catch(orIfUnsupported(() => saveEachDraft(ns, request)));
 async function saveEachDraft(ns, { changes, versions, first, plan, author, comment }) {
   const saved = [];
@@ -111,4 +111,4 @@ export const decline = (ns, seen, comment) => call('POST', `${namespacePath(ns)}
  * @param {string} [namespace]
  * @return {Promise<import('./types.js').Result<'listAttention'> & {unknown?: boolean}>}
  */
-export const attention = namespace => call('GET', `/attention${query({ namespace })}`).catch(orIfAbsent({ rollouts: [], rejected: [], reviews: [], unknown: true }));
+export const attention = namespace => read(`/attention${query({ namespace })}`).catch(orIfAbsent({ rollouts: [], rejected: [], reviews: [], unknown: true }));

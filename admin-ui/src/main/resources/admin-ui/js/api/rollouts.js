@@ -1,12 +1,12 @@
 // Rollout and scheduled release endpoints.
-import { call, json, orIfAbsent } from './transport.js';
+import { call, json, orIfAbsent, read } from './transport.js';
 import { namespacePath } from './urls.js';
 
 const rolloutsPath = ns => `${namespacePath(ns)}/rollouts`;
 
 /** During a rolling upgrade, a load balancer can route the request to a server that predates rollouts. */
-export const rollouts = ns => call('GET', rolloutsPath(ns)).then(answer => answer.rollouts, orIfAbsent([]));
-export const rollout = (ns, number) => call('GET', `${rolloutsPath(ns)}/${number}`);
+export const rollouts = ns => read(rolloutsPath(ns)).then(answer => answer.rollouts, orIfAbsent([]));
+export const rollout = (ns, number) => read(`${rolloutsPath(ns)}/${number}`);
 export const startRollout = (ns, request) => call('POST', rolloutsPath(ns), json(request));
 
 /** Checks a plan and predicts its reach. The values are validated separately, so they are left empty. */

@@ -105,6 +105,12 @@ export async function call(method, path, options = {}) {
   return send(method, path, options);
 }
 
+/**
+ * Reads linearizably. The event stream or the previous request may have reached another server, and nothing would correct a stale response.
+ * @param {string} path @param {Options} options
+ */
+export const read = (path, options = {}) => call('GET', `${path}${path.includes('?') ? '&' : '?'}consistency=linearizable`, options);
+
 const KEY_REQUIRED = 'urn:latchkey:problem:admin-key-required';
 
 /**

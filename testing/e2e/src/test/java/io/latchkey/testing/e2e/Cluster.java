@@ -1,5 +1,6 @@
 package io.latchkey.testing.e2e;
 
+import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,6 +35,8 @@ public final class Cluster implements AutoCloseable {
     private final List<Integer> httpPorts = new ArrayList<>();
     private final List<Integer> peerPorts = new ArrayList<>();
     private final List<Program> programs = new ArrayList<>();
+    /** By the IDs of the dialer and the acceptor. Empty if the peers connect directly. */
+    private final Map<List<Integer>, FaultProxy> peerProxies = new HashMap<>();
 
     /** Chooses ports and writes the configuration files; starts nothing. */
     Cluster(Path dir, int size) {
@@ -100,6 +105,38 @@ public final class Cluster implements AutoCloseable {
         return started(new Cluster(dir, size, "", TOLERANT_ENGINE_SETTINGS, httpSetting));
     }
 
+    /** Starts servers whose peer links pass through proxies, for {@link #holdPeerTraffic}. */
+    public static Cluster startedWithPeerProxies(Path dir, int size) {
+        Cluster cluster = new Cluster(dir, size, "", TOLERANT_ENGINE_SETTINGS, "");
+        for (int from = 1; from <= size; from++) {
+            for (int to = 1; to <= size; to++) {
+                if (from != to) {
+                    cluster.peerProxies.put(List.of(from, to), FaultProxy.forAnyProtocol(cluster.peerPort(to)));
+                }
+            }
+            write(cluster.configFile(from), cluster.yaml(from));
+        }
+        return started(cluster);
+    }
+
+    /** Holds all traffic between a server and its peers. Until the peer timeout, a follower then serves stale reads. */
+    public void holdPeerTraffic(int serverId) {
+        peerProxies.forEach((ends, proxy) -> {
+            if (ends.contains(serverId)) {
+                proxy.blackhole();
+            }
+        });
+    }
+
+    public void releasePeerTraffic() {
+        peerProxies.values().forEach(FaultProxy::heal);
+    }
+
+    private String peerAddress(int from, int to) {
+        FaultProxy proxy = peerProxies.get(List.of(from, to));
+        return proxy == null ? "127.0.0.1:" + peerPort(to) : proxy.address();
+    }
+
     /**
      * Starts servers with the shipped JVM options and this heap.
      *
@@ -137,7 +174,7 @@ public final class Cluster implements AutoCloseable {
         String peers = size == 1
                 ? ""
                 : "peers:\n  cluster: it\n  secret: not-a-secret-outside-tests\n  servers:\n"
-                        + known.mapToObj(i -> "    " + i + ": 127.0.0.1:" + peerPorts.get(i - 1) + "\n")
+                        + known.mapToObj(i -> "    " + i + ": " + peerAddress(serverId, i) + "\n")
                                 .collect(Collectors.joining());
         return """
                 id: %d
@@ -350,5 +387,6 @@ public final class Cluster implements AutoCloseable {
                 program.close();
             }
         }
+        peerProxies.values().forEach(FaultProxy::close);
     }
 }

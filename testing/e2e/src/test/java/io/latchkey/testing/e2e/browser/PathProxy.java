@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A reverse proxy that serves a server under another host name and a path prefix. */
 final class PathProxy implements AutoCloseable {
@@ -25,6 +26,9 @@ final class PathProxy implements AutoCloseable {
     private final int port;
     private final Set<String> missingPaths = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<Void>> heldPaths = new ConcurrentHashMap<>();
+    private volatile @Nullable Detour detour;
+
+    private record Detour(String part, URI server, CompletableFuture<Void> used) {}
 
     /** @param unsupportedPosts the ends of the paths for which POST fails with status 405, as on an earlier server */
     PathProxy(URI server, String... unsupportedPosts) throws Exception {
@@ -60,6 +64,26 @@ final class PathProxy implements AutoCloseable {
         heldPaths.remove(suffix).complete(null);
     }
 
+    /**
+     * Sends the requests whose URI contains this text to another server, as a load balancer might.
+     *
+     * @return completes at the first such request
+     */
+    CompletableFuture<Void> route(String part, URI other) {
+        Detour added = new Detour(part, other, new CompletableFuture<>());
+        detour = added;
+        return added.used();
+    }
+
+    private URI serverFor(String uri) {
+        Detour current = detour;
+        if (current == null || !uri.contains(current.part())) {
+            return server;
+        }
+        current.used().complete(null);
+        return current.server();
+    }
+
     private Future<Void> released(String path) {
         return heldPaths.entrySet().stream()
                 .filter(held -> path.endsWith(held.getKey()))
@@ -85,10 +109,11 @@ final class PathProxy implements AutoCloseable {
             return;
         }
         incoming.pause();
+        URI target = serverFor(incoming.uri());
         RequestOptions options = new RequestOptions()
                 .setMethod(incoming.method())
-                .setHost(server.getHost())
-                .setPort(server.getPort())
+                .setHost(target.getHost())
+                .setPort(target.getPort())
                 .setURI(incoming.uri().substring(PATH.length()))
                 .setHeaders(incoming.headers().remove("Host"));
         released(incoming.path())
