@@ -66,15 +66,16 @@ function useDraft(newest, editor) {
     setDraft(next);
     if (editor.current) editor.current.value = next.value;
   };
+  const edited = draft !== null && isEdited(draft);
   // A layout effect, so that no keystroke can arrive between the check and the replacement.
   useLayoutEffect(() => {
-    if (!newest || (draft && (isEdited(draft) || newest.version === draft.base.version))) return;
+    if (!newest || edited || newest.version === draft?.base.version) return;
     setDraft(draftOf(newest));
     editor.current?.receive(newest.value);
     if (!draft || newest.version === own.current) return;
     flash(editor.current);
     toast(newest.version ? t('key.arrived', { n: newest.version }) : t('key.vanished'));
-  }, [newest]);
+  }, [newest, edited, draft?.base.version]);
   return { draft, put, type: text => setDraft(old => old && withContent(old, { value: text, encoding: 'utf-8' })), own };
 }
 
@@ -118,7 +119,7 @@ export function KeyView({ ns, name, names, nsState }) {
   };
   const review = (edit, more = {}) => confirmChange({
     ns, title: t('publish.title', { name: `${ns}/${name}` }), steps: [stepOf(name, edit.base.version ? edit.base : null, edit)], form: { ...form.current, ...more },
-    onForm: next => { form.current = next; }, onDone: settle(edit.base, edit), onConflict: version => { closeChange(); setTheirs(version); },
+    onForm: next => { form.current = next; }, onDone: settle(edit.base, edit), onConflict: version => { closeChange(); learn(version); setTheirs(version); },
   });
   const publish = more => (newest?.version === draft?.base.version ? review(draft, more) : setTheirs(newest));
   const publishAsBefore = () => publish(form.current.choice && isBlank(audienceOf(form.current.choice)) ? { choice: null } : {});

@@ -76,6 +76,19 @@ class EditingIT extends BrowserTestBase {
     }
 
     @Test
+    void discarding_an_edit_shows_the_version_that_was_published_during_it() throws Exception {
+        others.publish("race", "discarded", "one");
+        openKey("race", "discarded");
+        browser.append(" edited");
+        browser.see("main .badge", "edited");
+        others.publish("race", "discarded", "two");
+        browser.see("main .banner.warn button");
+        browser.click("#revert");
+        browser.see("#meta", "Version 2");
+        browser.seeEditorText("two");
+    }
+
+    @Test
     void a_network_error_is_reported_with_a_translated_message() throws Exception {
         others.publish("silent", "pool", "one");
         openKey("silent", "pool");

@@ -1,0 +1,42 @@
+package io.latchkey.testing.e2e.browser;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The admin UI behind an unreliable network or a load balancer, which loses responses and events. */
+@Tag("long")
+class LostResponsesIT extends BrowserTestBase {
+    LostResponsesIT() {
+        super(1, "");
+    }
+
+    /** Confirms the open dialog. The server applies the release, but the page receives no response. */
+    private void publishAndLoseResponse() {
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.see("#publish-now:enabled");
+        browser.run("""
+                const real = window.fetch;
+                window.fetch = async (address, options) => {
+                  const response = await real(address, options);
+                  if (!String(options.body).includes('"author"')) return response;
+                  window.fetch = real;
+                  throw new TypeError('Failed to fetch');
+                };
+                """);
+        browser.click("#publish-now");
+    }
+
+    @Test
+    void a_key_stays_deleted_after_the_deletion_is_repeated() throws Exception {
+        others.publish("repeated", "pool", "one");
+        openKey("repeated", "pool");
+        browser.click("#key-menu");
+        browser.click("#delete");
+        publishAndLoseResponse();
+        browser.see("dialog .banner.bad");
+        browser.see("#meta", "Not published");
+        browser.click("#publish-now");
+        browser.awaitAbsent("dialog", "");
+        browser.see("#meta", "Not published");
+    }
+}
