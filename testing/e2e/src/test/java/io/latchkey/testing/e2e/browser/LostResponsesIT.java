@@ -1,5 +1,7 @@
 package io.latchkey.testing.e2e.browser;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,5 +40,18 @@ class LostResponsesIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.awaitAbsent("dialog", "");
         browser.see("#meta", "Not published");
+    }
+
+    @Test
+    void a_lost_response_is_reported_as_an_unknown_outcome() throws Exception {
+        others.publish("unknown", "pool", "one");
+        openKey("unknown", "pool");
+        browser.append(" two");
+        browser.click("#publish");
+        publishAndLoseResponse();
+        browser.see("dialog .banner.bad", "may have been applied");
+        browser.click("#publish-now");
+        browser.see("#meta", "Version 2");
+        assertThat(others.text("unknown", "pool")).isEqualTo("one two");
     }
 }
