@@ -4,11 +4,13 @@ import * as api from '../api.js';
 import { toBytes } from '../logic/content.js';
 import { ABSENT } from '../logic/draft.js';
 import { applyEvents, toKeyList } from '../logic/keys.js';
-import { subscribe } from '../stream/subscribe.js';
+import { resync, subscribe } from '../stream/subscribe.js';
+import { usePolled } from './requests.js';
 
 /** @typedef {import('../logic/draft.js').Version} Version */
 
 const RETRY_MS = 2000;
+const STREAM_CHECK_S = 10;
 
 /** Retries after network and 5xx errors. Client errors are thrown. */
 async function retry(load, signal) {
@@ -98,6 +100,21 @@ const currentValue = (ns, name, signal) => api.value(ns, name, signal).catch(api
 
 const valueOf = change => (change.deleted ? { ...ABSENT, zxid: change.zxid } : change);
 const zxid = value => BigInt(value?.zxid ?? 0);
+
+/**
+ * Reloads if the keys predate the latest release. The stream of a partitioned server stays open without events, while a load balancer sends
+ * the other requests to healthy servers.
+ * @param {string} ns empty if the namespace does not exist @param {ReturnType<typeof useKeys>} keys
+ */
+export function useStreamCheck(ns, { names, details }) {
+  const { answer } = usePolled(ns ? () => api.releases(ns, 1) : null, STREAM_CHECK_S, [ns]);
+  const latest = answer?.releases[0];
+  useEffect(() => {
+    const { byKey } = details.peek();
+    const isMissed = ({ key, version, kind }) => (byKey.has(key) ? byKey.get(key).version < version : kind !== 'DELETE');
+    if (names && latest?.changes.some(isMissed)) resync(ns);
+  }, [latest?.zxid, names === null]);
+}
 
 /**
  * Returns the newest known version of a key (null while loading, ABSENT if none), a function that records a version from a response, and

@@ -10,7 +10,7 @@ import { KeyView } from '../config/key-view.js';
 import { NamespaceView } from '../config/namespace-view.js';
 import { colorOf, lastNamespace, loadNamespaces, namespaceOf, rememberNamespace, useNamespaces, useNamespaceState } from '../config/namespaces.js';
 import { loadWhenIdle } from '../editor/preload.js';
-import { useKeys } from '../hooks/live-values.js';
+import { useKeys, useStreamCheck } from '../hooks/live-values.js';
 import { usePermission } from '../hooks/permission.js';
 import { t } from '../i18n.js';
 import { filterKeys } from '../logic/keys.js';
@@ -63,7 +63,9 @@ export function ConfigPage() {
   const keys = useKeys(ns);
   const { names } = keys;
   // a namespace has no drafts or gray releases until it exists
-  const nsState = useNamespaceState(namespaces?.some(one => one.name === ns) ? ns : '');
+  const existing = namespaces?.some(one => one.name === ns) ? ns : '';
+  const nsState = useNamespaceState(existing);
+  useStreamCheck(existing, keys);
   useEffect(() => { if (names && namespaces && !namespaceOf(ns)) loadNamespaces(); }, [names]); // the first key creates its namespace
   useEffect(() => { if (asked) rememberNamespace(asked); }, [asked]);
   useEffect(() => { if (names) loadWhenIdle(); }, [names === null]);

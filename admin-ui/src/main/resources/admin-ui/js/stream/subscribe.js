@@ -64,6 +64,11 @@ export function subscribe(namespace, onEvents) {
   return () => { subscribers.delete(follower); announce(); };
 }
 
+/** Makes this tab's subscribers reload. @param {string} namespace */
+export function resync(namespace) {
+  for (const f of [...subscribers]) if (f.namespace === namespace) f.onEvents([{ resync: true }]);
+}
+
 effect(() => { if (signInNeeded.value || port) announce(); });
 addEventListener('visibilitychange', announce);
 addEventListener('pageshow', announce);

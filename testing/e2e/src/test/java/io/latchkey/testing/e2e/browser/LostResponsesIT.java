@@ -2,6 +2,7 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -53,5 +54,21 @@ class LostResponsesIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("#meta", "Version 2");
         assertThat(others.text("unknown", "pool")).isEqualTo("one two");
+    }
+
+    @Test
+    void changes_appear_while_the_event_stream_delivers_nothing() throws Exception {
+        others.publish("stalled", "pool", "one");
+        try (PathProxy proxy = new PathProxy(URI.create(cluster.api(1)))) {
+            proxy.discardEvents();
+            browser.open(proxy.address() + "/#/config/stalled/pool");
+            browser.see("#meta", "Version 1");
+            browser.see("[role=treeitem]", "pool");
+            others.publish("stalled", "pool", "two");
+            others.publish("stalled", "added", "1");
+            browser.see("#meta", "Version 2");
+            browser.see("[role=treeitem]", "added");
+            browser.openUntouched("about:blank"); // before the proxy closes, which the console would report
+        }
     }
 }

@@ -27,6 +27,7 @@ final class PathProxy implements AutoCloseable {
     private final Set<String> missingPaths = ConcurrentHashMap.newKeySet();
     private final Map<String, CompletableFuture<Void>> heldPaths = new ConcurrentHashMap<>();
     private volatile @Nullable Detour detour;
+    private volatile boolean discardsEvents;
 
     private record Detour(String part, URI server, CompletableFuture<Void> used) {}
 
@@ -73,6 +74,11 @@ final class PathProxy implements AutoCloseable {
         Detour added = new Detour(part, other, new CompletableFuture<>());
         detour = added;
         return added.used();
+    }
+
+    /** Keeps new event streams open without forwarding any event, as a partitioned server does. */
+    void discardEvents() {
+        discardsEvents = true;
     }
 
     private URI serverFor(String uri) {
@@ -124,6 +130,9 @@ final class PathProxy implements AutoCloseable {
                             .setStatusCode(response.statusCode())
                             .headers()
                             .addAll(response.headers());
+                    if (discardsEvents && incoming.path().endsWith("/events")) {
+                        return incoming.response().write(": waiting for a leader\n\n");
+                    }
                     return response.pipeTo(incoming.response());
                 })
                 .onFailure(failure -> incoming.connection().close());

@@ -1,16 +1,16 @@
-import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,bV as L,j as R,bW as re,c as T,bX as B,a as M,bY as V,bZ as $e,bD as _,b_ as de,l as D,aW as ue,b$ as A,c0 as me,c1 as pe,X as h,bn as y,c2 as U,c3 as be,c4 as ve,c5 as fe,c6 as ke,V as S,c7 as ge,Q as C,c8 as j,c9 as he,ca as N,a4 as O,cb as we,Y as k,cc as ye,cd as Ce,ce as Se,O as W,cf as xe,cg as Re,ch as Te,ci as z,cj as De,ck as Oe,cl as qe,cm as Pe,cn as Ee,co as Me,cp as Ae,cq as Ue,cr as je,cs as Ne,ct as Fe,ay as G,a2 as Ie,a1 as K,cu as Le,cv as Be,cw as Ve}from"./app.js";function q({title:e,columns:t,rows:n,empty:l}){return n.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
+import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,bW as L,j as R,bX as re,c as T,bY as B,a as M,bZ as _,b_ as $e,bE as V,b$ as de,l as O,aX as ue,c0 as A,c1 as me,c2 as pe,X as h,bo as y,c3 as U,c4 as be,c5 as ve,c6 as fe,c7 as ke,V as x,c8 as ge,Q as C,c9 as j,ca as he,cb as N,a4 as D,cc as we,Y as k,cd as ye,ce as Ce,cf as xe,O as z,cg as Se,ch as Re,ci as Te,cj as G,ck as Oe,cl as De,cm as qe,cn as Pe,co as Ee,cp as Me,cq as Ae,cr as Ue,cs as je,ct as Ne,cu as Fe,az as K,a2 as Ie,a1 as W,cv as Le,cw as Be,cx as _e}from"./app.js";function q({title:e,columns:t,rows:n,empty:l}){return n.length?a`<div class="scroll" tabindex="0" role="group" aria-label=${e}><table>
     <thead><tr>${t.map(o=>a`<th scope="col">${o?s(`access.${o}`):a`<span class="unseen">${s("access.actions")}</span>`}</th>`)}</tr></thead>
     <tbody>${n.map(({key:o,cells:[c,...d]})=>a`<tr key=${o}><th scope="row">${c}</th>
       ${d.map(m=>a`<td>${m}</td>`)}</tr>`)}</tbody>
   </table></div>`:a`<p class="empty">${l}</p>`}const w=({name:e,of:t,danger:n,onClick:l})=>a`<button type="button" class=${n?"plain danger":"plain"}
-  aria-label=${`${s(`access.${e}`)} ${t}`} onClick=${l}>${s(`access.${e}`)}</button>`,_e=["admin","publisher","editor","viewer","service"],P=({role:e,given:t,children:n})=>a`<label class="choice"><input type="checkbox" name="role" value=${e} defaultChecked=${t.includes(e)} />
-  <span>${n}</span></label>`;function Y({all:e,given:t=[],namespaces:n=[]}){const l=n.map(({name:o})=>L(o));return a`${n.length>0&&a`<fieldset><legend>${s("access.edits.several")}</legend><div class="row namespace-roles">
+  aria-label=${`${s(`access.${e}`)} ${t}`} onClick=${l}>${s(`access.${e}`)}</button>`,Ve=["admin","publisher","editor","viewer","service"],P=({role:e,given:t,children:n})=>a`<label class="choice"><input type="checkbox" name="role" value=${e} defaultChecked=${t.includes(e)} />
+  <span>${n}</span></label>`;function X({all:e,given:t=[],namespaces:n=[]}){const l=n.map(({name:o})=>L(o));return a`${n.length>0&&a`<fieldset><legend>${s("access.edits.several")}</legend><div class="row namespace-roles">
       ${n.map(({name:o})=>a`<${P} key=${o} role=${L(o)} given=${t}>${o}</${P}>`)}</div></fieldset>`}
     <fieldset><legend>${s("access.roles")}</legend>${[...new Set([...e,...t])].filter(o=>!l.includes(o)).map(o=>a`
-      <${P} key=${o} role=${o} given=${t}>${o} <span class="quiet">${_e.includes(o)&&`– ${s(`roles.about.${o}`)}`}</span></${P}>`)}</fieldset>`}const H=e=>[...new Set(new FormData(e).getAll("role").map(String).filter(Boolean))],X=e=>e.length?e.map(t=>a`<span class="badge flat">${t}</span> `):"–",We=15,E=500,J=1e4,Q=60,Z=["since","until"],ze=6e4,Ge=e=>e?A(e).slice(0,16).replace(" ","T"):"",Ke=(e,t)=>String(Date.parse(t)+(e==="until"?ze-1:0)),Ye=e=>{e.preventDefault();const t=[...new FormData(e.target)].map(([n,l])=>[n,String(l).trim()]).filter(([,n])=>n).map(([n,l])=>[n,Z.includes(n)?Ke(n,l):l]);location.hash=`${D("access","audit")}?${new URLSearchParams(t)}`};function He({target:e}){const t=ve(e);return t?a`<a class="mono" href=${D("config",...t)}>${e}</a>`:a`<span class="mono">${e}</span>`}const ee=["when","who","address","door","action","target","result"],se=e=>e.says&&e.way!=="UI"?`${e.way} (${e.says.split(" ")[0]})`:e.way||e.door,Xe=({record:e})=>a`<span title=${e.says&&s("audit.says",{says:e.says})}>${se(e)}</span>`,Je={csv:e=>fe([[...ee,"way"].map(t=>s(`access.${t}`)),...e.map(t=>[A(t.timeMs),t.who,t.from,t.door,t.action,t.target,Qe(t),se(t)])]),jsonl:pe},Qe=e=>e.detail?`${e.result}: ${e.detail}`:e.result,Ze=["done","refused"],es=(e,t)=>e&&["none","true"].includes(t)?s(`detail.${t}`):e.endsWith("Ms")?t.replace(/^\d{1,15}\b/,n=>y(Number(n))):t,ss=e=>ke(e).map(({field:t,values:n})=>[t&&s(`detail.${t}`),n.map(l=>es(t,l)).join(" → ")].filter(Boolean).join(" ")).join(", ");function as({record:e}){const[,t]=/^refused (\d+) times$/.exec(e.result)??[];return a`<span title=${e.detail}>${t?s("outcome.times",{n:M(Number(t))}):Ze.includes(e.result)?s(`outcome.${e.result}`):e.result}${e.detail&&` · ${ss(e.detail)}`}</span>`}const ae=e=>B.includes(e)?s(`did.${e}`):e;function ts({load:e}){const[t,n]=g(!1),l=async o=>{n(!0);try{const c=await e();me(`audit-${A(Date.now()).slice(0,10)}.${o}`,new Blob([Je[o](c)])),h(s("audit.saved",{n:M(c.length)}))}catch(c){h(c.message,"bad")}n(!1)};return a`<${ue} id="audit-download" icon="download" label=${s("file.save")} text=${s(t?"loading":"file.save")}
-    items=${["csv","jsonl"].map(o=>({id:`audit-${o}`,name:s(`audit.${o}`),icon:"download",disabled:t,act:()=>l(o)}))} />`}function ns(){const{answer:e}=T(()=>V({}),Q),t=new Map(e?.tokens.map(n=>[`token ${n.id}`,n.name]));return n=>t.get(n.who)??n.who}function os(){const e=R.value.query.get("who")??"",t=R.value.query.get("target")??"",n=R.value.query.get("action")??"",{since:l,until:o}=re(R.value.query),c=!!(e||t||n||l||o),d=ns(),m=({records:r})=>r.filter($=>_(e,$.who,d($))&&de($).some(x=>_(t,x))),i=r=>$e({limit:r,action:n,since:l,until:o}),{answer:p,error:v}=T(()=>i(c?J:E),c?Q:We,[c,n,l,o]),u=p&&m(p).slice(0,E),b=(r,$)=>a`<time title=${y(r.timeMs)}>${$>0&&U(u[$-1].timeMs)===U(r.timeMs)?"":a`<div>${U(r.timeMs)}</div>`}${be(r.timeMs)}</time>`,f=(r,$)=>({key:r.number??r.zxid+r.target,cells:[b(r,$),a`<span title=${r.who}>${d(r)}</span>`,r.from||"–",a`<${Xe} record=${r} />`,ae(r.action),a`<${He} target=${r.target} />`,a`<${as} record=${r} />`]});return a`
+      <${P} key=${o} role=${o} given=${t}>${o} <span class="quiet">${Ve.includes(o)&&`– ${s(`roles.about.${o}`)}`}</span></${P}>`)}</fieldset>`}const Y=e=>[...new Set(new FormData(e).getAll("role").map(String).filter(Boolean))],H=e=>e.length?e.map(t=>a`<span class="badge flat">${t}</span> `):"–",ze=15,E=500,J=1e4,Q=60,Z=["since","until"],Ge=6e4,Ke=e=>e?A(e).slice(0,16).replace(" ","T"):"",We=(e,t)=>String(Date.parse(t)+(e==="until"?Ge-1:0)),Xe=e=>{e.preventDefault();const t=[...new FormData(e.target)].map(([n,l])=>[n,String(l).trim()]).filter(([,n])=>n).map(([n,l])=>[n,Z.includes(n)?We(n,l):l]);location.hash=`${O("access","audit")}?${new URLSearchParams(t)}`};function Ye({target:e}){const t=ve(e);return t?a`<a class="mono" href=${O("config",...t)}>${e}</a>`:a`<span class="mono">${e}</span>`}const ee=["when","who","address","door","action","target","result"],se=e=>e.says&&e.way!=="UI"?`${e.way} (${e.says.split(" ")[0]})`:e.way||e.door,He=({record:e})=>a`<span title=${e.says&&s("audit.says",{says:e.says})}>${se(e)}</span>`,Je={csv:e=>fe([[...ee,"way"].map(t=>s(`access.${t}`)),...e.map(t=>[A(t.timeMs),t.who,t.from,t.door,t.action,t.target,Qe(t),se(t)])]),jsonl:pe},Qe=e=>e.detail?`${e.result}: ${e.detail}`:e.result,Ze=["done","refused"],es=(e,t)=>e&&["none","true"].includes(t)?s(`detail.${t}`):e.endsWith("Ms")?t.replace(/^\d{1,15}\b/,n=>y(Number(n))):t,ss=e=>ke(e).map(({field:t,values:n})=>[t&&s(`detail.${t}`),n.map(l=>es(t,l)).join(" → ")].filter(Boolean).join(" ")).join(", ");function as({record:e}){const[,t]=/^refused (\d+) times$/.exec(e.result)??[];return a`<span title=${e.detail}>${t?s("outcome.times",{n:M(Number(t))}):Ze.includes(e.result)?s(`outcome.${e.result}`):e.result}${e.detail&&` · ${ss(e.detail)}`}</span>`}const ae=e=>B.includes(e)?s(`did.${e}`):e;function ts({load:e}){const[t,n]=g(!1),l=async o=>{n(!0);try{const c=await e();me(`audit-${A(Date.now()).slice(0,10)}.${o}`,new Blob([Je[o](c)])),h(s("audit.saved",{n:M(c.length)}))}catch(c){h(c.message,"bad")}n(!1)};return a`<${ue} id="audit-download" icon="download" label=${s("file.save")} text=${s(t?"loading":"file.save")}
+    items=${["csv","jsonl"].map(o=>({id:`audit-${o}`,name:s(`audit.${o}`),icon:"download",disabled:t,act:()=>l(o)}))} />`}function ns(){const{answer:e}=T(()=>_({}),Q),t=new Map(e?.tokens.map(n=>[`token ${n.id}`,n.name]));return n=>t.get(n.who)??n.who}function os(){const e=R.value.query.get("who")??"",t=R.value.query.get("target")??"",n=R.value.query.get("action")??"",{since:l,until:o}=re(R.value.query),c=!!(e||t||n||l||o),d=ns(),m=({records:r})=>r.filter($=>V(e,$.who,d($))&&de($).some(S=>V(t,S))),i=r=>$e({limit:r,action:n,since:l,until:o}),{answer:p,error:v}=T(()=>i(c?J:E),c?Q:ze,[c,n,l,o]),u=p&&m(p).slice(0,E),b=(r,$)=>a`<time title=${y(r.timeMs)}>${$>0&&U(u[$-1].timeMs)===U(r.timeMs)?"":a`<div>${U(r.timeMs)}</div>`}${be(r.timeMs)}</time>`,f=(r,$)=>({key:r.number??r.zxid+r.target,cells:[b(r,$),a`<span title=${r.who}>${d(r)}</span>`,r.from||"–",a`<${He} record=${r} />`,ae(r.action),a`<${Ye} target=${r.target} />`,a`<${as} record=${r} />`]});return a`
     <h2>${s("access.audit")}</h2>
-    <form class="question" key=${[e,n,t,l,o].join(" ")} onSubmit=${Ye}>
+    <form class="question" key=${[e,n,t,l,o].join(" ")} onSubmit=${Xe}>
       <label class="field"><span>${s("access.who")}</span><input name="who" type="search" defaultValue=${e} /></label>
       <label class="field"><span>${s("access.action")}</span><select name="action">
         <option value="">${s("audit.any")}</option>
@@ -18,13 +18,13 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
       <label class="field"><span>${s("access.target")}</span>
         <input name="target" type="search" defaultValue=${t} placeholder="config:orders/pool.max" /></label>
       ${Z.map(r=>a`<label class="field"><span>${s(`audit.${r}`)}</span>
-        <input name=${r} type="datetime-local" defaultValue=${Ge({since:l,until:o}[r])} /></label>`)}
+        <input name=${r} type="datetime-local" defaultValue=${Ke({since:l,until:o}[r])} /></label>`)}
       <button type="submit">${s("audit.filter")}</button>
       <${ts} load=${async()=>m(await i(J))} />
     </form>
     ${v&&a`<div class="banner bad" role="alert">${v.message}</div>`}
     ${p&&a`<${q} title=${s("access.audit")} columns=${ee} rows=${u.map(f)} empty=${s("audit.none")} />`}
-    ${u?.length===E&&a`<p class="quiet">${s("audit.cut",{n:M(E)})}</p>`}`}const ls=["read","write","lock","administer"];function is(){const[e,t]=g(null),{submit:n,busy:l,error:o}=S(c=>{const{who:d,verb:m,target:i}=c.target.elements;return t(null),ge(m.value,i.value.trim(),d.value.trim())},t);return a`
+    ${u?.length===E&&a`<p class="quiet">${s("audit.cut",{n:M(E)})}</p>`}`}const ls=["read","write","lock","administer"];function is(){const[e,t]=g(null),{submit:n,busy:l,error:o}=x(c=>{const{who:d,verb:m,target:i}=c.target.elements;return t(null),ge(m.value,i.value.trim(),d.value.trim())},t);return a`
     <h2>${s("access.why")}</h2>
     <form class="question" onSubmit=${n}>
       <label class="field"><span>${s("why.who")}</span><input name="who" required autocomplete="off" /></label>
@@ -50,8 +50,8 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
       text=${s("roles.remove.text")} go=${s("access.remove")} act=${d} onClose=${c} />`}
     ${n?.kind==="reset"&&a`<${C} title=${s("roles.reset")} text=${s("roles.reset.text")} go=${s("access.reset")}
       act=${d} onClose=${c} />`}`}function $s({role:e,names:t,onClose:n,onDone:l}){const[o,c]=g(e?.rules.join(`
-`)??""),d=he(N(o)),m=O(),i=b=>{if(!b.target.value)return;const f=`config:${b.target.value}`;c([...new Set([...N(o),`read ${f}`,`write ${f}`])].join(`
-`))},{submit:p,busy:v,error:u}=S(async b=>{const f=e?.name??b.target.elements.name.value.trim();if(!e&&t.includes(f))throw new Error(s("roles.taken",{name:f}));await we(f,N(o),e?.version??0),h(s("roles.kept",{name:f}))},l);return a`<${k} small title=${e?.name??s("roles.new")} onClose=${n}>
+`)??""),d=he(N(o)),m=D(),i=b=>{if(!b.target.value)return;const f=`config:${b.target.value}`;c([...new Set([...N(o),`read ${f}`,`write ${f}`])].join(`
+`))},{submit:p,busy:v,error:u}=x(async b=>{const f=e?.name??b.target.elements.name.value.trim();if(!e&&t.includes(f))throw new Error(s("roles.taken",{name:f}));await we(f,N(o),e?.version??0),h(s("roles.kept",{name:f}))},l);return a`<${k} small title=${e?.name??s("roles.new")} onClose=${n}>
     <form class="tight" onSubmit=${p}>
       ${e?.name===j&&a`<div class="banner warn">${s("roles.narrow")}</div>`}
       ${!e&&a`<label class="field"><span>${s("roles.name")}</span>
@@ -69,7 +69,7 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
         <button class="primary" type="submit" disabled=${v}>${s("access.save")}</button>
       </div>
     </form>
-  </${k}>`}function ds(e){const t=new FormData(e),n=c=>t.getAll(c),l=n("scope").join("").trim(),o=[...Se(n("namespace"),n("locks")[0]==="any",l),...H(e)];if(!o.length)throw new Error(s("tokens.roles.none"));return[...new Set(o)]}function us({application:e,namespaces:t,roles:n,mayLockAny:l}){const[o,c]=g(null),d=l?["any","scope","none"]:["none","scope"],[m,i]=g(""),p=o??[e.trim()].filter(r=>t.includes(r)),v=r=>c(p.includes(r)?p.filter($=>$!==r):[...p,r]),u=r=>i(r.currentTarget.value),b=t.map(r=>a`<label key=${r} class="choice"><input type="checkbox" name="namespace" value=${r}
+  </${k}>`}function ds(e){const t=new FormData(e),n=c=>t.getAll(c),l=n("scope").join("").trim(),o=[...xe(n("namespace"),n("locks")[0]==="any",l),...Y(e)];if(!o.length)throw new Error(s("tokens.roles.none"));return[...new Set(o)]}function us({application:e,namespaces:t,roles:n,mayLockAny:l}){const[o,c]=g(null),d=l?["any","scope","none"]:["none","scope"],[m,i]=g(""),p=o??[e.trim()].filter(r=>t.includes(r)),v=r=>c(p.includes(r)?p.filter($=>$!==r):[...p,r]),u=r=>i(r.currentTarget.value),b=t.map(r=>a`<label key=${r} class="choice"><input type="checkbox" name="namespace" value=${r}
       checked=${p.includes(r)} onChange=${()=>v(r)} /><span>${r}</span></label>`),f=a`<label class="field"><span>${s("tokens.scope")}</span>
     <input name="scope" required pattern=".*\\S.*" autocomplete="off" placeholder="prod" /></label>`;return a`<fieldset><legend>${s("tokens.namespaces")}</legend>
       <div class="row namespace-roles">${b.length?b:s("tokens.namespaces.none")}</div></fieldset>
@@ -77,7 +77,7 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
       <select name="locks" value=${m||d[0]} onChange=${u}>
         ${d.map(r=>a`<option value=${r}>${s(`tokens.locks.${r}`)}</option>`)}</select></label>
     ${m==="scope"&&f}
-    <details><summary>${s("tokens.roles.other")}</summary><${Y} all=${n} /></details>`}const ms=15,ps={neverExpires:"true",unusedDays:"90",makerGone:"true"};function bs(e,t,n){const{[t]:l,...o}=e;return l?o:{...e,[t]:n}}function ne({roles:e}){const t=O()?.map($=>$.name)??[],n=W("lock","lock:").allowed,[l,o]=g({}),{answer:c,error:d,refresh:m}=T(()=>V(l),ms,[l]),[i,p]=g(null),v=()=>p(null),u=()=>{v(),m()},b=$=>{p({kind:"made",token:$}),m()},f=async $=>{await Pe(i?.token.id,$.target.elements.withTokens?.checked),h(s("tokens.revoked",{name:i?.token.name}))},r=$=>({key:$.id,cells:[$.name,a`<span class="mono">${$.id}</span>`,X($.roles),a`${$.madeBy}${$.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y($.madeMs),a`${$.expiresMs?y($.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
+    <details><summary>${s("tokens.roles.other")}</summary><${X} all=${n} /></details>`}const ms=15,ps={neverExpires:"true",unusedDays:"90",makerGone:"true"};function bs(e,t,n){const{[t]:l,...o}=e;return l?o:{...e,[t]:n}}function ne({roles:e}){const t=D()?.map($=>$.name)??[],n=z("lock","lock:").allowed,[l,o]=g({}),{answer:c,error:d,refresh:m}=T(()=>_(l),ms,[l]),[i,p]=g(null),v=()=>p(null),u=()=>{v(),m()},b=$=>{p({kind:"made",token:$}),m()},f=async $=>{await Pe(i?.token.id,$.target.elements.withTokens?.checked),h(s("tokens.revoked",{name:i?.token.name}))},r=$=>({key:$.id,cells:[$.name,a`<span class="mono">${$.id}</span>`,H($.roles),a`${$.madeBy}${$.makerGone&&a` <span class="badge warn">${s("tokens.gone")}</span>`}`,y($.madeMs),a`${$.expiresMs?y($.expiresMs):a`<span class="badge warn">${s("tokens.forever")}</span>`}
       ${$.expired&&a` <span class="badge warn">${s("tokens.expired")}</span>`}
       ${$.overlap&&a`<${fs} overlap=${$.overlap} />`}`,$.lastUsedMs?new Date($.lastUsedMs).toISOString().slice(0,10):"–",a`<div class="row-actions">
       ${$.overlap&&a`<${w} name="endOverlap" of=${$.name} onClick=${()=>p({kind:"endOverlap",token:$})} />`}
@@ -86,23 +86,23 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
     <div class="heading"><h2>${s("access.tokens")}</h2>
       <button type="button" id="new-token" onClick=${()=>p({kind:"make"})}>${s("tokens.new")}</button></div>
     <p class="quiet">${s("tokens.text")}</p>
-    <fieldset id="tokens-only" class="row"><legend>${s("tokens.only")}</legend>${Object.entries(ps).map(([$,x])=>a`
-      <label class="whole"><input type="checkbox" checked=${$ in l} onChange=${()=>o(bs(l,$,x))} /> ${s(`tokens.only.${$}`)}</label>`)}</fieldset>
+    <fieldset id="tokens-only" class="row"><legend>${s("tokens.only")}</legend>${Object.entries(ps).map(([$,S])=>a`
+      <label class="whole"><input type="checkbox" checked=${$ in l} onChange=${()=>o(bs(l,$,S))} /> ${s(`tokens.only.${$}`)}</label>`)}</fieldset>
     ${d&&a`<div class="banner bad" role="alert">${d.message}</div>`}
     ${c&&a`<${q} title=${s("access.tokens")} columns=${["token","id","roles","maker","made","expires","used",""]}
-      rows=${[...c.tokens].sort(($,x)=>$.name.localeCompare(x.name)).map(r)} empty=${s(Object.keys(l).length?"tokens.none.only":"tokens.none")} />`}
+      rows=${[...c.tokens].sort(($,S)=>$.name.localeCompare(S.name)).map(r)} empty=${s(Object.keys(l).length?"tokens.none.only":"tokens.none")} />`}
     ${i?.kind==="make"&&a`<${gs} grantable=${{namespaces:t,roles:e,mayLockAny:n}} onClose=${v} onMade=${b} />`}
     ${i?.kind==="rotate"&&a`<${ks} token=${i.token} onClose=${v} onRotated=${b} />`}
     ${i?.kind==="endOverlap"&&a`<${C} title=${s("tokens.endOverlap",{name:i.token.name})} danger
       text=${s(i.token.overlap.inUse?"tokens.endOverlap.inUse":"tokens.endOverlap.text")} go=${s("access.endOverlap")}
-      act=${()=>xe(i.token.id)} onClose=${u} />`}
+      act=${()=>Se(i.token.id)} onClose=${u} />`}
     ${i?.kind==="made"&&a`<${ws} token=${i.token} onClose=${v} />`}
     ${i?.kind==="revoke"&&a`<${C} title=${s("tokens.revoke",{name:i.token.name})} danger
       text=${s("tokens.revoke.text")} go=${s("access.revoke")} act=${f} onClose=${u}>
       <${vs} login=${i.token} listed=${c?.tokens??[]} /></${C}>`}`}function vs({login:e,listed:t}){const[n,l]=[e.createdTokens,e.rotatedTokens].map(o=>(o??[]).map(c=>t.find(d=>d.id===c)?.name??c).join(", "));return a`${n&&a`<p>${s("tokens.surviving",{names:n})}</p>
     <label><input name="withTokens" type="checkbox" /> ${s("tokens.surviving.revoke")}</label>`}
     ${l&&a`<p>${s("tokens.surviving.rotated",{names:l})}</p>`}`}const oe=e=>e?s("tokens.days",{n:e}):s("tokens.forever");function fs({overlap:e}){const t=e.lastUsedMs?s("tokens.previous.unusedSince",{time:y(e.lastUsedMs)}):s("tokens.previous.unused");return a`<div class="quiet">${s("tokens.previous",{time:y(e.untilMs)})}</div>
-    <span class=${e.inUse?"badge warn":"badge"}>${e.inUse?s("tokens.previous.inUse"):t}</span>`}function ks({token:e,onClose:t,onRotated:n}){const{submit:l,busy:o,error:c}=S(d=>{const{overlap:m,life:i}=d.target.elements;return De(e.id,Oe(Number(m.value),i.value==="same"?null:Number(i.value)))},n);return a`<${k} small title=${s("tokens.rotate",{name:e.name})} onClose=${t}>
+    <span class=${e.inUse?"badge warn":"badge"}>${e.inUse?s("tokens.previous.inUse"):t}</span>`}function ks({token:e,onClose:t,onRotated:n}){const{submit:l,busy:o,error:c}=x(d=>{const{overlap:m,life:i}=d.target.elements;return Oe(e.id,De(Number(m.value),i.value==="same"?null:Number(i.value)))},n);return a`<${k} small title=${s("tokens.rotate",{name:e.name})} onClose=${t}>
     <form onSubmit=${l}>
       <p>${s("tokens.rotate.text")}</p>
       <label class="field"><span>${s("tokens.overlap")}</span>
@@ -110,20 +110,20 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
           ${d?s("tokens.overlap.hours",{n:d}):s("tokens.overlap.none")}</option>`)}</select></label>
       <label class="field"><span>${s("tokens.life")}</span>
         <select name="life"><option value="same">${s("tokens.life.same")}</option>
-          ${z.map(d=>a`<option value=${d}>${oe(d)}</option>`)}</select></label>
+          ${G.map(d=>a`<option value=${d}>${oe(d)}</option>`)}</select></label>
       ${c&&a`<div class="banner bad" role="alert">${c.message}</div>`}
       <div class="actions">
         <button type="button" onClick=${t}>${s("cancel")}</button>
         <button class="primary" type="submit" disabled=${o}>${s("access.rotate")}</button>
       </div>
     </form>
-  </${k}>`}function gs({grantable:e,onClose:t,onMade:n}){const[l,o]=g(""),{submit:c,busy:d,error:m}=S(i=>{const{name:p,life:v}=i.target.elements;return Re(Te(p.value,ds(i.target),Number(v.value)))},n);return a`<${k} small title=${s("tokens.new")} onClose=${t}>
+  </${k}>`}function gs({grantable:e,onClose:t,onMade:n}){const[l,o]=g(""),{submit:c,busy:d,error:m}=x(i=>{const{name:p,life:v}=i.target.elements;return Re(Te(p.value,ds(i.target),Number(v.value)))},n);return a`<${k} small title=${s("tokens.new")} onClose=${t}>
     <form onSubmit=${c}>
       <label class="field"><span>${s("tokens.name")}</span>
         <input name="name" required maxlength="100" autocomplete="off" onInput=${i=>o(i.target.value)} /></label>
       <${us} application=${l} ...${e} />
       <label class="field"><span>${s("tokens.life")}</span>
-        <select name="life" defaultValue="90">${z.map(i=>a`<option value=${i} selected=${i===90}>
+        <select name="life" defaultValue="90">${G.map(i=>a`<option value=${i} selected=${i===90}>
           ${oe(i)}</option>`)}</select></label>
       ${m&&a`<div class="banner bad" role="alert">${m.message}</div>`}
       <div class="actions">
@@ -141,7 +141,7 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
       <div class="actions"><button class="primary" type="submit">${s("tokens.done")}</button></div>
     </form>
   </${k}>`}const le=e=>e.rollouts.filter(t=>t.namespace!==void 0);function F({user:e}){if(!e?.rollouts?.length)return null;const t=e.rollouts.map(({namespace:n,number:l})=>n===void 0?s("users.rollouts.hidden"):`${n} #${l}`);return a`<p>${s("users.rollouts",{names:t.join(", ")})}</p>
-    ${le(e).length>0&&a`<label><input name="abortRollouts" type="checkbox" /> ${s("users.rollouts.abort")}</label>`}`}async function I(e,t){if(!e.elements.abortRollouts?.checked)return;const n=await Promise.allSettled(le(t).map(({namespace:l,number:o})=>Ee(l,o,"abort",{})));for(const l of n)if(l.status==="rejected")throw l.reason}const ys=15,Cs=e=>`${D("access","audit")}?who=${encodeURIComponent(e)}`;function Ss({roles:e}){O();const{answer:t,error:n,refresh:l}=T(Me,ys),[o,c]=g(null),d=()=>c(null),m=()=>{d(),l()},i=async u=>{await Fe(o?.user.name),await I(u.target,o?.user),h(s("users.removed",{name:o?.user.name}))},p=u=>u.disabled?a`<span class="badge warn">${s("users.disabled")}</span>`:s(u.hasPassword?"users.active":"users.nopassword"),v=u=>({key:u.name,cells:[u.name,X(u.roles),a`${p(u)}${u.samePerson.length>0&&a`<div class="quiet">${s("users.same",{names:u.samePerson.join(", ")})}</div>`}`,a`<div class="row-actions"><a href=${Cs(u.name)} aria-label=${s("users.did.of",{name:u.name})}>${s("users.did")}</a>
+    ${le(e).length>0&&a`<label><input name="abortRollouts" type="checkbox" /> ${s("users.rollouts.abort")}</label>`}`}async function I(e,t){if(!e.elements.abortRollouts?.checked)return;const n=await Promise.allSettled(le(t).map(({namespace:l,number:o})=>Ee(l,o,"abort",{})));for(const l of n)if(l.status==="rejected")throw l.reason}const ys=15,Cs=e=>`${O("access","audit")}?who=${encodeURIComponent(e)}`;function xs({roles:e}){D();const{answer:t,error:n,refresh:l}=T(Me,ys),[o,c]=g(null),d=()=>c(null),m=()=>{d(),l()},i=async u=>{await Fe(o?.user.name),await I(u.target,o?.user),h(s("users.removed",{name:o?.user.name}))},p=u=>u.disabled?a`<span class="badge warn">${s("users.disabled")}</span>`:s(u.hasPassword?"users.active":"users.nopassword"),v=u=>({key:u.name,cells:[u.name,H(u.roles),a`${p(u)}${u.samePerson.length>0&&a`<div class="quiet">${s("users.same",{names:u.samePerson.join(", ")})}</div>`}`,a`<div class="row-actions"><a href=${Cs(u.name)} aria-label=${s("users.did.of",{name:u.name})}>${s("users.did")}</a>
       <${w} name="edit" of=${u.name} onClick=${()=>c({kind:"edit",user:u})} />
       <${w} name="signout" of=${u.name} onClick=${()=>c({kind:"signout",user:u})} />
       <${w} name="remove" of=${u.name} danger onClick=${()=>c({kind:"remove",user:u})} /></div>`]});return a`
@@ -151,9 +151,9 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
     ${t&&a`<${q} title=${s("access.users")} columns=${["user","roles","state",""]} rows=${t.users.map(v)} />`}
     ${o?.kind==="edit"&&a`<${Ts} user=${o.user} names=${(t?.users??[]).map(u=>u.name)} roles=${e}
       onClose=${d} onDone=${m} />`}
-    ${o?.kind==="signout"&&a`<${xs} user=${o.user} onClose=${d} onDone=${m} />`}
+    ${o?.kind==="signout"&&a`<${Ss} user=${o.user} onClose=${d} onDone=${m} />`}
     ${o?.kind==="remove"&&a`<${C} title=${s("users.remove",{name:o.user.name})} danger
-      text=${s("users.remove.text")} go=${s("access.remove")} act=${i} onClose=${m}><${F} user=${o.user} /></${C}>`}`}function xs({user:e,onClose:t,onDone:n}){const{submit:l,busy:o,error:c}=S(async d=>{const{tokens:m,disable:i}=d.target.elements,{users:p}=await Ne(e.name,{withTokens:m.checked,disable:i.checked});await I(d.target,e),h(s("users.signedout",{names:p.map(v=>v.name).join(", ")}))},n);return a`<${k} small title=${s("users.signout",{name:[e.name,...e.samePerson].join(", ")})} onClose=${t}>
+      text=${s("users.remove.text")} go=${s("access.remove")} act=${i} onClose=${m}><${F} user=${o.user} /></${C}>`}`}function Ss({user:e,onClose:t,onDone:n}){const{submit:l,busy:o,error:c}=x(async d=>{const{tokens:m,disable:i}=d.target.elements,{users:p}=await Ne(e.name,{withTokens:m.checked,disable:i.checked});await I(d.target,e),h(s("users.signedout",{names:p.map(v=>v.name).join(", ")}))},n);return a`<${k} small title=${s("users.signout",{name:[e.name,...e.samePerson].join(", ")})} onClose=${t}>
     <form onSubmit=${l}>
       <p>${s("users.signout.text")}</p>
       <label><input name="disable" type="checkbox" /> ${s("users.signout.disable")}</label>
@@ -170,11 +170,11 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
     <option value="" selected=${!e.samePersonAs}>${s("users.sameas.found")}</option>
     <option value=${e.name} selected=${e.samePersonAs===e.name}>${s("users.sameas.nobody")}</option>
     ${t.filter(n=>n!==e.name).map(n=>a`<option value=${n} selected=${e.samePersonAs===n}>${n}</option>`)}
-  </select></label>`;function Ts({user:e,names:t,roles:n,onClose:l,onDone:o}){const[c,d]=g(!e),m=O(),{submit:i,busy:p,error:v}=S(async u=>{const b=u.target,f=e?.name??b.elements.user.value.trim();if(!e&&t.includes(f))throw new Error(s("users.taken",{name:f}));await Ae(f,{roles:H(b),disabled:b.elements.disabled?.checked??!1,version:e?.version??0,...e?{samePersonAs:b.elements.same.value||null}:{},...c?{password:Ue(b)}:{}}),await I(b,e),h(s("users.kept",{name:f}))},o);return a`<${k} small title=${e?.name??s("users.new")} onClose=${l}>
+  </select></label>`;function Ts({user:e,names:t,roles:n,onClose:l,onDone:o}){const[c,d]=g(!e),m=D(),{submit:i,busy:p,error:v}=x(async u=>{const b=u.target,f=e?.name??b.elements.user.value.trim();if(!e&&t.includes(f))throw new Error(s("users.taken",{name:f}));await Ae(f,{roles:Y(b),disabled:b.elements.disabled?.checked??!1,version:e?.version??0,...e?{samePersonAs:b.elements.same.value||null}:{},...c?{password:Ue(b)}:{}}),await I(b,e),h(s("users.kept",{name:f}))},o);return a`<${k} small title=${e?.name??s("users.new")} onClose=${l}>
     <form onSubmit=${i}>
       ${!e&&a`<label class="field"><span>${s("signin.name")}</span>
         <input name="user" required maxlength="100" autocomplete="off" autocapitalize="none" spellcheck=${!1} /></label>`}
-      <${Y} all=${n} given=${e?.roles} namespaces=${m??[]} />
+      <${X} all=${n} given=${e?.roles} namespaces=${m??[]} />
       ${e&&a`
         <${Rs} user=${e} names=${t} />
         <label><input name="disabled" type="checkbox" defaultChecked=${e.disabled} /> ${s("users.disable")}</label>
@@ -188,17 +188,17 @@ import{html as a,useState as g,useRef as ce}from"../vendor/ui.js";import{t as s,
         <button class="primary" type="submit" disabled=${p}>${s("access.save")}</button>
       </div>
     </form>
-  </${k}>`}const ie=["users","roles","tokens","why","audit"],Ds=30;function Os({shown:e}){return a`<nav class="row tabs" aria-label=${s("access.parts")}>${ie.map(t=>a`
-    <a href=${D("access",t)} aria-current=${t===e?"page":void 0}>${s(`access.${t}`)}</a>`)}</nav>`}function qs(){const{answer:e,error:t,refresh:n}=T(Le,Ds);if(!e)return a`<${K} title=${s("nav.access")} error=${t} />`;const l=ie.find(c=>c===R.value.rest[0])??"users",o=Be(e.roles);return a`<div class="page">
+  </${k}>`}const ie=["users","roles","tokens","why","audit"],Os=30;function Ds({shown:e}){return a`<nav class="row tabs" aria-label=${s("access.parts")}>${ie.map(t=>a`
+    <a href=${O("access",t)} aria-current=${t===e?"page":void 0}>${s(`access.${t}`)}</a>`)}</nav>`}function qs(){const{answer:e,error:t,refresh:n}=T(Le,Os);if(!e)return a`<${W} title=${s("nav.access")} error=${t} />`;const l=ie.find(c=>c===R.value.rest[0])??"users",o=Be(e.roles);return a`<div class="page">
     <h1>${s("nav.access")}</h1>
-    <${Os} shown=${l} />
-    <${Ve} roles=${e.roles} brief=${l!=="users"} onChanged=${n} />
+    <${Ds} shown=${l} />
+    <${_e} roles=${e.roles} brief=${l!=="users"} onChanged=${n} />
     <section class="panel part">
-      ${l==="users"&&a`<${Ss} roles=${o} />`}
+      ${l==="users"&&a`<${xs} roles=${o} />`}
       ${l==="roles"&&a`<${rs} roles=${e.roles} onChanged=${n} />`}
       ${l==="tokens"&&a`<${ne} roles=${o} />`}
       ${l==="why"&&a`<${is} />`}
       ${l==="audit"&&a`<${os} />`}
     </section>
-  </div>`}function Ps(){const e=W("administer","server");return G.value?.signInRequired?e.allowed?a`<${qs} />`:e.because?a`<div class="page"><h1>${s("nav.access")}</h1>
-    <section class="panel part"><${ne} roles=${G.value.roles} /></section></div>`:a`<${K} title=${s("nav.access")} />`:a`<div class="page"><h1>${s("nav.access")}</h1><${Ie} /></div>`}export{Ps as AccessPage};
+  </div>`}function Ps(){const e=z("administer","server");return K.value?.signInRequired?e.allowed?a`<${qs} />`:e.because?a`<div class="page"><h1>${s("nav.access")}</h1>
+    <section class="panel part"><${ne} roles=${K.value.roles} /></section></div>`:a`<${W} title=${s("nav.access")} />`:a`<div class="page"><h1>${s("nav.access")}</h1><${Ie} /></div>`}export{Ps as AccessPage};

@@ -1,9 +1,9 @@
-import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{dd as S,b3 as y,aX as w,t as l,cQ as D,a as j,e as O,K as H,de as K,aa as f,g as Q,I as V,D as X,aD as I,df as z,ae as M,Q as R,a$ as U,V as W,dg as Y,aI as x,Y as N,X as P,dh as B}from"./app.js";import{q as J,t as Z,S as F,c as ee,D as ae,v as se,I as A,s as ne}from"./config-oh8y9lsu.js";import{R as G,I as te,u as oe,a as $e}from"./recipients-irfoky5v.js";import{S as q,P as ie,a as le}from"./rollout-plan-ndm5u4nd.js";import{P as ce}from"./plan-table-e1kwkngg.js";const h=({label:a,checked:e,some:$=!1,onChange:o,children:n})=>t`<label class="choice"><input type="checkbox" aria-label=${a} checked=${e}
+import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{dd as S,b4 as y,aY as w,t as l,cR as O,a as j,e as D,K as H,de as K,aa as f,g as V,I as Y,D as z,aE as R,df as J,ae as M,Q as I,b0 as Q,V as U,dg as W,aJ as x,Y as N,X as P,dh as X}from"./app.js";import{q as B,t as Z,S as F,c as ee,D as ae,v as se,I as A,s as ne}from"./config-coa0zt97.js";import{R as G,I as te,u as oe,a as $e}from"./recipients-i6s3rlh2.js";import{S as q,P as ie,a as le}from"./rollout-plan-famrufhp.js";import{P as ce}from"./plan-table-mbwx3uyl.js";const h=({label:a,checked:e,some:$=!1,onChange:o,children:n})=>t`<label class="choice"><input type="checkbox" aria-label=${a} checked=${e}
   ref=${i=>{i&&(i.indeterminate=$&&!e)}} onChange=${i=>o(i.target.checked)} />${n}</label>`;function re({clients:a,selected:e,onChange:$}){const o=e.filter(s=>!a.some(c=>c.instance===s)),n=(s,c)=>$(c?[...new Set([...e,...s])]:e.filter(u=>!s.includes(u))),i=s=>e.includes(s),r=s=>{const c=a.find(u=>u.instance===s);return c&&[c.address,...Object.entries(c.labels).map(([u,p])=>`${u}=${p}`)].join(" ")},d=(s,c)=>t`<div key=${s} class="part">
     <${h} checked=${c.every(i)} some=${c.some(i)} onChange=${u=>n(c,u)}><strong>${s||"–"}</strong> <span class="quiet">${j(c.length)}</span></${h}>
     <div class="ticks">${c.map(u=>t`<${h} key=${u} label=${u} checked=${i(u)} onChange=${p=>n([u],p)}>
-      <span>${O(u)} <span class="quiet">${r(u)}</span></span></${h}>`)}</div></div>`;return a.length+o.length>0&&t`<div class="instances" tabindex="0" role="group" aria-label=${l("audience.instances")}>
-    ${J(a).map(([s,c])=>d(s,c))}${o.length>0&&d(l("audience.absent"),o)}</div>`}function ue({choice:a,clients:e,onChange:$}){const o=r=>$({...a,...r,instances:[]}),n=y(a),i=Z([...e,{labels:n.labels}]);return t`<details><summary>${l("audience.rule")}${S(n)&&`: ${D(n)}`}</summary><div class="question">
+      <span>${D(u)} <span class="quiet">${r(u)}</span></span></${h}>`)}</div></div>`;return a.length+o.length>0&&t`<div class="instances" tabindex="0" role="group" aria-label=${l("audience.instances")}>
+    ${B(a).map(([s,c])=>d(s,c))}${o.length>0&&d(l("audience.absent"),o)}</div>`}function ue({choice:a,clients:e,onChange:$}){const o=r=>$({...a,...r,instances:[]}),n=y(a),i=Z([...e,{labels:n.labels}]);return t`<details><summary>${l("audience.rule")}${S(n)&&`: ${O(n)}`}</summary><div class="question">
     <label class="field"><span>${l("audience.percent")}</span>
       <input name="percent" type="number" min="1" max="100" value=${a.percent} onInput=${r=>o({percent:r.target.value})} /></label>
     ${i.map(([r,d])=>t`<label class="field" key=${r}><span>${l("audience.label",{name:r})}</span>
@@ -11,7 +11,7 @@ import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{dd as
         <option value="">${l("audience.any")}</option>${d.map(s=>t`<option value=${s}>${s}</option>`)}</select></label>`)}
     <label class="field"><span>${l("audience.addresses")}</span>
       <input name="addresses" placeholder="10.1.0.0/16" value=${a.addresses} onInput=${r=>o({addresses:r.target.value})} /></label>
-  </div></details>`}function T({choice:a,recipients:e,onChange:$}){const o=S(y(a))?[...new Set(e.clients.map(n=>n.instance))]:a.instances;return t`<div class="audience">
+  </div></details>`}function E({choice:a,recipients:e,onChange:$}){const o=S(y(a))?[...new Set(e.clients.map(n=>n.instance))]:a.instances;return t`<div class="audience">
     <${re} clients=${e.subscribers} selected=${o} onChange=${n=>$({...w,instances:n})} />
     <${ue} choice=${a} clients=${e.subscribers} onChange=${$} />
     <${G} of=${e} withNames=${!1} />
@@ -19,21 +19,21 @@ import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{dd as
     checked=${e.stepped===u&&!a==!c} onChange=${()=>i({choice:c,plan:{...e,stepped:u,scheduled:e.scheduled&&!c}})} />${p}</label>`,d=s=>i({plan:s});return t`<fieldset class="part"><legend class="unseen">${l("audience.to")}</legend>
     <div class="row routes">${r("all",null,!1,l("audience.all"))}${r("stepped",null,!0,l("rollout.choose"))}${r("some",w,!1,l("audience.some"))}</div>
     ${e.stepped&&t`<${q} form=${e} onChange=${d}><${ie} preview=${n} /></${q}>`}
-    ${a?t`<${T} choice=${a} recipients=${o} onChange=${s=>i({choice:s})} />`:t`<${G} of=${o} /><${le} form=${e} onChange=${d} />`}
+    ${a?t`<${E} choice=${a} recipients=${o} onChange=${s=>i({choice:s})} />`:t`<${G} of=${o} /><${le} form=${e} onChange=${d} />`}
   </fieldset>`}const pe=3,v=({changes:a,reverse:e})=>a?t`<ul class="changes" tabindex=${a.length>pe?0:void 0}>${a.map(({key:$,before:o,after:n})=>t`<li key=${$}>
-  <span class="mono"><${H} name=${$} /></span>: <${K} name=${$} before=${f(e?n:o)} after=${f(e?o:n)} /></li>`)}</ul>`:t`<${Q} rows=${1} />`;function be({ns:a,release:e,onClose:$,onDone:o}){const n=k(a,e.number),i=()=>B(a,e.number,x.value).then(()=>P(l("gray.aborted")));return t`<${R} danger title=${l("gray.abort.title",{n:e.number})} text=${l("gray.abort.text")} go=${l("gray.abort")}
+  <span class="mono"><${H} name=${$} /></span>: <${K} name=${$} before=${f(e?n:o)} after=${f(e?o:n)} /></li>`)}</ul>`:t`<${V} rows=${1} />`;function be({ns:a,release:e,onClose:$,onDone:o}){const n=k(a,e.number),i=()=>X(a,e.number,x.value).then(()=>P(l("gray.aborted")));return t`<${I} danger title=${l("gray.abort.title",{n:e.number})} text=${l("gray.abort.text")} go=${l("gray.abort")}
     act=${i} onClose=${$} onDone=${o}>
-    <${v} changes=${n} reverse /><${te} clients=${e.clients} /></${R}>`}function ge({ns:a,release:e,onClose:$,onDone:o}){const n=e.keys.map(C=>C.key),[i,r]=g(U(e)),[d]=g(e.version),s=oe(a,n,{audience:y(i),except:e.number}),c=k(a,e.number),{submit:u,busy:p,error:b}=W(()=>Y(a,e.number,d,y(i),x.value),o);return t`<${N} title=${l("gray.widen")} onClose=${$}><form onSubmit=${u}>
+    <${v} changes=${n} reverse /><${te} clients=${e.clients} /></${I}>`}function ge({ns:a,release:e,onClose:$,onDone:o}){const n=e.keys.map(C=>C.key),[i,r]=g(Q(e)),[d]=g(e.version),s=oe(a,n,{audience:y(i),except:e.number}),c=k(a,e.number),{submit:u,busy:p,error:b}=U(()=>W(a,e.number,d,y(i),x.value),o);return t`<${N} title=${l("gray.widen")} onClose=${$}><form onSubmit=${u}>
     <${v} changes=${c} />
-    <${T} choice=${i} recipients=${s} onChange=${r} />
+    <${E} choice=${i} recipients=${s} onChange=${r} />
     <${$e} of=${s} />
     ${b&&t`<div class="banner bad" role="alert">${b.message}</div>`}
     <div class="actions"><button type="button" onClick=${$}>${l("cancel")}</button>
       <button class="primary" type="submit" disabled=${p||!s.ready}>${l("gray.widen.go")}</button></div>
-  </form></${N}>`}function k(a,e){const[$,o]=g(null);return L(()=>{I(a,e).then(n=>o(n.changes),n=>P(n.message,"bad"))},[e]),$}const _=({key:a,before:e,after:$,outdated:o})=>({...ne(a,f(e),f($)),late:o}),me=({ns:a,release:e})=>t`<${ce} ns=${a} steps=${k(a,e.number)?.map(_)??[]} /><${A} clients=${e.clients} />`;async function ye(a,{number:e,comment:$,approved:o}){const{changes:n}=await I(a,e);return{ns:a,title:l("gray.promote.title",{ns:a}),form:{comment:$},steps:n.map(_),stored:{gray:e,conditional:!0,needsOverride:i=>i.review&&!o,send:(i,r)=>z(a,e,{...i,versions:M(r)})}}}function E({ns:a,release:e,all:$,brief:o,withProgress:n=!0,mayWrite:i=!0,onChanged:r,onAborted:d}){const[s,c]=g(null),[u,p]=g(!1),b=()=>c(null),C=()=>{b(),r(),d?.()};return t`<section class="part gray" aria-label=${l("gray.name",{n:e.number})}>
-    <div class="row"><span class="badge warn"><${V} name="gray" />${l("gray.name",{n:e.number})}</span>
-      <strong>${O(D(e))}</strong>
-      <span class="quiet">${e.author} · <${X} ms=${e.timeMs} />${e.comment&&` · “${e.comment}”`}</span>
+  </form></${N}>`}function k(a,e){const[$,o]=g(null);return L(()=>{R(a,e).then(n=>o(n.changes),n=>P(n.message,"bad"))},[e]),$}const T=({key:a,before:e,after:$,outdated:o})=>({...ne(a,f(e),f($)),late:o}),me=({ns:a,release:e})=>t`<${ce} ns=${a} steps=${k(a,e.number)?.map(T)??[]} /><${A} clients=${e.clients} />`;async function ye(a,{number:e,comment:$,approved:o}){const{changes:n}=await R(a,e);return{ns:a,title:l("gray.promote.title",{ns:a}),form:{comment:$},steps:n.map(T),stored:{gray:e,conditional:!0,needsOverride:i=>i.review&&!o,send:(i,r)=>J(a,e,{...i,versions:M(r)})}}}function _({ns:a,release:e,all:$,brief:o,withProgress:n=!0,mayWrite:i=!0,onChanged:r,onAborted:d}){const[s,c]=g(null),[u,p]=g(!1),b=()=>c(null),C=()=>{b(),r(),d?.()};return t`<section class="part gray" aria-label=${l("gray.name",{n:e.number})}>
+    <div class="row"><span class="badge warn"><${Y} name="gray" />${l("gray.name",{n:e.number})}</span>
+      <strong>${D(O(e))}</strong>
+      <span class="quiet">${e.author} · <${z} ms=${e.timeMs} />${e.comment&&` · “${e.comment}”`}</span>
       ${!n&&t`<${F} counts=${e} except=${["applied"]} />`}
       <span class="spacer"></span>
       ${i&&t`
@@ -46,4 +46,4 @@ import{html as t,useState as g,useEffect as L}from"../vendor/ui.js";import{dd as
         ${u&&t`<${me} ns=${a} release=${e} />`}</details>`:t`<${A} clients=${e.clients} />`}
     ${s==="abort"&&t`<${be} ns=${a} release=${e} onClose=${b} onDone=${C} />`}
     ${s==="widen"&&t`<${ge} ns=${a} release=${e} onClose=${b} onDone=${()=>{b(),r()}} />`}
-  </section>`}var fe=Object.freeze({__proto__:null,ChangeList:v,GrayReleasePanel:E});export{de as A,v as C,E as G,fe as g};
+  </section>`}var fe=Object.freeze({__proto__:null,ChangeList:v,GrayReleasePanel:_});export{de as A,v as C,_ as G,fe as g};

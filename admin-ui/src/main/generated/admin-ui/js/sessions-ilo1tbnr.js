@@ -1,4 +1,4 @@
-import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bH as x,bD as C,t as a,a as d,I as R,e as O,bI as I,l as b,D as W,_ as X,bJ as z,O as G,a1 as J,ay as K,j as Y,n as V,Q as M,bK as Z,bL as P,bM as ss,X as ts,bN as es,bw as ns,bO as as}from"./app.js";const T=5,os=1e3,ls={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${a("locks.cut",{shown:d(s),total:d(t)})}</p>`;function is({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${a("services.entries",{n:d(t.length)})}</summary>
+import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bI as x,bE as C,t as a,a as d,I as P,e as O,bJ as I,l as b,D as W,_ as X,bK as G,O as H,a1 as J,az as K,j as Y,n as V,Q as R,bL as Z,bM as M,bN as ss,X as ts,bO as es,bx as ns,bP as as}from"./app.js";const T=5,os=1e3,ls={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${a("locks.cut",{shown:d(s),total:d(t)})}</p>`;function is({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${a("services.entries",{n:d(t.length)})}</summary>
     <ul class="rules mono">${t.map(([l,o])=>e`<li title=${o}>${O(I(`${l}=${o}`))}</li>`)}</ul></details>`}function cs({name:s,path:t}){const{answer:l,error:o,at:r}=k(()=>x({name:s,instances:os}),T,[s]),$=l?.services.find(i=>i.path===t);return $?e`<table class="registrations">
     <thead><tr><th scope="col">${a("services.address")}</th><th scope="col">${a("sessions.id")}</th><th scope="col">${a("services.registered")}</th>
       <th scope="col">${a("services.metadata")}</th></tr></thead>
@@ -9,7 +9,7 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bH as x,bD as
       <td><${is} entries=${i.metadata} /></td></tr>`)}</tbody>
   </table><${A} shown=${$.instances.length} total=${$.count} />`:e`<p class="quiet">${o?.message??a("loading")}</p>`}function $s({service:s}){const[t,l]=f(!1);return e`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(t)} onClick=${()=>l(!t)}>
-      <${R} name=${t?"down":"right"} />${O(I(s.name))}</button></th>
+      <${P} name=${t?"down":"right"} />${O(I(s.name))}</button></th>
     <td>${d(s.count)}</td>
     <td>${ls[s.layout]??s.layout}</td>
     <td class="mono"><a href=${`${b("tree")}?path=${encodeURIComponent(s.path)}`}>${I(s.path)}</a></td></tr>
@@ -22,8 +22,8 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bH as x,bD as
     </table>
     <${A} shown=${t.services.length} total=${t.total} />
     ${!t.complete&&e`<p class="quiet">${a("services.incomplete")}</p>`}
-  </section>`}const ds=3,S=3,q=(s,t,l)=>[...new Map(s.flatMap(o=>o[t]??[]).map(o=>[l(o),o])).values()],D=s=>s.ephemerals.filter(t=>![...s.holds??[],...s.waits??[]].some(l=>t.startsWith(`${l.path}/`))),g=({all:s,of:t})=>e`${s.slice(0,S).map(t)}${s.length>S&&e` <span class="quiet">+${d(s.length-S)}</span>`}`,w=({locks:s})=>e`<${g} all=${s??[]} of=${t=>e`<a class="mono" href=${b("locks",t.path)}>${t.name}</a> `} />`,U=({prefixes:s})=>e`<td class="mono"><${g} all=${s??[]} of=${t=>e`${t} `} /></td>`;function ps({name:s,sessions:t,signIn:l,nodes:o,open:r,onFlip:$}){const i=new Set(t.map(c=>es(c.address)).filter(Boolean));return e`<tr>
-    <th scope="row"><button type="button" class="plain" aria-expanded=${String(r)} onClick=${$}><${R} name=${r?"down":"right"} />${s}
+  </section>`}const ds=3,S=3,q=(s,t,l)=>[...new Map(s.flatMap(o=>o[t]??[]).map(o=>[l(o),o])).values()],E=s=>s.ephemerals.filter(t=>![...s.holds??[],...s.waits??[]].some(l=>t.startsWith(`${l.path}/`))),g=({all:s,of:t})=>e`${s.slice(0,S).map(t)}${s.length>S&&e` <span class="quiet">+${d(s.length-S)}</span>`}`,w=({locks:s})=>e`<${g} all=${s??[]} of=${t=>e`<a class="mono" href=${b("locks",t.path)}>${t.name}</a> `} />`,U=({prefixes:s})=>e`<td class="mono"><${g} all=${s??[]} of=${t=>e`${t} `} /></td>`;function ps({name:s,sessions:t,signIn:l,nodes:o,open:r,onFlip:$}){const i=new Set(t.map(c=>es(c.address)).filter(Boolean));return e`<tr>
+    <th scope="row"><button type="button" class="plain" aria-expanded=${String(r)} onClick=${$}><${P} name=${r?"down":"right"} />${s}
       <span class="quiet">${a("sessions.instances",{n:d(t.length)})}</span></button></th>
     <td class="mono"><${g} all=${[...i]} of=${c=>e`${c} `} /></td>${l&&e`<td></td>`}
     <td><${w} locks=${q(t,"holds",c=>c.path)} /></td><td><${w} locks=${q(t,"waits",c=>c.path)} /></td>
@@ -33,11 +33,11 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bH as x,bD as
     ${t&&e`<td>${s.user??(s.address&&!s.renewal?a("sessions.nobody"):"–")}</td>`}
     <td><${w} locks=${s.holds} /></td><td><${w} locks=${s.waits} /></td>
     <${U} prefixes=${s.reads} />
-    ${l&&e`<td class="mono"><${g} all=${D(s)} of=${$=>e`<a href=${`${b("tree")}?path=${encodeURIComponent($)}`}>${as($)}</a> `} /></td>`}
+    ${l&&e`<td class="mono"><${g} all=${E(s)} of=${$=>e`<a href=${`${b("tree")}?path=${encodeURIComponent($)}`}>${as($)}</a> `} /></td>`}
     <td class="whole">${s.instance?"HTTP":a("seconds",{n:d(s.timeoutMs/1e3)})}<${ns} session=${s} /></td>
     <td class="row-actions">${r&&!s.instance&&e`<button type="button" class="plain danger" aria-label=${`${a("sessions.end")} ${s.application||s.id}`}
       onClick=${()=>r(s)}>${a("sessions.end")}</button>`}</td>
-  </tr>`}function us(){X(a("nav.sessions"));const{answer:s,error:t,refresh:l}=k(z,ds),[o,r]=f(null),[$,i]=f(""),[c,E]=f([]),N=G("administer","server").allowed;if(!s)return e`<${J} title=${a("nav.sessions")} error=${t} />`;const v=K.value?.signInRequired,m=Y.value.query.get("filter")??"",_=n=>[...n.holds??[],...n.waits??[]].map(p=>p.name),h=s.sessions.filter(n=>C(m,n.id,n.application,n.address??"",n.user??"",..._(n),...n.reads??[],...n.ephemerals)),y=h.some(n=>D(n).length>0),B=["application","connected",...v?["user"]:[],"holds","waits","reads",...y?["ephemerals"]:[],"timeout"],F=n=>E(c.includes(n)?c.filter(p=>p!==n):[...c,n]),j=n=>{i(""),r(n)},L=(n,p=!1)=>e`<${hs} key=${n.id} session=${n} signIn=${v} nodes=${y} part=${p} onEnd=${N&&j} />`,H=()=>[...new Set(h.map(n=>P(n.application)))].sort().map(n=>{const p=h.filter(u=>P(u.application)===n);return m||!n||p.length===1?p.map(u=>L(u)):e`<${ps} key=${n} name=${n} sessions=${p} signIn=${v} nodes=${y} open=${c.includes(n)} onFlip=${()=>F(n)} />
+  </tr>`}function us(){X(a("nav.sessions"));const{answer:s,error:t,refresh:l}=k(G,ds),[o,r]=f(null),[$,i]=f(""),[c,D]=f([]),N=H("administer","server").allowed;if(!s)return e`<${J} title=${a("nav.sessions")} error=${t} />`;const v=K.value?.signInRequired,m=Y.value.query.get("filter")??"",_=n=>[...n.holds??[],...n.waits??[]].map(p=>p.name),h=s.sessions.filter(n=>C(m,n.id,n.application,n.address??"",n.user??"",..._(n),...n.reads??[],...n.ephemerals)),y=h.some(n=>E(n).length>0),B=["application","connected",...v?["user"]:[],"holds","waits","reads",...y?["ephemerals"]:[],"timeout"],F=n=>D(c.includes(n)?c.filter(p=>p!==n):[...c,n]),j=n=>{i(""),r(n)},L=(n,p=!1)=>e`<${hs} key=${n.id} session=${n} signIn=${v} nodes=${y} part=${p} onEnd=${N&&j} />`,z=()=>[...new Set(h.map(n=>M(n.application)))].sort().map(n=>{const p=h.filter(u=>M(u.application)===n);return m||!n||p.length===1?p.map(u=>L(u)):e`<${ps} key=${n} name=${n} sessions=${p} signIn=${v} nodes=${y} open=${c.includes(n)} onFlip=${()=>F(n)} />
       ${c.includes(n)&&p.map(u=>L(u,!0))}`}),Q=async()=>{await ss(o.id,$),ts(a("sessions.ended"))};return e`<div class="page">
     <div class="heading"><h1>${a("nav.sessions")} <span class="quiet">${d(s.total)}</span></h1>
       <input type="search" size="32" placeholder=${a("sessions.filter")} aria-label=${a("sessions.filter")} value=${m}
@@ -49,13 +49,13 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bH as x,bD as
       ${s.sessions.length>0&&!h.length&&e`<p class="empty">${a("sessions.filter.none")}</p>`}
       ${h.length>0&&e`<table id="sessions">
         <thead><tr>${B.map(n=>e`<th scope="col">${a(`sessions.${n}`)}</th>`)}<th scope="col"><span class="unseen">${a("locks.actions")}</span></th></tr></thead>
-        <tbody>${H()}</tbody>
+        <tbody>${z()}</tbody>
       </table>`}
       ${s.sessions.length<s.total&&e`<p class="quiet">${a("locks.cut",{shown:d(s.sessions.length),total:d(s.total)})}</p>`}
     </section>
-    ${o&&e`<${M} danger title=${a("sessions.end.title",{name:Z(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
+    ${o&&e`<${R} danger title=${a("sessions.end.title",{name:Z(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
       act=${Q} onClose=${()=>r(null)} onDone=${()=>{r(null),l()}}>
       <label class="field"><span>${a("locks.take.reason")}</span>
         <input name="reason" maxlength="500" value=${$} onInput=${n=>i(n.target.value)} /></label>
-    </${M}>`}
+    </${R}>`}
   </div>`}export{us as SessionsPage};
