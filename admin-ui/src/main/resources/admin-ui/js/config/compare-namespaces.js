@@ -44,7 +44,7 @@ function useComparison(names) {
       trouble => gone || setState({ of, rows: null, error: trouble }));
     return () => { gone = true; };
   }, [of, answer]);
-  return state.of === of ? { ...state, refresh } : { rows: null, error, refresh };
+  return state.of === of ? { rows: state.rows, error: state.error ?? error, refresh } : { rows: null, error, refresh };
 }
 
 /**

@@ -71,4 +71,19 @@ class LostResponsesIT extends BrowserTestBase {
             browser.openUntouched("about:blank"); // before the proxy closes, which the console would report
         }
     }
+
+    @Test
+    void a_comparison_reports_that_it_cannot_be_updated() throws Exception {
+        others.publish("shop-dev", "pool", "one");
+        others.publish("shop-prod", "pool", "two");
+        open("config/shop-prod?tab=compare");
+        browser.see("#sides", "one");
+        browser.run("""
+                const real = window.fetch;
+                window.fetch = (address, options) => String(address).includes('/shop-dev/')
+                  ? Promise.reject(new TypeError('Failed to fetch'))
+                  : real(address, options);
+                """);
+        browser.see("#panel-compare .banner.bad");
+    }
 }
