@@ -14,6 +14,8 @@ import { maskSecrets } from '../logic/secrets.js';
 
 const WAIT_MS = 10_000; // below the idle timeout of the proxy to other clusters
 const RETRY_MS = 2_000;
+/** Each server has its own revisions, so behind a load balancer every long poll may return immediately. */
+const BETWEEN_POLLS_MS = 250;
 /** Maximum number of table rows. */
 const SHOWN = 200;
 
@@ -40,6 +42,7 @@ export function useDelivery(ns, zxid) {
           const answer = await api.delivery(ns, { zxid, known, waitMs: known ? WAIT_MS : undefined }, stop.signal);
           if (answer.revision !== known) setState({ of, answer });
           known = answer.revision;
+          await pause(BETWEEN_POLLS_MS);
         } catch (e) {
           if (e.status === 404 || e.status === 403) return;
           await pause(RETRY_MS);

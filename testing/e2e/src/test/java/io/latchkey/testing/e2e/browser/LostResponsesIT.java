@@ -86,4 +86,23 @@ class LostResponsesIT extends BrowserTestBase {
                 """);
         browser.see("#panel-compare .banner.bad");
     }
+
+    @Test
+    void delivery_polls_are_spaced_if_each_reaches_a_server_with_another_revision() throws Exception {
+        others.publish("balanced", "pool", "one");
+        openKey("balanced", "pool");
+        Object shortestGapMs = browser.run("""
+                const real = window.fetch;
+                const times = [];
+                await new Promise(enough => {
+                  window.fetch = (address, options) => {
+                    if (String(address).includes('known=') && times.push(performance.now()) === 8) enough();
+                    return real(String(address).replace('known=', 'known=9'), options);
+                  };
+                  document.getElementById('tab-delivery').click();
+                });
+                return Math.min(...times.slice(1).map((time, i) => time - times[i]));
+                """);
+        assertThat(((Number) shortestGapMs).doubleValue()).isGreaterThan(200);
+    }
 }
