@@ -6,6 +6,7 @@ import io.latchkey.cli.support.ApiClient;
 import io.latchkey.cli.support.CliException;
 import io.latchkey.cli.support.ExitCode;
 import io.latchkey.cli.support.KeyName;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param warnings obstacles to the undo that an operator can remove
  */
 record PreflightReport(int releases, int changed, long memoryBytes, List<String> irreversible, List<String> warnings) {
+    /** The server simulates every change before it responds, which takes seconds for a large namespace. */
+    private static final Duration SIMULATION_TIME = Duration.ofSeconds(45);
+
     static final PreflightReport NONE = new PreflightReport(0, 0, 0, List.of(), List.of());
     static final String FLAG = "--allow-irreversible";
     static final String FLAG_HELP = "Proceed even if the operation cannot be undone completely.";
@@ -34,7 +38,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
         String path = namespace.namespaceApiPath() + "/preflight";
         JsonNode report;
         try {
-            report = client.sendJson("POST", path, body);
+            report = client.poll(path, body, SIMULATION_TIME);
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND && !isSupported(client, path)) {
                 return null;
