@@ -12,6 +12,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -93,6 +94,16 @@ public final class ConnectionSlot extends ChannelInboundHandlerAdapter {
         } else {
             account.rejected();
             close();
+        }
+    }
+
+    /** A failed socket is an ordinary disconnect, which Vert.x would log as an error until it has decoded a request. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof IOException) {
+            close();
+        } else {
+            context.fireExceptionCaught(cause);
         }
     }
 

@@ -22,6 +22,9 @@ class ResetConnectionsIT {
             "GET /api/v1/namespaces/shop/events" + HEADERS + "\r\n",
             "PUT /api/v1/namespaces/shop/keys/a" + HEADERS
                     + "Content-Type: text/plain\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n");
+    private static final List<String> INCOMPLETE_REQUESTS = List.of(
+            "GET /rea",
+            "PUT /api/v1/namespaces/shop/keys/a" + HEADERS + "Content-Type: text/plain\r\nContent-Length: 9\r\n\r\nab");
 
     private static Socket resetOnClose(int port, String request) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
@@ -42,6 +45,12 @@ class ResetConnectionsIT {
                 resetOnClose(cluster.httpPort(1), request).close();
             }
             server.thaw();
+            for (String request : INCOMPLETE_REQUESTS) {
+                try (Socket socket = resetOnClose(cluster.httpPort(1), request)) {
+                    assertThat(CommandResult.inProcess(put).exitCode()).isZero(); // The server has read the fragment.
+                    assertThat(socket.getInputStream().available()).isZero();
+                }
+            }
             for (String request : REQUESTS) {
                 try (Socket socket = resetOnClose(cluster.httpPort(1), request)) {
                     assertThat(socket.getInputStream().read()).isEqualTo('H');
