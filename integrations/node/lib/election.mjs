@@ -1,7 +1,7 @@
 // Leader elections.
 
 import { checkOptions, checkSegments } from "./arguments.mjs";
-import { LockTimeoutError } from "./errors.mjs";
+import { LockTimeoutError, withScopeAdvice } from "./errors.mjs";
 import { acquire, Lease } from "./lease.mjs";
 
 export class Leadership extends Lease {
@@ -35,7 +35,9 @@ export class Election {
     const { signal } = checkOptions("leader()", options, "signal");
     const path = "/elections/" + this.#context.scopePrefix + this.name;
     const query = new URLSearchParams({ path, places: "1", consistency: "linearizable" });
-    const { locks } = await this.#context.call({ method: "GET", path: "locks?" + query }, signal);
+    const { locks } = await this.#context.call({ method: "GET", path: "locks?" + query }, signal).catch((e) => {
+      throw withScopeAdvice(e, this.#context.scopePrefix);
+    });
     const holder = locks[0]?.holders[0];
     return holder ? { owner: holder.owner, epoch: BigInt(holder.token) } : null;
   }

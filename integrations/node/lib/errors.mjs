@@ -54,3 +54,14 @@ export function stackFrames(error) {
   const stack = error instanceof Error ? String(error.stack).replace(error.message, "") : "";
   return stack.match(/\n {4}at .*/g)?.join("") ?? "";
 }
+
+/**
+ * @param {unknown} error
+ * @param {string} scopePrefix
+ * @returns {unknown}
+ */
+export function withScopeAdvice(error, scopePrefix) {
+  if (!(error instanceof LatchkeyError) || serverStatus(error) !== 403 || scopePrefix) return error;
+  const advice = "if the client's role is limited to a scope, set the scope option or LATCHKEY_SCOPE";
+  return new LatchkeyError(`${error.message}; ${advice}`, error.status, error.kind);
+}

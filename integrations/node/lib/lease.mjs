@@ -15,7 +15,7 @@ import {
   within,
 } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
-import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError } from "./errors.mjs";
+import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
 const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
@@ -221,11 +221,8 @@ export class Lease {
             this.#lose(e.message);
           } else if (e.kind === "held") {
             if (now() >= end) return false;
-          } else if (serverStatus(e) === 403 && !this.#context.scopePrefix) {
-            const advice = "if the client's role is limited to a scope, set the scope option or LATCHKEY_SCOPE";
-            throw new LatchkeyError(`${e.message}; ${advice}`, e.status, e.kind);
           } else if (!(e instanceof LeaseLostError)) {
-            throw e;
+            throw withScopeAdvice(e, this.#context.scopePrefix);
           }
         }
       }

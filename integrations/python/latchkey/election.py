@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 
 from .arguments import _check_segments, _seconds
 from .concurrency import _Cancelled, _cancelled_by, _never
-from .errors import LockTimeoutError
+from .errors import LatchkeyError, LockTimeoutError, _raise_if_scope_is_missing
 from .lease import Lease, _acquire
 from .transport import _Request
 
@@ -59,7 +59,12 @@ class Election:
     def _leader(self, cancelled: _Cancelled) -> Optional[Leader]:
         path = "/elections/" + self._client._scope_prefix + self.name
         query = urlencode({"path": path, "places": 1, "consistency": "linearizable"})
-        for queue in self._client._call(_Request("GET", "locks?" + query), cancelled)["locks"]:
+        try:
+            response = self._client._call(_Request("GET", "locks?" + query), cancelled)
+        except LatchkeyError as e:
+            _raise_if_scope_is_missing(e, self._client._scope_prefix)
+            raise
+        for queue in response["locks"]:
             for holder in queue["holders"]:
                 return Leader(holder["owner"], int(holder["token"]))
         return None

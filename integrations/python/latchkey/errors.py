@@ -43,3 +43,9 @@ class InvalidValueError(LatchkeyError, ValueError):
 def _server_status(error: LatchkeyError) -> int:
     """Returns the status of a rejection, or 0 if it came from a proxy, which cannot know what exists."""
     return error.status if error.kind else 0
+
+
+def _raise_if_scope_is_missing(error: LatchkeyError, scope_prefix: str) -> None:
+    if _server_status(error) == 403 and not scope_prefix:
+        advice = "if the client's role is limited to a scope, set the scope option or LATCHKEY_SCOPE"
+        raise LatchkeyError(f"{error}; {advice}", error.status, error.kind) from None

@@ -12,7 +12,8 @@ from urllib.parse import quote
 
 from .concurrency import _CLEANUP_TIMEOUT, _REQUEST_TIMEOUT, _RESPONSE_GRACE, _Cancelled, _remover, _sleep, _start
 from .credentials import _TOKEN_CHECK_INTERVAL, _Binding
-from .errors import CancelledError, LatchkeyError, LeaseLostError, UnavailableError, _log, _server_status
+from .errors import CancelledError, LatchkeyError, LeaseLostError, UnavailableError
+from .errors import _log, _raise_if_scope_is_missing, _server_status
 from .lifecycle import _open_leases
 from .transport import _Request
 
@@ -248,10 +249,8 @@ class Lease:
                 elif e.kind == "held":
                     if time.monotonic() >= end:
                         return False
-                elif _server_status(e) == 403 and not self._client._scope_prefix:
-                    advice = "if the client's role is limited to a scope, set the scope option or LATCHKEY_SCOPE"
-                    raise LatchkeyError(f"{e}; {advice}", e.status, e.kind) from None
                 elif not isinstance(e, CancelledError) or cancelled():
+                    _raise_if_scope_is_missing(e, self._client._scope_prefix)
                     raise
                 continue
             if unconfirmed:

@@ -67,9 +67,11 @@ class ClusterTest(Base):
 
     def test_errors_name_the_scope_option_and_the_http_port(self):
         denied = json_response(403, {"type": "urn:latchkey:problem:not-allowed"})
-        proxy = self.proxy(lambda request: denied if b"/acquire" in request else None)
+        proxy = self.proxy(lambda request: denied if b"/acquire" in request or b"/locks?" in request else None)
         with self.assertRaisesRegex(latchkey.LatchkeyError, "LATCHKEY_SCOPE"):
             self.connect(proxy.url).lock(self.name).acquire()
+        with self.assertRaisesRegex(latchkey.LatchkeyError, "LATCHKEY_SCOPE"):
+            self.connect(proxy.url).election(self.name).leader()
         proxy.rule = lambda request: proxy.connections[-1].shutdown(socket.SHUT_RDWR) or SILENCE
         with self.assertRaisesRegex(latchkey.UnavailableError, "not the client port"):
             self.connect(proxy.url).publish(self.name + "/key", "1")
