@@ -28,8 +28,10 @@ export async function valuesAt(ns, at) {
   let after = '';
   let page;
   let gray;
+  let state = at;
   do {
-    page = await read(`${namespacePath(ns)}/values${query({ after, at, partly: at && 1 })}`);
+    page = await read(`${namespacePath(ns)}/values${query({ after, at: state, partly: at && 1 })}`);
+    state ||= page.zxid; // a release between two pages could otherwise hide a renamed key
     entries.push(...page.entries);
     gray ??= { active: page.activeGray ?? [], complete: page.activeGrayComplete !== false };
     after = page.next ?? '';
