@@ -182,10 +182,11 @@ public final class RolloutDriver {
                 supported && supports(Feature.APPLICATION_RULES));
     }
 
+    /** A member that has never reported must not stall a rollout that all members supported when it was created. */
     private boolean supports(Feature feature) {
-        return cluster.status()
+        return !cluster.status()
                 .features()
-                .supports(feature, cluster.membership().of(view.tree()));
+                .hasOlderMember(feature, cluster.membership().of(view.tree()));
     }
 
     private Future<?> commit(Proposal proposal) {

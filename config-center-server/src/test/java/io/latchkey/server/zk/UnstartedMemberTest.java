@@ -9,10 +9,12 @@ import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.OpCode;
 import io.latchkey.server.ThreeServerTestBase;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
@@ -34,6 +36,9 @@ class UnstartedMemberTest extends ThreeServerTestBase {
 
     @BeforeAll
     void addObserver() throws Exception {
+        JsonArray changes = JsonArray.of(JsonObject.of("key", "scheduled", "value", "1"));
+        String at = Instant.now().plusSeconds(15).toString();
+        post("namespaces/orders/rollouts", JsonObject.of("changes", changes, "at", at), basic("ann", PASSWORD));
         observer = new FaultProxy(clientPort(1));
         observer.refuse();
         JsonObject member = JsonObject.of("address", observer.address(), "kind", "OBSERVER");
@@ -105,6 +110,11 @@ class UnstartedMemberTest extends ThreeServerTestBase {
                             .getTimeOut())
                     .isZero();
         }
+    }
+
+    @Test
+    void scheduled_release_is_published() throws Exception {
+        until("the key exists", () -> status(1, "GET", KEYS + "scheduled", ADMIN_KEY_HEADER) == 200);
     }
 
     @Test
