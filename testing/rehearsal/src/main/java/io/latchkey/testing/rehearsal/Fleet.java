@@ -4,6 +4,7 @@ import io.latchkey.testing.faults.check.CheckResult;
 import io.latchkey.testing.rehearsal.Application.Client;
 import io.latchkey.testing.rehearsal.Observation.Kind;
 import io.latchkey.testing.rehearsal.application.Workload;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,6 +16,9 @@ import java.util.regex.Pattern;
 /** All applications, and waits for what each of them must observe. A wait that times out is a violation. */
 final class Fleet {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+    /** All applications start at once, which measures the machine rather than their recovery. */
+    private static final Duration FIRST_START = Duration.ofMinutes(3);
 
     final List<Application> applications;
 
@@ -34,6 +38,22 @@ final class Fleet {
                 new Application("sync", Client.SYNC, Route.of(seed, 5), module, deployment, transcript));
         // A sequence without mishaps has nothing to report.
         invariants.reporting.verified("observations", 0, 0);
+    }
+
+    /** Deploys all applications, and waits until each has read its values. */
+    void start() throws IOException, InterruptedException {
+        long since = transcript.now();
+        for (Application application : applications) {
+            application.deploy();
+        }
+        for (Application application : applications) {
+            if (!transcript.await(
+                    since,
+                    FIRST_START,
+                    seen -> seen.application().equals(application.name) && seen.kind() == Kind.READ)) {
+                throw new IOException(application.name + " did not start within " + FIRST_START.toSeconds() + " s");
+            }
+        }
     }
 
     void awaitValues(long since, String values) throws InterruptedException {

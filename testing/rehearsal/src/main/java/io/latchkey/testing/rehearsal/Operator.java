@@ -69,9 +69,7 @@ final class Operator {
                         + Scraper.TOKEN_FILE);
         put();
         cluster.run("latchkey tokens create orders --role orders --expires 90d >" + Application.TOKEN_FILE);
-        for (Application application : fleet.applications) {
-            application.deploy();
-        }
+        fleet.start();
         verify();
     }
 
