@@ -15,7 +15,7 @@ import {
   within,
 } from "./concurrency.mjs";
 import { Binding } from "./credentials.mjs";
-import { LatchkeyError, LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
+import { LeaseLostError, serverStatus, UnavailableError, withScopeAdvice } from "./errors.mjs";
 import { trackLease, untrackLease } from "./lifecycle.mjs";
 
 const OPEN_TIME_MIN = 2_500; // to discover the HTTP port, connect and open a session, however short the lock timeout is
