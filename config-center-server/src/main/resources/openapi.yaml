@@ -3240,7 +3240,7 @@ paths:
                 password: {$ref: "#/components/schemas/Password"}
                 roles: {type: array, items: {type: string}, description: "Names of the user's roles, which replace the current ones"}
                 disabled: {type: boolean, default: false, description: Prevent the user from authenticating}
-                sasl: {type: boolean, default: false, description: Allow ZooKeeper clients to authenticate as this user with SASL DIGEST-MD5. Requires a new password}
+                sasl: {type: boolean, default: false, description: Allow ZooKeeper clients to authenticate as this user with SASL DIGEST-MD5. Requires a new password. The default applies only to a new user}
                 samePersonAs: {type: [string, "null"], description: "Another account of the same person, or the user's own name to link no account. If null, accounts are matched by name"}
                 version: {$ref: "#/components/schemas/SeenVersion"}
       security: [{adminKey: []}, {}]
