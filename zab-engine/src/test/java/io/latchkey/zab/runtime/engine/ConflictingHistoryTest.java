@@ -14,6 +14,8 @@ import io.latchkey.zab.storage.ServerIdentity;
 import io.latchkey.zab.tree.Request;
 import io.latchkey.zab.tree.RestoreMarker;
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +55,7 @@ class ConflictingHistoryTest {
         commitWithoutServer3();
         replaceDiskOfServer2(1 + RestoreMarker.EPOCHS_AHEAD);
         ensemble.start(2);
-        ensemble.start(3);
+        startUntilItHearsServer2(3);
         assertThat(awaitConflict(3)).contains("the data of server 2 was restored");
 
         ensemble.start(1);
@@ -130,6 +132,21 @@ class ConflictingHistoryTest {
         assertThat(awaitConflict(1)).contains("lacks transaction " + Zxid.toString(zxid));
         ensemble.kill(1);
         assertThat(ensemble.disk(1).recover().log()).extracting(Proposal::zxid).contains(zxid);
+    }
+
+    /**
+     * Unlike a real earlier release, server 2 detects the conflict too. If it does so before it has sent its vote, it
+     * stays silent on that connection.
+     */
+    private void startUntilItHearsServer2(int id) {
+        ReplicatedServer server = ensemble.start(id).server();
+        BooleanSupplier heard = () -> server.dataConflict() != null || server.isServing();
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(2);
+        Waiting.until(() -> heard.getAsBoolean() || System.nanoTime() - deadline > 0);
+        if (!heard.getAsBoolean()) {
+            ensemble.kill(id);
+            startUntilItHearsServer2(id);
+        }
     }
 
     private String awaitConflict(int id) {
