@@ -27,8 +27,11 @@ final class ActiveClock implements MonotonicClock {
 
     private static final long PROBE_MILLIS = 10;
 
-    /** The clock stops once an event loop has not run its probe for this long. */
-    private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /**
+     * The clock stops once a thread has not run its probe for this long. Every stall therefore counts this much, and a
+     * request can meet a stall on each thread that it passes.
+     */
+    private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * PROBE_MILLIS);
 
     /** A task that takes longer is considered hung, and must not suspend the timeouts that would reveal it. */
     private static final long TASK_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);

@@ -61,7 +61,7 @@ public final class LatchkeyServer implements AutoCloseable {
             closeVertx();
             throw e;
         }
-        network = new ServerNetwork(vertx, ensemble::setFrozen);
+        network = new ServerNetwork(vertx, clock, ensemble::setFrozen);
         clients = new TestClients(
                 name -> NetworkLink.open(network, name, ensemble.ports(Node::clientPort)), clock, setup);
         sessions = new TestSessions(ensemble);

@@ -45,7 +45,7 @@ public final class NetworkLink {
     private NetworkLink(ServerNetwork network, String name) {
         this.network = network;
         this.name = name;
-        this.freezeTimer = new FreezeTimer(network.vertx);
+        this.freezeTimer = new FreezeTimer(network.vertx, network.time);
     }
 
     /** @param serverPorts the servers' current ports, with 0 for a stopped server */

@@ -26,6 +26,7 @@ final class ServerNetwork {
     private static final int LINKS_MAX = 1_000;
 
     final Vertx vertx;
+    final ActiveClock time;
     private final Context loop;
     final NetClient dialer;
     private final Consumer<Boolean> clocks;
@@ -37,12 +38,13 @@ final class ServerNetwork {
     private volatile boolean closed;
 
     /** @param clocks pauses or resumes the clocks of all servers; called on the event loop */
-    ServerNetwork(Vertx vertx, Consumer<Boolean> clocks) {
+    ServerNetwork(Vertx vertx, ActiveClock time, Consumer<Boolean> clocks) {
         this.vertx = vertx;
+        this.time = time;
         this.loop = vertx.getOrCreateContext();
         this.dialer = vertx.createNetClient(new NetClientOptions().setTcpNoDelay(true));
         this.clocks = clocks;
-        this.freezeTimer = new FreezeTimer(vertx);
+        this.freezeTimer = new FreezeTimer(vertx, time);
     }
 
     /** Runs a task on the event loop and waits for its result. Must be called from another thread. */

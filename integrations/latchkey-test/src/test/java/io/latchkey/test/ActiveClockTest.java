@@ -55,9 +55,36 @@ class ActiveClockTest {
         assertClockStopped();
     }
 
+    /** A client considers its connection broken after a third of the session timeout. */
+    @Test
+    void consecutive_short_stalls_do_not_add_up_to_a_timeout() {
+        long countedNanos = 0;
+        for (int stall = 0; stall < 10; stall++) {
+            countedNanos += vertx.executeBlocking(() -> {
+                        long before = clock.nanos();
+                        Await.sleep(Duration.ofMillis(100));
+                        return clock.nanos() - before;
+                    })
+                    .await();
+        }
+        assertThat(Duration.ofNanos(countedNanos))
+                .isLessThan(Setup.USUAL.clientTimeout().dividedBy(3));
+    }
+
+    @Test
+    void timed_freeze_is_extended_by_a_stall() {
+        CompletableFuture<Long> ended = new CompletableFuture<>();
+        long began = clock.nanos();
+        vertx.runOnContext(ignored -> {
+            new FreezeTimer(vertx, clock).begin(SESSION_TIMEOUT, () -> ended.complete(clock.nanos()));
+            stallOnce();
+        });
+        assertThat(Duration.ofNanos(Await.await("the freeze", ended) - began)).isGreaterThanOrEqualTo(SESSION_TIMEOUT);
+    }
+
     @Test
     void stops_while_the_network_thread_of_a_client_stalls() {
-        ServerNetwork network = new ServerNetwork(vertx, ensemble::setFrozen);
+        ServerNetwork network = new ServerNetwork(vertx, clock, ensemble::setFrozen);
         TestClients clients = new TestClients(
                 name -> NetworkLink.open(network, name, ensemble.ports(Node::clientPort)), clock, Setup.USUAL);
         try {

@@ -23,11 +23,12 @@ final class ThreeHttpServers implements AutoCloseable {
     private final List<String> addresses;
 
     ThreeHttpServers() {
+        ActiveClock clock = new ActiveClock().start(vertx);
         ensemble = Ensemble.start(
                 vertx,
-                new ActiveClock().start(vertx),
+                clock,
                 LatchkeyServer.builder().servers(3).setup());
-        network = new ServerNetwork(vertx, ensemble::setFrozen);
+        network = new ServerNetwork(vertx, clock, ensemble::setFrozen);
         addresses = List.of(NetworkLink.openHttp(network, ports(Node::httpPort), ports(Node::nacosPort))
                 .connectString()
                 .split(","));
