@@ -1,6 +1,7 @@
 package io.latchkey.server.peer;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,14 +25,23 @@ final class FrameDecoder {
     private byte @Nullable [] frame;
     private int frameBytes; // Includes the MAC.
 
+    /** Decodes the contents of verified batches, if this decoder's frames are {@linkplain FrameEncoder batches}. */
+    private @Nullable FrameDecoder contents;
+
     FrameDecoder(int bytesMax) {
         this.bytesMax = bytesMax;
     }
 
     /** Sets the limits and the MAC for subsequent frames. Status frames are rejected until this is called. */
     void configure(int bytesMax, int statusBytesMax, FrameMac seal) {
-        this.bytesMax = bytesMax;
-        this.statusBytesMax = statusBytesMax;
+        if (seal.isBatched()) {
+            contents = new FrameDecoder(bytesMax);
+            contents.configure(bytesMax, statusBytesMax, FrameMac.none());
+            this.bytesMax = FrameEncoder.BATCH_BYTES_MAX;
+        } else {
+            this.bytesMax = bytesMax;
+            this.statusBytesMax = statusBytesMax;
+        }
         this.seal = seal;
         mac = new byte[seal.bytes()];
     }
@@ -62,7 +72,11 @@ final class FrameDecoder {
                 length = 0;
                 headerBytes = 0;
                 seal.verify(full, isStatus, mac);
-                sink.frame(full, isStatus);
+                if (contents == null) {
+                    sink.frame(full, isStatus);
+                } else {
+                    contents.feed(Unpooled.wrappedBuffer(full), sink);
+                }
             }
         }
     }

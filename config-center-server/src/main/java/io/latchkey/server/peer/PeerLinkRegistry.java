@@ -256,7 +256,7 @@ final class PeerLinkRegistry {
         private final long number;
         private final int version;
         private final FrameSocket socket;
-        private final FrameMac seal;
+        private final FrameEncoder encoder;
         private final long upSinceNanos = System.nanoTime();
 
         /** The frames that the event loop has not written to the socket yet. */
@@ -276,7 +276,7 @@ final class PeerLinkRegistry {
             this.number = number;
             this.version = version;
             this.socket = socket;
-            this.seal = seal;
+            this.encoder = new FrameEncoder(seal);
         }
 
         /** Thread-safe. Closes the link if too much is unread, so that a hung peer costs bounded memory. */
@@ -292,7 +292,7 @@ final class PeerLinkRegistry {
                             + ")");
                     return;
                 }
-                bytes += FrameDecoder.HEADER_BYTES + frame.length + seal.bytes();
+                bytes += encoder.bytesMax(frame);
             }
             if (waitingBytes.addAndGet(bytes) + socket.pendingBytes() > config.unsentBytesMax()) {
                 abort("the peer is not reading: more than " + config.unsentBytesMax() + " bytes are unsent");
@@ -328,10 +328,9 @@ final class PeerLinkRegistry {
          * event loop.
          */
         void sendReliably(byte[] payload) {
-            ByteBuf bytes = socket.buffer(FrameDecoder.HEADER_BYTES + payload.length + seal.bytes())
-                    .writeInt(payload.length + seal.bytes() | FrameDecoder.STATUS_BIT)
-                    .writeBytes(payload)
-                    .writeBytes(seal.sign(payload, true));
+            ByteBuf bytes = socket.buffer(encoder.bytesMax(payload));
+            encoder.append(bytes, payload, true);
+            encoder.finish(bytes);
             socket.write(bytes);
         }
 
@@ -345,15 +344,16 @@ final class PeerLinkRegistry {
         private void flushQueued() {
             byte[] frame = waiting.poll();
             while (frame != null && !broken && socket.isOpen()) {
-                int first = FrameDecoder.HEADER_BYTES + frame.length + seal.bytes();
+                int first = encoder.bytesMax(frame);
                 ByteBuf bytes = socket.buffer(Math.max(first, (int) Math.min(waitingBytes.get(), WRITE_BYTES)));
-                while (frame != null && bytes.readableBytes() < WRITE_BYTES) {
-                    bytes.writeInt(frame.length + seal.bytes())
-                            .writeBytes(frame)
-                            .writeBytes(seal.sign(frame, false));
+                int taken = 0;
+                while (frame != null && taken < WRITE_BYTES) {
+                    encoder.append(bytes, frame, false);
+                    taken += encoder.bytesMax(frame);
                     frame = waiting.poll();
                 }
-                waitingBytes.addAndGet(-bytes.readableBytes());
+                encoder.finish(bytes);
+                waitingBytes.addAndGet(-taken);
                 socket.write(bytes);
             }
         }

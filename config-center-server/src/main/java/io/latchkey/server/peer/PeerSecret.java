@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives one handshake's proofs, one per side, and keys, one per direction, from the shared secret. Each is the
  * HMAC-SHA256 of a label and both sides' first messages with their fresh nonces, which prevents replay in a later
- * handshake, in the other direction or to another server.
+ * handshake, in the other direction or to another server. The messages include the versions, which prevents a downgrade.
  */
 final class PeerSecret {
     static final int PROOF_BYTES = 32;
@@ -19,6 +19,7 @@ final class PeerSecret {
     private final byte @Nullable [] secret;
     private final byte[] hello;
     private final byte[] welcome;
+    private final int version;
 
     /**
      * @param secret null for none, which disables authentication and frame MACs
@@ -29,6 +30,7 @@ final class PeerSecret {
         this.secret = secret == null ? null : secret.getBytes(StandardCharsets.UTF_8);
         this.hello = HandshakeCodec.encode(hello);
         this.welcome = HandshakeCodec.encode(welcome.withProof(NO_PROOF));
+        this.version = welcome.version();
     }
 
     byte[] acceptorProof() {
@@ -57,7 +59,11 @@ final class PeerSecret {
     }
 
     private FrameMac seal(String label) {
-        return secret == null ? FrameMac.none() : FrameMac.with(derive(secret, label));
+        if (secret == null) {
+            return FrameMac.none();
+        }
+        byte[] key = derive(secret, label);
+        return version >= ProtocolVersions.BATCH_VERSION ? FrameMac.forBatches(key) : FrameMac.with(key);
     }
 
     private byte[] derive(byte[] key, String label) {

@@ -18,15 +18,19 @@ record ProtocolVersions(int min, int max) {
      *   <li>7 introduces the members to joining servers.
      *   <li>8 sends gossip on request; see {@link GossipBarrier}.
      *   <li>9 compares the data of the servers; see {@link PeerTransport#IDENTITY_VERSION}.
+     *   <li>10 authenticates batches instead of frames; see {@link FrameEncoder}.
      * </ul>
      */
-    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 9);
+    static final ProtocolVersions SUPPORTED = new ProtocolVersions(2, 10);
 
     /** The first version that supports member introductions. */
     static final int INTRODUCTION_VERSION = 7;
 
     /** The first version that responds to a {@link GossipBarrier}. */
     static final int GOSSIP_BARRIER_VERSION = 8;
+
+    /** The first version that authenticates batches. */
+    static final int BATCH_VERSION = 10;
 
     ProtocolVersions {
         if (min < 1 || max < min) {

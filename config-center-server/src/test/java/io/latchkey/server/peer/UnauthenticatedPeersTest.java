@@ -2,12 +2,16 @@ package io.latchkey.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A peer that cannot prove its membership gets no link, so none of its frames reach the engine. */
 class UnauthenticatedPeersTest extends PeerSocketTestBase {
@@ -16,6 +20,11 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
     private static HandshakeMessage.Hello hello(String cluster, boolean secret) {
         return new HandshakeMessage.Hello(
                 ProtocolVersions.SUPPORTED, 2, 1, secret, new byte[HandshakeMessage.NONCE_BYTES], cluster);
+    }
+
+    private static HandshakeMessage.Hello helloUpTo(int version) {
+        ProtocolVersions versions = new ProtocolVersions(ProtocolVersions.SUPPORTED.min(), version);
+        return new HandshakeMessage.Hello(versions, 2, 1, true, new byte[HandshakeMessage.NONCE_BYTES], "blue");
     }
 
     @Test
@@ -87,11 +96,12 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
         one.expectNothing();
     }
 
-    @Test
-    void replayed_handshake_or_frame_is_rejected() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {ProtocolVersions.BATCH_VERSION - 1, ProtocolVersions.BATCH_VERSION})
+    void replayed_handshake_or_frame_is_rejected(int version) throws Exception {
         RecordingListener one = new RecordingListener();
         start(1, CREDENTIALS, one);
-        HandshakeMessage.Hello hello = hello("blue", true);
+        HandshakeMessage.Hello hello = helloUpTo(version);
         HandshakeMessage.Ready ready;
         byte[] signed;
         try (FakePeer recorded = fakePeer(1)) {
@@ -100,12 +110,13 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             ready = new HandshakeMessage.Ready(secret.dialerProof());
             recorded.send(ready);
             one.expect("up 2");
-            byte[] vote = bytes("a vote");
-            byte[] mac = secret.fromDialer().sign(vote, false);
-            signed = ByteBuffer.allocate(vote.length + mac.length)
-                    .put(vote)
-                    .put(mac)
-                    .array();
+            FrameMac mac = secret.fromDialer();
+            assertThat(mac.isBatched()).isEqualTo(version >= ProtocolVersions.BATCH_VERSION);
+            FrameEncoder encoder = new FrameEncoder(mac);
+            ByteBuf stream = Unpooled.buffer();
+            encoder.append(stream, bytes("a vote"), false);
+            encoder.finish(stream);
+            signed = ByteBufUtil.getBytes(stream.skipBytes(FrameDecoder.HEADER_BYTES));
             recorded.send(signed);
             one.expect("frame 2 a vote");
             // Replaying a frame on the same link also fails.
@@ -118,6 +129,30 @@ class UnauthenticatedPeersTest extends PeerSocketTestBase {
             replay.send(ready);
             replay.send(signed);
             expectRejected(replay, RejectReason.PROOF);
+        }
+        one.expectNothing();
+    }
+
+    @Test
+    void both_sides_detect_a_lowered_version() throws Exception {
+        RecordingListener one = new RecordingListener();
+        start(1, CREDENTIALS, one);
+        HandshakeMessage.Hello sent = helloUpTo(ProtocolVersions.BATCH_VERSION);
+        try (FakePeer relay = fakePeer(1)) {
+            relay.send(helloUpTo(ProtocolVersions.BATCH_VERSION - 1));
+            HandshakeMessage.Welcome welcome = (HandshakeMessage.Welcome) relay.receive();
+            PeerSecret dialer = new PeerSecret("right", sent, welcome);
+            assertThat(PeerHandshake.proves(dialer, welcome)).isFalse();
+            relay.send(new HandshakeMessage.Ready(dialer.dialerProof()));
+            expectRejected(relay, RejectReason.PROOF);
+        }
+        try (FakePeer relay = fakePeer(1)) {
+            relay.send(sent);
+            HandshakeMessage.Welcome welcome = (HandshakeMessage.Welcome) relay.receive();
+            HandshakeMessage.Welcome lowered = new HandshakeMessage.Welcome(
+                    welcome.version() - 1, welcome.from(), welcome.to(), welcome.nonce(), welcome.proof());
+            assertThat(PeerHandshake.proves(new PeerSecret("right", sent, lowered), lowered))
+                    .isFalse();
         }
         one.expectNothing();
     }
