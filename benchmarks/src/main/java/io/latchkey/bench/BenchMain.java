@@ -99,8 +99,8 @@ public final class BenchMain implements Callable<Integer> {
             names = "--target",
             paramLabel = "TARGET",
             description = "What to measure: HOST:PORT[,HOST:PORT...] of running servers,"
-                    + " or 'latchkey', 'latchkey-with-users', 'latchkey-without-io-uring', 'zookeeper', 'zookeeper-netty', 'etcd' or"
-                    + " 'redis' to start such servers locally."
+                    + " or 'latchkey', 'latchkey-with-secret', 'latchkey-with-users', 'latchkey-without-io-uring',"
+                    + " 'zookeeper', 'zookeeper-netty', 'etcd' or 'redis' to start such servers locally."
                     + " With etcd, the only suites are delivery and waiting; with redis, only waiting.")
     private @Nullable String target;
 
@@ -112,7 +112,8 @@ public final class BenchMain implements Callable<Integer> {
 
     @Option(
             names = "--versus-zookeeper",
-            description = "Compare Latchkey with Apache ZooKeeper 3.9.6, on whichever of its two transports is faster.")
+            description = "Compare Latchkey, with a peer secret, with Apache ZooKeeper 3.9.6 on whichever of its two"
+                    + " transports is faster.")
     private boolean versusZookeeper;
 
     @Option(
@@ -205,7 +206,7 @@ public final class BenchMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String first = versusZookeeper ? "latchkey" : target;
+        String first = versusZookeeper ? ServerProcessLauncher.WITH_SECRET : target;
         String second = versusZookeeper ? "zookeeper" : against;
         check(
                 !versusZookeeper || (target == null && against == null),

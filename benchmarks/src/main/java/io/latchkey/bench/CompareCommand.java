@@ -57,8 +57,8 @@ final class CompareCommand extends MeasuringCommand {
     @Override
     void measure(ServerProcessLauncher launcher) throws IOException, InterruptedException {
         ServerProcessLauncher earlier = launcher.with(build(revision));
-        try (BenchEnsemble a = launcher.start("latchkey", "A", SERVERS);
-                BenchEnsemble b = earlier.start("latchkey", "B", SERVERS)) {
+        try (BenchEnsemble a = launcher.start(ServerProcessLauncher.WITH_SECRET, "A", SERVERS);
+                BenchEnsemble b = earlier.start(ServerProcessLauncher.WITH_SECRET, "B", SERVERS)) {
             System.out.println("A is the working tree, and B is " + revision + ".");
             Comparison comparison = new Comparison(a, List.of(b), options.rounds(), SLICE_SECONDS, System.out);
             comparison.header();

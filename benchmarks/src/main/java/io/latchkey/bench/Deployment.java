@@ -36,10 +36,11 @@ record Deployment(
         return new Deployment(launcher.start("latchkey", kind, "open", SERVERS), null, null);
     }
 
-    /** Starts Latchkey with TLS on every port, required authentication and the audit log. */
+    /** Starts Latchkey with TLS on every port, a peer secret, required authentication and the audit log. */
     static Deployment securedLatchkey(ServerProcessLauncher launcher, String name, Certificates tls)
             throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>(AdminApi.FLAGS);
+        flags.addAll(ServerProcessLauncher.SECRET_FLAGS);
         flags.addAll(List.of(
                 "--client-sign-in-required", "true", "--peers-tls-ca", tls.ca().toString()));
         for (String port : List.of("client", "http", "peers")) {

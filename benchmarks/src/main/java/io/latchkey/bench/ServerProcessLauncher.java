@@ -25,7 +25,13 @@ record ServerProcessLauncher(
     static final List<String> ZOOKEEPER_JVM_OPTIONS =
             List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:+UseTransparentHugePages");
 
+    /** Authenticates the peers, as a cluster that spans hosts must. All ports are on loopback. */
+    static final List<String> SECRET_FLAGS =
+            List.of("--peers-cluster", "bench", "--peers-secret", "the secret of a temporary cluster");
+
     private static final String LATCHKEY = "latchkey";
+    /** Latchkey with the peer settings of the installation guide. */
+    static final String WITH_SECRET = "latchkey-with-secret";
     /** Latchkey with its HTTP port, which is required to create users. */
     private static final String WITH_HTTP = "latchkey-with-http";
     /** Latchkey with a user, so that every request is authorized. */
@@ -78,7 +84,16 @@ record ServerProcessLauncher(
 
     /** Returns whether the target name denotes servers that this tool starts. */
     static boolean starts(String target) {
-        return List.of(LATCHKEY, WITH_HTTP, WITH_USERS, WITHOUT_IO_URING, ZOOKEEPER, ZOOKEEPER_NETTY, ETCD, REDIS)
+        return List.of(
+                        LATCHKEY,
+                        WITH_SECRET,
+                        WITH_HTTP,
+                        WITH_USERS,
+                        WITHOUT_IO_URING,
+                        ZOOKEEPER,
+                        ZOOKEEPER_NETTY,
+                        ETCD,
+                        REDIS)
                 .contains(target);
     }
 
@@ -136,6 +151,7 @@ record ServerProcessLauncher(
 
     private static List<String> flagsOf(String kind) {
         return switch (kind) {
+            case WITH_SECRET -> SECRET_FLAGS;
             case WITH_HTTP, WITH_USERS -> AdminApi.FLAGS;
             case WITHOUT_IO_URING -> List.of("--engine-io-uring", "false");
             default -> List.of();
