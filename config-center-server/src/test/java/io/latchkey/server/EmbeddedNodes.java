@@ -44,6 +44,7 @@ public final class EmbeddedNodes implements AutoCloseable {
     private final Map<Integer, Node> nodes = new TreeMap<>();
     private final List<Throwable> fatal = new CopyOnWriteArrayList<>();
     private final String servers;
+    private boolean peerSecret = true;
 
     private record Node(Vertx vertx, NodeVerticle verticle) {}
 
@@ -58,6 +59,12 @@ public final class EmbeddedNodes implements AutoCloseable {
     public static EmbeddedNodes three() throws IOException {
         return new EmbeddedNodes(
                 "1=127.0.0.1:%d,2=127.0.0.1:%d,3=127.0.0.1:%d".formatted(Ports.free(), Ports.free(), Ports.free()));
+    }
+
+    /** For very large transfers: without the optimizing compiler, the MAC of each MiB takes 60 ms per server. */
+    EmbeddedNodes withoutPeerSecret() {
+        peerSecret = false;
+        return this;
     }
 
     /** @param more settings in addition to the ID, ports and peers */
@@ -115,7 +122,9 @@ public final class EmbeddedNodes implements AutoCloseable {
                 Boolean.toString(id != 2))); // covers both transports
         if (!servers.isEmpty()) {
             settings.put(Settings.PEERS_SERVERS, servers);
-            settings.put(Settings.PEERS_SECRET, "only these three know it");
+            if (peerSecret) {
+                settings.put(Settings.PEERS_SECRET, "only these three know it");
+            }
             // A stopped server closes its links. On a busy machine, missed heartbeats do not mean a failure.
             settings.put(Settings.ENGINE_SYNC_LIMIT_MS, "20000");
         }
@@ -173,12 +182,8 @@ public final class EmbeddedNodes implements AutoCloseable {
 
     /** @param servers a ZooKeeper connect string */
     static ZooKeeper connected(String servers) throws Exception {
-        return connected(servers, SESSION_MS);
-    }
-
-    static ZooKeeper connected(String servers, int sessionMs) throws Exception {
         CompletableFuture<Void> connected = new CompletableFuture<>();
-        ZooKeeper client = new ZooKeeper(servers, sessionMs, event -> {
+        ZooKeeper client = new ZooKeeper(servers, SESSION_MS, event -> {
             if (event.getState() == KeeperState.SyncConnected) {
                 connected.complete(null);
             }

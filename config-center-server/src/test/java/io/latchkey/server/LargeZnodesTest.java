@@ -36,12 +36,6 @@ class LargeZnodesTest {
     private static final int REQUEST_BYTES = 16 << 20;
     private static final String LONG_PATH = "/" + "n".repeat(100_000);
 
-    /**
-     * The client abandons a request after two thirds of this. Replicating one large write hashes about 100 MB, which takes
-     * seconds of CPU time without the optimizing compiler.
-     */
-    private static final int SESSION_MS = 180_000;
-
     @TempDir
     Path dir;
 
@@ -50,15 +44,10 @@ class LargeZnodesTest {
     private void start(EmbeddedNodes nodes, int id, String data, int requestBytes) throws Exception {
         Map<Setting<?>, String> settings = new HashMap<>();
         settings.put(Settings.CLIENT_FRAME_BYTES_MAX, Integer.toString(requestBytes));
-        settings.put(Settings.CLIENT_MAX_SESSION_TIMEOUT_MS, Integer.toString(SESSION_MS));
         settings.put(Settings.PEERS_FRAME_BYTES_MAX, "4194304");
         settings.put(Settings.ENGINE_SNAPSHOT_BYTES, "25000000");
         settings.put(Settings.ENGINE_SNAPSHOTS_KEPT, "1");
         nodes.start(id, dir.resolve(data), settings);
-    }
-
-    private static ZooKeeper connect(EmbeddedNodes nodes, int id) throws Exception {
-        return EmbeddedNodes.connected("127.0.0.1:" + nodes.clientPort(id), SESSION_MS);
     }
 
     /** Reads with a plain socket, because the ZooKeeper client's response limit is fixed for the whole JVM. */
@@ -81,7 +70,7 @@ class LargeZnodesTest {
     }
 
     private void assertStored(EmbeddedNodes nodes, int id) throws Exception {
-        try (ZooKeeper client = connect(nodes, id)) {
+        try (ZooKeeper client = nodes.connect(id)) {
             assertThat(Arrays.equals(readLarge(nodes.clientPort(id)), large))
                     .as("data on server " + id)
                     .isTrue();
@@ -92,7 +81,7 @@ class LargeZnodesTest {
     @Test
     void large_znodes_require_support_on_all_members_and_survive_restarts_and_disk_loss() throws Exception {
         new Random(1).nextBytes(large);
-        try (EmbeddedNodes nodes = EmbeddedNodes.three()) {
+        try (EmbeddedNodes nodes = EmbeddedNodes.three().withoutPeerSecret()) {
             for (int id = 1; id <= 3; id++) { // A new cluster needs all of its members once.
                 start(nodes, id, Integer.toString(id), REQUEST_BYTES);
             }
@@ -106,7 +95,7 @@ class LargeZnodesTest {
             nodes.awaitAll();
             // The feature level of server 3 is unknown, so it may be of an earlier release.
             for (int id = 1; id <= 2; id++) {
-                try (ZooKeeper client = connect(nodes, id)) {
+                try (ZooKeeper client = nodes.connect(id)) {
                     assertThatThrownBy(() -> client.create("/large", large, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                             .isInstanceOf(KeeperException.BadArgumentsException.class);
                     assertThatThrownBy(() -> EmbeddedNodes.create(client, LONG_PATH))
@@ -122,8 +111,8 @@ class LargeZnodesTest {
                         "the feature level rises",
                         () -> nodes.cluster(server).getInteger("featureLevel") == Feature.SUPPORTED_LEVEL);
             }
-            try (ZooKeeper first = connect(nodes, 1);
-                    ZooKeeper second = connect(nodes, 2)) {
+            try (ZooKeeper first = nodes.connect(1);
+                    ZooKeeper second = nodes.connect(2)) {
                 CompletableFuture<WatchedEvent> created = new CompletableFuture<>();
                 second.exists(LONG_PATH, created::complete);
                 EmbeddedNodes.create(first, LONG_PATH);

@@ -24,10 +24,8 @@ final class ThreeHttpServers implements AutoCloseable {
 
     ThreeHttpServers() {
         ActiveClock clock = new ActiveClock().start(vertx);
-        ensemble = Ensemble.start(
-                vertx,
-                clock,
-                LatchkeyServer.builder().servers(3).setup());
+        ensemble =
+                Ensemble.start(vertx, clock, LatchkeyServer.builder().servers(3).setup());
         network = new ServerNetwork(vertx, clock, ensemble::setFrozen);
         addresses = List.of(NetworkLink.openHttp(network, ports(Node::httpPort), ports(Node::nacosPort))
                 .connectString()
