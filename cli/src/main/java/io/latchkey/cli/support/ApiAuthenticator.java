@@ -124,7 +124,7 @@ final class ApiAuthenticator {
 
     /** A server offers its admin key only to a request without credentials. */
     private boolean mayUseAdminKey(ApiCall call) {
-        return call.kind() != Kind.WRITE && !lacksAdminKey;
+        return (call.kind() == Kind.READ || call.kind() == Kind.ADMINISTRATIVE_WRITE) && !lacksAdminKey;
     }
 
     private JsonNode send(List<URI> order, ApiCall call) throws InterruptedException {

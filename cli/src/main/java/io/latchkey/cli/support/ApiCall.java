@@ -14,6 +14,8 @@ record ApiCall(
         String method, String path, Map<String, String> headers, byte @Nullable [] body, Kind kind, Duration delay) {
     enum Kind {
         READ,
+        /** Fails over like a read, but has the credentials of the write that it checks. */
+        WRITE_CHECK,
         WRITE,
         ADMINISTRATIVE_WRITE;
 

@@ -115,22 +115,33 @@ public final class ApiClient {
     /** Sends a JSON body: a node, a map, or null for none. */
     public JsonNode sendJson(String method, String path, Map<String, String> headers, @Nullable Object body)
             throws InterruptedException {
-        return sendJson(method, path, headers, body, Kind.of(method, Kind.WRITE));
+        return sendJson(method, path, headers, body, Kind.of(method, Kind.WRITE), Duration.ZERO);
     }
 
     /** Like {@link #sendJson}, for a caller that repeats a denied write with the admin key of a local server. */
     JsonNode sendAdministrative(String method, String path, Map<String, String> headers, @Nullable Object body)
             throws InterruptedException {
-        return sendJson(method, path, headers, body, Kind.of(method, Kind.ADMINISTRATIVE_WRITE));
+        return sendJson(method, path, headers, body, Kind.of(method, Kind.ADMINISTRATIVE_WRITE), Duration.ZERO);
     }
 
-    private JsonNode sendJson(String method, String path, Map<String, String> headers, @Nullable Object body, Kind kind)
+    /**
+     * Sends a POST request that checks a write and changes nothing. It fails over like a read, but never uses the admin
+     * key, which would pass a check that the write fails.
+     *
+     * @param wait how long the server may delay its response
+     */
+    public JsonNode checkWrite(String path, JsonNode body, Duration wait) throws InterruptedException {
+        return sendJson("POST", path, Map.of(), body, Kind.WRITE_CHECK, wait);
+    }
+
+    private JsonNode sendJson(
+            String method, String path, Map<String, String> headers, @Nullable Object body, Kind kind, Duration wait)
             throws InterruptedException {
         Map<String, String> all = new TreeMap<>(headers);
         all.put("Content-Type", "application/json");
         byte[] bytes = body == null ? null : Json.compact(Json.tree(body)).getBytes(StandardCharsets.UTF_8);
         refreshToken();
-        return authenticator.send(new ApiCall(method, path, all, bytes, kind, Duration.ZERO));
+        return authenticator.send(new ApiCall(method, path, all, bytes, kind, wait));
     }
 
     public JsonNode sendJson(String method, String path, Object body) throws InterruptedException {

@@ -131,7 +131,7 @@ final class ApiTransport {
     private @Nullable JsonNode tryEach(
             List<URI> nodes, ApiCall call, Function<URI, @Nullable ClientCredentials> credentials, long deadlineNanos)
             throws InterruptedException {
-        boolean question = call.kind() == ApiCall.Kind.READ;
+        boolean question = call.kind() == ApiCall.Kind.READ || call.kind() == ApiCall.Kind.WRITE_CHECK;
         boolean electing = false;
         CliException declined = null;
         byte[] body = call.body();

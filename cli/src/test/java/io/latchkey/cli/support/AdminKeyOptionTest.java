@@ -154,6 +154,21 @@ class AdminKeyOptionTest {
     }
 
     @Test
+    void check_before_a_bulk_operation_fails_over_and_uses_the_credentials_of_the_write() throws Exception {
+        keyFile = Files.writeString(dir.resolve("admin.key"), "latchkey-admin-" + "x".repeat(43));
+        type = "urn:latchkey:problem:sign-in-required";
+        server.createContext("/disconnects/", HttpExchange::close);
+        String api = "http://127.0.0.1:" + server.getAddress().getPort();
+
+        CliRun check = run(
+                Map.of("LATCHKEY_API", api + "/disconnects," + api, "LATCHKEY_TOKEN", "lk_job"),
+                "rollback orders --release 1 --dry-run".split(" "));
+
+        assertThat(check.exitCode()).as(check.err()).isZero();
+        assertThat(sent).filteredOn(request -> request.startsWith("POST")).containsExactly("POST [Bearer lk_job][]");
+    }
+
+    @Test
     void cluster_commands_fall_back_to_the_local_admin_key_but_put_does_not() throws Exception {
         Map<String, String> environment =
                 Map.of("LATCHKEY_API", environment(dir).get("LATCHKEY_API"));

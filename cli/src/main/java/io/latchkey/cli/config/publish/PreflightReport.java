@@ -38,7 +38,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
         String path = namespace.namespaceApiPath() + "/preflight";
         JsonNode report;
         try {
-            report = client.poll(path, body, SIMULATION_TIME);
+            report = client.checkWrite(path, body, SIMULATION_TIME);
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND && !isSupported(client, path)) {
                 return null;
@@ -58,7 +58,7 @@ record PreflightReport(int releases, int changed, long memoryBytes, List<String>
         ObjectNode empty = ApiClient.object();
         empty.putArray("releases");
         try {
-            client.sendJson("POST", path, empty);
+            client.checkWrite(path, empty, Duration.ZERO);
             return true;
         } catch (CliException e) {
             if (e.exitCode() == ExitCode.NOT_FOUND) {
