@@ -11,13 +11,18 @@ import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.ExitCode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -93,34 +98,62 @@ class ImportExportTest {
                 "import",
                 "renamed",
                 files("paged-2", Map.of("a", "1", "m", "2")).toString());
-        HttpServer relay = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        relay.createContext("/", exchange -> {
-            String query = exchange.getRequestURI().toString();
-            if (query.contains("after=")) {
-                server.runOk("copy", "renamed", "paged", "--prune");
-            }
-            try (exchange;
-                    InputStream page = URI.create(server.api() + query + "&limit=1")
-                            .toURL()
-                            .openStream()) {
-                exchange.getResponseHeaders().add("Content-Type", "application/json");
-                exchange.sendResponseHeaders(200, 0);
-                page.transferTo(exchange.getResponseBody());
-            }
-        });
-        relay.start();
         Path directory = dir.resolve("paged");
-        try {
-            String api = "http://127.0.0.1:" + relay.getAddress().getPort();
-            CliRun run = CliRun.of("export", "paged", directory.toString(), "--api", api);
-            assertThat(run.exitCode()).as(run.err()).isZero();
-        } finally {
-            relay.stop(0);
-        }
 
+        CliRun run = withOneKeyPerPage(
+                () -> server.runOk("copy", "renamed", "paged", "--prune"), "export", "paged", directory.toString());
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
         assertThat(server.runOk("get", "paged/m")).isEqualTo("2\n");
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("m", "z");
         assertThat(directory.resolve("m")).hasContent("1");
+    }
+
+    @Test
+    void namespace_whose_history_is_evicted_between_pages_is_not_taken_for_absent() throws Exception {
+        server.runOk("put", "busy/a", "1");
+        server.runOk("put", "busy/z", "1");
+        server.runOk("namespace", "busy", "--versions", "1");
+        String checkout = files("checkout", Map.of("busy-other/a", "1")).toString();
+
+        CliRun run = withOneKeyPerPage(
+                () -> server.runOk("put", "busy/z", "2"), "apply", "-f", checkout, "--prune", "--owns", "busy*");
+
+        assertFails(run, ExitCode.CONFLICT, "busy");
+    }
+
+    /** Runs a command through a relay that reduces the page size of values. */
+    private static CliRun withOneKeyPerPage(Runnable betweenPages, String... arguments) throws IOException {
+        HttpClient http = HttpClient.newHttpClient();
+        HttpServer relay = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        relay.createContext("/", exchange -> {
+            String path = exchange.getRequestURI().toString();
+            if (path.contains("after=")) {
+                betweenPages.run();
+            }
+            try (exchange) {
+                HttpRequest request = HttpRequest.newBuilder(
+                                URI.create(server.api() + path + (path.contains("/values?") ? "&limit=1" : "")))
+                        .header("Content-Type", "application/json")
+                        .method(
+                                exchange.getRequestMethod(),
+                                BodyPublishers.ofByteArray(
+                                        exchange.getRequestBody().readAllBytes()))
+                        .build();
+                HttpResponse<byte[]> response =
+                        http.sendAsync(request, BodyHandlers.ofByteArray()).join();
+                exchange.getResponseHeaders().add("Content-Type", "application/json");
+                exchange.sendResponseHeaders(response.statusCode(), 0);
+                exchange.getResponseBody().write(response.body());
+            }
+        });
+        relay.start();
+        try {
+            String api = "--api=http://127.0.0.1:" + relay.getAddress().getPort();
+            return CliRun.of(Stream.concat(Stream.of(arguments), Stream.of(api)).toArray(String[]::new));
+        } finally {
+            relay.stop(0);
+        }
     }
 
     @Test

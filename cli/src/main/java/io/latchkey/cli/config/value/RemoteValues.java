@@ -72,11 +72,8 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
         String zxid = "";
         String after = "";
         do {
-            String state = consistent && !zxid.isEmpty() ? "&at=" + zxid : "";
-            JsonNode page = client.get(from.namespaceApiPath()
-                    + query
-                    + state
-                    + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after)));
+            String path = from.namespaceApiPath() + query + (after.isEmpty() ? "" : "&after=" + KeyName.encode(after));
+            JsonNode page = consistent && !zxid.isEmpty() ? pageAt(client, path, zxid) : client.get(path);
             for (JsonNode entry : page.path("entries")) {
                 String key = entry.path("key").asText().substring(from.key().length());
                 values.put(key, Value.of(entry));
@@ -85,6 +82,20 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
             after = page.path("next").asText("");
         } while (!after.isEmpty());
         return new RemoteValues(values, zxid);
+    }
+
+    /** The history may no longer cover the first page's transaction, which does not mean that the namespace is absent. */
+    private static JsonNode pageAt(ApiClient client, String path, String zxid) throws InterruptedException {
+        try {
+            return client.get(path + "&at=" + zxid);
+        } catch (CliException e) {
+            throw e.exitCode() != ExitCode.NOT_FOUND
+                    ? e
+                    : new CliException(
+                            ExitCode.CONFLICT,
+                            "the keys changed while they were read, and " + e.getMessage()
+                                    + ". Run the command again, or retain more versions");
+        }
     }
 
     /**
