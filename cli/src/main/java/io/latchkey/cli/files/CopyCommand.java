@@ -76,6 +76,10 @@ public final class CopyCommand extends KeyCommand {
         }
         KeyName target = ImportCommand.folder(to);
         RemoteValues values = RemoteValues.read(client(), ImportCommand.folder(from), at);
+        if (only.isEmpty()) {
+            RemoteValues.checkReadPermission(
+                    client(), ImportCommand.folder(from), values.byKey().isEmpty(), this::printNote);
+        }
         if (values.byKey().isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, from + " has no keys; nothing was changed");
         }

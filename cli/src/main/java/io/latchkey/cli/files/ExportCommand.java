@@ -136,6 +136,7 @@ public final class ExportCommand extends ClientCommand {
         Path target = to == null ? Path.of(from.namespace()) : to;
         ApiClient client = api.client();
         SortedMap<String, byte[]> values = RemoteValues.read(client, from, at).bytes();
+        RemoteValues.checkReadPermission(client, from, values.isEmpty(), this::printNote);
         SortedMap<String, byte[]> files = new TreeMap<>();
         KeyPathMapper.paths(values.keySet())
                 .forEach((key, path) -> files.put(path, values.getOrDefault(key, new byte[0])));
@@ -262,6 +263,7 @@ public final class ExportCommand extends ClientCommand {
                     }
                 });
             }
+            RemoteValues.checkReadPermission(client, from, false, output);
             return new ApolloArchive(as.application(), as.environment(), as.cluster(), found).files();
         }
 

@@ -68,6 +68,7 @@ record SingleFileExport(ApiClient client, KeyName from, Consumer<String> notes) 
 
     private SortedMap<String, byte[]> values(String at) throws InterruptedException {
         SortedMap<String, byte[]> values = RemoteValues.read(client, from, at).bytes();
+        RemoteValues.checkReadPermission(client, from, values.isEmpty(), notes);
         if (values.isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, "no keys found under '" + from + "'; nothing was written");
         }

@@ -167,6 +167,31 @@ class MissingKeysTest {
         assertThat(asAdmin("get", "shop/db/url")).contains("production");
     }
 
+    @Test
+    void export_and_copy_warn_that_they_omit_hidden_keys() throws Exception {
+        grant("read web/ui/", "read shop/", "write shop/");
+
+        for (CliRun partial : List.of(
+                run("export", "web", path("web.zip")),
+                run("export", "web", path("web.yaml"), "--format", "yaml"),
+                run("copy", "web", "shop"))) {
+            assertThat(partial.exitCode()).as(partial.err()).isZero();
+            assertThat(partial.err()).contains("only part of 'web");
+        }
+        assertThat(run("export", "web/ui/", path("ui.zip")).err()).isEmpty();
+        assertThat(run("export", "shop", path("shop.zip")).err()).isEmpty();
+    }
+
+    @Test
+    void export_of_a_hidden_prefix_keeps_the_existing_archive() throws Exception {
+        asAdmin("export", "web/db/", path("db.zip"));
+        byte[] complete = Files.readAllBytes(dir.resolve("db.zip"));
+        grant("read web/ui/");
+
+        assertFails(run("export", "web/db/", path("db.zip")), ExitCode.FAILED, "web/db/");
+        assertThat(dir.resolve("db.zip")).hasBinaryContent(complete);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"read other/", "read web/ui/"})
     void sync_and_watch_survive_a_denial(String remainingRule) throws Exception {

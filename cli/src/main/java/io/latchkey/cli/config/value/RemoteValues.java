@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +129,34 @@ public record RemoteValues(SortedMap<String, Value> byKey, String zxid) {
             throw new AccessDeniedException("--prune cannot verify that a key was deleted: " + e.getMessage()
                     + "; nothing was changed. Specify a prefix that you may read, or omit --prune");
         }
+    }
+
+    /**
+     * Warns if the caller may read only some keys of the source, because a read omits the others without notice.
+     *
+     * @param empty whether the read returned no keys
+     * @throws AccessDeniedException if the caller may read none, so that an empty export does not replace a complete one
+     */
+    public static void checkReadPermission(ApiClient client, KeyName from, boolean empty, Consumer<String> notes)
+            throws InterruptedException {
+        String target = "config:" + from.namespace() + "/" + from.key();
+        JsonNode decision;
+        try {
+            decision = client.get("/access/explain?verb=read&target=" + KeyName.encode(target));
+        } catch (CliException e) {
+            if (e.isTemporary()) {
+                throw e;
+            }
+            return; // A proxy may not forward this request. The read itself reports other failures.
+        }
+        if (decision.path("allowed").asBoolean(true)) {
+            return;
+        }
+        if (empty && !decision.path("some").asBoolean()) {
+            throw new AccessDeniedException(
+                    "permission denied: you may not read any key of '" + from + "'; nothing was changed");
+        }
+        notes.accept("WARNING: you may read only part of '" + from + "', so any other keys are omitted");
     }
 
     /** Returns null if the key does not exist. */
