@@ -6,6 +6,7 @@ import { AdminKeyPrompt } from './components/admin-key-prompt.js';
 import { HealthBadge } from './components/health-badge.js';
 import { Icon } from './components/icon.js';
 import { reportLoadFailure } from './components/lazy.js';
+import { OutdatedWarning } from './components/outdated.js';
 import { Popup } from './components/popup.js';
 import { Preferences } from './components/preferences.js';
 import { SignIn } from './components/sign-in.js';
@@ -67,7 +68,7 @@ function App() {
       ${Page ? html`<${Page} />` : html`<div class="page"><${Skeleton} /></div>`}
     </main>
     ${/* at the bottom, to avoid a layout shift under the pointer */
-      level === 'bad' && html`<div class="banner bad foot" role="alert">${t(`health.${word}.long`)}</div>`}
+      level === 'bad' ? html`<div class="banner bad foot" role="alert">${t(`health.${word}.long`)}</div>` : html`<${OutdatedWarning} foot />`}
     ${page === 'home' && html`<${OpenPortWarning} />`}
     <div class="toasts" role="status" aria-live="polite">
       ${toasts.value.map(x => html`<div key=${x.id} class="toast ${x.kind}"><${Icon} name=${x.kind === 'bad' ? 'error' : 'check'} />${x.text}</div>`)}

@@ -22,7 +22,7 @@ export const orIfUnsupported = alternative => e => { if (e.status === 405) retur
 /** Whether a write failed because of a concurrent update. @param {any} e */
 export const isVersionConflict = e => e.status === 412 || e.body?.type === 'urn:latchkey:problem:changed-since';
 
-/** The request received no response. Browsers report only "Failed to fetch". */
+/** The request received no complete response. Browsers report only "Failed to fetch". */
 export class NetworkError extends Error {}
 
 /** A response that did not come from the API. */
@@ -41,7 +41,7 @@ class ProxyError extends Error {
  * @property {Record<string, string>} [headers]
  * @property {BodyInit} [body]
  * @property {AbortSignal} [signal]
- * @property {number} [silentMs] request timeout
+ * @property {number} [silentMs] maximum wait for the start of the response
  * @property {boolean} [keepalive] send the request even if the page is closing
  */
 
@@ -73,13 +73,26 @@ function tokenFor(path) {
   return token ? { 'Latchkey-Cluster-Token': token } : {};
 }
 
+/** The timeout of a read, without which one lost response would stop a poll. It exceeds the longest long poll. */
+export const READ_TIMEOUT_MS = 30_000;
+
+/** Like `fetch`, but with a timeout that excludes the transfer of the body, which can be slow. @param {number} ms 0 for none */
+function fetchWithin(ms, url, { signal, ...request }) {
+  const timeout = new AbortController();
+  const timer = ms && setTimeout(() => timeout.abort(new NetworkError(t('timedOut', { n: ms / 1000 }))), ms);
+  // A browser without AbortSignal.any must still be able to cancel a long poll.
+  const either = signal ? AbortSignal.any?.([signal, timeout.signal]) ?? signal : timeout.signal;
+  return fetch(url, { ...request, signal: either }).finally(() => clearTimeout(timer));
+}
+
+const asNetworkError = e => { throw e instanceof TypeError ? new NetworkError(e.message) : e; };
+
 /** @param {string} method @param {string} path @param {Options} options */
-export async function send(method, path, { headers = {}, body, signal, silentMs, keepalive } = {}) {
-  signal ??= silentMs ? AbortSignal.timeout(silentMs) : undefined;
-  const response = await fetch(API_ROOT + path, { method, headers: { Accept: 'application/json', ...attendance(), ...tokenFor(path), ...headers }, body, signal, keepalive })
-    .catch(e => { throw e instanceof TypeError ? new NetworkError(e.message) : e; });
+export async function send(method, path, { headers = {}, body, signal, silentMs = method === 'GET' ? READ_TIMEOUT_MS : 0, keepalive } = {}) {
+  const request = { method, headers: { Accept: 'application/json', ...attendance(), ...tokenFor(path), ...headers }, body, signal, keepalive };
+  const response = await fetchWithin(silentMs, API_ROOT + path, request).catch(asNetworkError);
   const type = response.headers.get('content-type') ?? '';
-  const content = type.includes('json') ? await response.json() : await response.text();
+  const content = await (type.includes('json') ? response.json() : response.text()).catch(asNetworkError);
   // A proxy's sign-in page has status 200.
   if (response.ok ? type.includes('html') : !String(content?.type).startsWith('urn:latchkey:')) throw new ProxyError(method, response.status);
   if (!response.ok) throw new Problem(response.status, content);

@@ -1,6 +1,7 @@
 // What the instances did with a change that the server has accepted.
 import { html, useEffect, useRef } from '../../vendor/ui.js';
 import * as api from '../api.js';
+import { OutdatedWarning } from '../components/outdated.js';
 import { usePolled } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
 import { totalCount } from '../logic/delivery.js';
@@ -34,6 +35,7 @@ export function Outcome({ change, result }) {
   return html`<div class="change-form" id="arriving"><div class="fill change-body" tabindex="0" role="group" aria-label=${t('tab.delivery')}>${
     result.rollout ? html`<${RolloutPanel} expanded ns=${change.ns} summary=${{ number: result.rollout }} />`
       : result.gray ? html`<${Gray} ns=${change.ns} number=${result.gray} />` : html`<${Release} change=${change} result=${result} />`}</div>
+    ${!result.rollout && html`<${OutdatedWarning} />`}
     <div class="actions"><button type="button" id="arrived" ref=${close} onClick=${closeChange}>${t('close')}</button>
       ${result.rollout && html`<span class="quiet">${t('rollout.continues')}</span>`}</div></div>`;
 }

@@ -63,6 +63,7 @@ export function useConfirmation(change, onResult) {
   const [left, setLeft] = useState(/** @type {string[]} */ ([]));
   const [form, setForm] = useState(change.form ?? {});
   const [override, setOverride] = useState(false);
+  const [attempts] = useState({});
   /** @param {Form} part */
   const update = part => {
     setForm({ ...form, ...part });
@@ -98,7 +99,8 @@ export function useConfirmation(change, onResult) {
     if (stored) return stored.send(signed, chosen, plan);
     // Under review, the server never publishes a part of a request.
     const direct = !fromDraft || (splits && policy?.review);
-    if (!asDraft && direct) return restore ? restore(signed, chosen) : publish(ns, signed, chosen, { first, plan });
+    if (!asDraft && direct)
+      return restore ? restore(signed, chosen) : publish(ns, signed, chosen, { first, plan, attempts });
     const saved = await saveDrafts(ns, signed, chosen, { first, plan, replaced }).finally(refresh);
     if (asDraft) return saved;
     // The server publishes and removes a draft in one transaction, which is why the edits were saved to it.

@@ -3,6 +3,7 @@ import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Age } from '../components/age.js';
 import { Icon } from '../components/icon.js';
+import { useOutdatedWarning } from '../components/outdated.js';
 import { useReveal, Value } from '../components/value.js';
 import { formatNumber, t } from '../i18n.js';
 import { countByState, groupByGrayRelease, isKnownState, totalCount } from '../logic/delivery.js';
@@ -30,7 +31,7 @@ const seen = () => (document.hidden
  * @param {string|undefined} zxid the change; defaults to the latest one in the namespace
  */
 export function useDelivery(ns, zxid) {
-  const [state, setState] = useState(/** @type {{of: string, answer: any}} */ ({ of: '', answer: null }));
+  const [state, setState] = useState(/** @type {{of: string, answer: any, error?: Error}} */ ({ of: '', answer: null }));
   const of = `${ns} ${zxid}`;
   useEffect(() => {
     const stop = new AbortController();
@@ -40,11 +41,15 @@ export function useDelivery(ns, zxid) {
         await seen();
         try {
           const answer = await api.delivery(ns, { zxid, known, waitMs: known ? WAIT_MS : undefined }, stop.signal);
-          if (answer.revision !== known) setState({ of, answer });
+          setState({ of, answer }); // the same revision can be another report on another server
           known = answer.revision;
           await pause(BETWEEN_POLLS_MS);
         } catch (e) {
-          if (e.status === 404 || e.status === 403) return;
+          if (stop.signal.aborted) return;
+          const rejected = e.status === 404 || e.status === 403;
+          setState(old => ({ ...old, error: rejected ? undefined : e }));
+          if (rejected) return;
+          known = undefined;
           await pause(RETRY_MS);
         }
       }
@@ -52,6 +57,7 @@ export function useDelivery(ns, zxid) {
     follow();
     return () => stop.abort();
   }, [of]);
+  useOutdatedWarning(state.of === of ? state.error ?? null : null);
   return state.of === of ? state.answer : null;
 }
 

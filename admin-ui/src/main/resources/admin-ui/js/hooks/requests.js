@@ -1,15 +1,24 @@
 // Request hooks that discard stale responses.
 import { useEffect, useRef, useState } from '../../vendor/ui.js';
 import { NetworkError } from '../api.js';
+import { useOutdatedWarning } from '../components/outdated.js';
 import { t } from '../i18n.js';
 import { toast } from '../state.js';
 
 /** Polling interval after a 403 response, since permissions rarely change. */
 const REFUSED_S = 60;
+/** Maximum polling interval while no server responds. */
+const RETRY_S = 5;
+
+/** Whether a request failed in the network, a proxy or a server, as opposed to being rejected. */
+const isOutage = error => Boolean(error) && !(error.status >= 400 && error.status < 500);
+
+const intervalAfter = (error, seconds) => (error?.status === 403 ? REFUSED_S : isOutage(error) ? Math.min(seconds, RETRY_S) : seconds);
 
 /**
  * Polls `load` every `seconds` while the page is visible; `refresh()` polls immediately. When `deps` change, earlier responses are
- * discarded. A null `load` disables polling. `at` is the time of the response.
+ * discarded. A null `load` disables polling. `at` is the time of the response. During an outage, the last response remains, and the page
+ * warns about it.
  * @template [T=any]
  * @param {(() => Promise<T>)|null} load @param {number} seconds @param {unknown[]} deps
  * @return {{answer: T|null, error: (Error & {status?: number})|null, at: number|undefined, refresh: () => void}}
@@ -30,13 +39,14 @@ export function usePolled(load, seconds, deps = []) {
       const outcome = await load().then(answer => ({ answer, at: Date.now(), error: null }), error => ({ error }));
       if (sequence !== newest) return;
       setState(old => ({ ...(old.depsKey === depsKey ? old : {}), ...outcome, depsKey }));
-      timer = setTimeout(poll, (outcome.error?.status === 403 ? REFUSED_S : seconds) * 1000);
+      timer = setTimeout(poll, intervalAfter(outcome.error, seconds) * 1000);
     };
     poll();
     document.addEventListener('visibilitychange', poll);
     return () => { newest = 0; clearTimeout(timer); document.removeEventListener('visibilitychange', poll); };
   }, [depsKey, turn]);
   const { answer = null, error = null, at } = state.depsKey === depsKey ? state : {};
+  useOutdatedWarning(load && answer !== null && isOutage(error) ? error : null);
   return { answer, error, at, refresh: () => setTurn(old => old + 1) };
 }
 

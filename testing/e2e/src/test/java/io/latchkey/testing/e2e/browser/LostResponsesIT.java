@@ -2,9 +2,13 @@ package io.latchkey.testing.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The admin UI behind an unreliable network or a load balancer, which loses responses and events. */
 @Tag("long")
@@ -54,6 +58,110 @@ class LostResponsesIT extends BrowserTestBase {
         browser.click("#publish-now");
         browser.see("#meta", "Version 2");
         assertThat(others.text("unknown", "pool")).isEqualTo("one two");
+    }
+
+    @Test
+    void an_incomplete_response_is_reported_as_an_unknown_outcome() throws Exception {
+        others.publish("incomplete", "pool", "one");
+        openKey("incomplete", "pool");
+        browser.append(" two");
+        browser.click("#publish");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.run("""
+                const real = window.fetch;
+                window.fetch = async (address, options) => {
+                  const response = await real(address, options);
+                  if (!String(options.body).includes('"author"')) return response;
+                  const body = new ReadableStream({ start: stream => stream.error(new TypeError('network error')) });
+                  return new Response(body, response);
+                };
+                """);
+        browser.click("#publish-now");
+        browser.see("dialog .banner.bad", "may have been applied");
+    }
+
+    /** Opens the confirmation of a gray release, beside an earlier one that has the same targets and value. */
+    private void prepareGrayRelease(String namespace) throws Exception {
+        others.publish(namespace, "pool", "one");
+        others.send(
+                "POST",
+                "namespaces/" + namespace + "/gray",
+                "{'percent': 10, 'changes': [{'key': 'pool', 'value': 'one two'}]}");
+        openKey(namespace, "pool");
+        browser.append(" two");
+        browser.click("#publish-some");
+        browser.click("dialog .audience summary");
+        browser.fill("dialog input[name=percent]", "10");
+        browser.click("dialog input[name=unmatched]");
+    }
+
+    private List<Integer> grayReleases(String namespace) throws Exception {
+        return others.send("GET", "namespaces/" + namespace + "/gray", "").getJsonArray("gray").stream()
+                .map(release -> ((JsonObject) release).getInteger("number"))
+                .toList();
+    }
+
+    @Test
+    void a_gray_release_starts_once_if_the_user_retries() throws Exception {
+        prepareGrayRelease("retried");
+        publishAndLoseResponse();
+        browser.see("dialog .banner.bad", "may have been applied");
+        browser.click("#publish-now");
+        browser.see("#arriving");
+        assertThat(grayReleases("retried")).containsExactlyInAnyOrder(1, 2);
+        browser.see("#arriving", "Gray release 2");
+    }
+
+    /** Chromium resends even a POST if a reused connection closes before the response. */
+    @Test
+    void only_the_first_gray_release_remains_if_the_browser_resends_the_request() throws Exception {
+        prepareGrayRelease("resent");
+        browser.fill("dialog input[name=author]", "Ann");
+        browser.run("""
+                const real = window.fetch;
+                window.fetch = async (address, options) => {
+                  if (String(options.body).includes('"author"')) await real(address, options);
+                  return real(address, options);
+                };
+                """);
+        browser.click("#publish-now");
+        browser.see("#arriving");
+        assertThat(grayReleases("resent")).containsExactlyInAnyOrder(1, 2);
+        browser.see("#arriving", "Gray release 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/pool?tab=delivery, /delivery", "/pool, /delivery", "?tab=clients, /clients"})
+    void a_delivery_status_is_marked_as_outdated_while_its_polls_fail(String page, String path) throws Exception {
+        others.publish("outdated", "pool", "one");
+        open("config/outdated" + page);
+        browser.see("main p.quiet", "No instance");
+        browser.run("""
+                const real = window.realFetch = window.fetch;
+                window.fetch = (address, options) => String(address).includes(args[0])
+                  ? Promise.reject(new TypeError('Failed to fetch'))
+                  : real(address, options);
+                """, path);
+        browser.see(".banner.foot", "may be out of date");
+        browser.run("window.fetch = window.realFetch;");
+        browser.awaitAbsent(".banner.foot", "");
+    }
+
+    @Test
+    void a_delivery_report_is_updated_if_another_server_has_the_same_revision() throws Exception {
+        others.publish("revisions", "pool", "one");
+        open("config/revisions?tab=releases&release=1");
+        browser.see(".release", "No instance");
+        browser.run("""
+                const real = window.fetch;
+                window.fetch = async (address, options) => {
+                  const [, known] = String(address).match(/known=(\\d+)/) ?? [];
+                  if (!known) return real(address, options);
+                  const response = await real(address.replace('known=', 'known=9'), options);
+                  return Response.json({ ...await response.json(), revision: known, pending: 7 });
+                };
+                """);
+        browser.see(".release", "0 of 7");
     }
 
     @Test

@@ -1,5 +1,5 @@
-import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bI as x,bE as C,t as a,a as d,I as P,e as O,bJ as I,l as b,D as W,_ as X,bK as G,O as H,a1 as J,az as K,j as Y,n as V,Q as R,bL as Z,bM as M,bN as ss,X as ts,bO as es,bx as ns,bP as as}from"./app.js";const T=5,os=1e3,ls={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${a("locks.cut",{shown:d(s),total:d(t)})}</p>`;function is({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${a("services.entries",{n:d(t.length)})}</summary>
-    <ul class="rules mono">${t.map(([l,o])=>e`<li title=${o}>${O(I(`${l}=${o}`))}</li>`)}</ul></details>`}function cs({name:s,path:t}){const{answer:l,error:o,at:r}=k(()=>x({name:s,instances:os}),T,[s]),$=l?.services.find(i=>i.path===t);return $?e`<table class="registrations">
+import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bJ as x,bF as C,t as a,a as d,I as P,e as O,bK as S,l as b,D as W,_ as X,bL as G,O as H,a1 as J,az as K,j as Y,n as V,Q as R,bM as Z,bN as M,bO as ss,X as ts,bP as es,by as ns,bQ as as}from"./app.js";const T=5,os=1e3,ls={CURATOR:"Curator",DUBBO:"Dubbo",GROUP:"Latchkey"},A=({shown:s,total:t})=>s<t&&e`<p class="quiet">${a("locks.cut",{shown:d(s),total:d(t)})}</p>`;function is({entries:s}){const t=Object.entries(s);return t.length===0?"–":e`<details><summary>${a("services.entries",{n:d(t.length)})}</summary>
+    <ul class="rules mono">${t.map(([l,o])=>e`<li title=${o}>${O(S(`${l}=${o}`))}</li>`)}</ul></details>`}function cs({name:s,path:t}){const{answer:l,error:o,at:r}=k(()=>x({name:s,instances:os}),T,[s]),$=l?.services.find(i=>i.path===t);return $?e`<table class="registrations">
     <thead><tr><th scope="col">${a("services.address")}</th><th scope="col">${a("sessions.id")}</th><th scope="col">${a("services.registered")}</th>
       <th scope="col">${a("services.metadata")}</th></tr></thead>
     <tbody>${$.instances.map(i=>e`<tr key=${`${i.session} ${i.sinceMs} ${i.address}`}>
@@ -9,10 +9,10 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bI as x,bE as
       <td><${is} entries=${i.metadata} /></td></tr>`)}</tbody>
   </table><${A} shown=${$.instances.length} total=${$.count} />`:e`<p class="quiet">${o?.message??a("loading")}</p>`}function $s({service:s}){const[t,l]=f(!1);return e`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(t)} onClick=${()=>l(!t)}>
-      <${P} name=${t?"down":"right"} />${O(I(s.name))}</button></th>
+      <${P} name=${t?"down":"right"} />${O(S(s.name))}</button></th>
     <td>${d(s.count)}</td>
     <td>${ls[s.layout]??s.layout}</td>
-    <td class="mono"><a href=${`${b("tree")}?path=${encodeURIComponent(s.path)}`}>${I(s.path)}</a></td></tr>
+    <td class="mono"><a href=${`${b("tree")}?path=${encodeURIComponent(s.path)}`}>${S(s.path)}</a></td></tr>
     ${t&&e`<tr><td colspan="4"><${cs} name=${s.name} path=${s.path} /></td></tr>`}`}function rs({filter:s}){const{answer:t}=k(()=>x({}),T),l=t?.services.filter(o=>C(s,o.name,o.path))??[];return l.length>0&&e`<section class="panel scroll" id="services" tabindex="0" aria-label=${a("services.title")}>
     <h2>${a("services.title")} <span class="quiet">${d(t.total)}</span></h2>
     <table>
@@ -22,23 +22,23 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bI as x,bE as
     </table>
     <${A} shown=${t.services.length} total=${t.total} />
     ${!t.complete&&e`<p class="quiet">${a("services.incomplete")}</p>`}
-  </section>`}const ds=3,S=3,q=(s,t,l)=>[...new Map(s.flatMap(o=>o[t]??[]).map(o=>[l(o),o])).values()],E=s=>s.ephemerals.filter(t=>![...s.holds??[],...s.waits??[]].some(l=>t.startsWith(`${l.path}/`))),g=({all:s,of:t})=>e`${s.slice(0,S).map(t)}${s.length>S&&e` <span class="quiet">+${d(s.length-S)}</span>`}`,w=({locks:s})=>e`<${g} all=${s??[]} of=${t=>e`<a class="mono" href=${b("locks",t.path)}>${t.name}</a> `} />`,U=({prefixes:s})=>e`<td class="mono"><${g} all=${s??[]} of=${t=>e`${t} `} /></td>`;function ps({name:s,sessions:t,signIn:l,nodes:o,open:r,onFlip:$}){const i=new Set(t.map(c=>es(c.address)).filter(Boolean));return e`<tr>
+  </section>`}const ds=3,I=3,q=(s,t,l)=>[...new Map(s.flatMap(o=>o[t]??[]).map(o=>[l(o),o])).values()],U=s=>s.ephemerals.filter(t=>![...s.holds??[],...s.waits??[]].some(l=>t.startsWith(`${l.path}/`))),g=({all:s,of:t})=>e`${s.slice(0,I).map(t)}${s.length>I&&e` <span class="quiet">+${d(s.length-I)}</span>`}`,w=({locks:s})=>e`<${g} all=${s??[]} of=${t=>e`<a class="mono" href=${b("locks",t.path)}>${t.name}</a> `} />`,D=({prefixes:s})=>e`<td class="mono"><${g} all=${s??[]} of=${t=>e`${t} `} /></td>`;function ps({name:s,sessions:t,signIn:l,nodes:o,open:r,onFlip:$}){const i=new Set(t.map(c=>es(c.address)).filter(Boolean));return e`<tr>
     <th scope="row"><button type="button" class="plain" aria-expanded=${String(r)} onClick=${$}><${P} name=${r?"down":"right"} />${s}
       <span class="quiet">${a("sessions.instances",{n:d(t.length)})}</span></button></th>
     <td class="mono"><${g} all=${[...i]} of=${c=>e`${c} `} /></td>${l&&e`<td></td>`}
     <td><${w} locks=${q(t,"holds",c=>c.path)} /></td><td><${w} locks=${q(t,"waits",c=>c.path)} /></td>
-    <${U} prefixes=${q(t,"reads",c=>c)} />${o&&e`<td></td>`}<td></td><td></td></tr>`}function hs({session:s,signIn:t,nodes:l,part:o,onEnd:r}){return e`<tr>
+    <${D} prefixes=${q(t,"reads",c=>c)} />${o&&e`<td></td>`}<td></td><td></td></tr>`}function hs({session:s,signIn:t,nodes:l,part:o,onEnd:r}){return e`<tr>
     <th scope="row" class=${o?"part-of":"single"}>${s.application||"–"} <span class="mono quiet">${s.id}</span></th>
     <td class="mono whole">${s.address?.replace(/^\//,"")??"–"}${s.server&&e` <span class="quiet">→ ${s.server}</span>`}</td>
     ${t&&e`<td>${s.user??(s.address&&!s.renewal?a("sessions.nobody"):"–")}</td>`}
     <td><${w} locks=${s.holds} /></td><td><${w} locks=${s.waits} /></td>
-    <${U} prefixes=${s.reads} />
-    ${l&&e`<td class="mono"><${g} all=${E(s)} of=${$=>e`<a href=${`${b("tree")}?path=${encodeURIComponent($)}`}>${as($)}</a> `} /></td>`}
+    <${D} prefixes=${s.reads} />
+    ${l&&e`<td class="mono"><${g} all=${U(s)} of=${$=>e`<a href=${`${b("tree")}?path=${encodeURIComponent($)}`}>${as($)}</a> `} /></td>`}
     <td class="whole">${s.instance?"HTTP":a("seconds",{n:d(s.timeoutMs/1e3)})}<${ns} session=${s} /></td>
     <td class="row-actions">${r&&!s.instance&&e`<button type="button" class="plain danger" aria-label=${`${a("sessions.end")} ${s.application||s.id}`}
       onClick=${()=>r(s)}>${a("sessions.end")}</button>`}</td>
-  </tr>`}function us(){X(a("nav.sessions"));const{answer:s,error:t,refresh:l}=k(G,ds),[o,r]=f(null),[$,i]=f(""),[c,D]=f([]),N=H("administer","server").allowed;if(!s)return e`<${J} title=${a("nav.sessions")} error=${t} />`;const v=K.value?.signInRequired,m=Y.value.query.get("filter")??"",_=n=>[...n.holds??[],...n.waits??[]].map(p=>p.name),h=s.sessions.filter(n=>C(m,n.id,n.application,n.address??"",n.user??"",..._(n),...n.reads??[],...n.ephemerals)),y=h.some(n=>E(n).length>0),B=["application","connected",...v?["user"]:[],"holds","waits","reads",...y?["ephemerals"]:[],"timeout"],F=n=>D(c.includes(n)?c.filter(p=>p!==n):[...c,n]),j=n=>{i(""),r(n)},L=(n,p=!1)=>e`<${hs} key=${n.id} session=${n} signIn=${v} nodes=${y} part=${p} onEnd=${N&&j} />`,z=()=>[...new Set(h.map(n=>M(n.application)))].sort().map(n=>{const p=h.filter(u=>M(u.application)===n);return m||!n||p.length===1?p.map(u=>L(u)):e`<${ps} key=${n} name=${n} sessions=${p} signIn=${v} nodes=${y} open=${c.includes(n)} onFlip=${()=>F(n)} />
-      ${c.includes(n)&&p.map(u=>L(u,!0))}`}),Q=async()=>{await ss(o.id,$),ts(a("sessions.ended"))};return e`<div class="page">
+  </tr>`}function us(){X(a("nav.sessions"));const{answer:s,error:t,refresh:l}=k(G,ds),[o,r]=f(null),[$,i]=f(""),[c,E]=f([]),F=H("administer","server").allowed;if(!s)return e`<${J} title=${a("nav.sessions")} error=${t} />`;const v=K.value?.signInRequired,m=Y.value.query.get("filter")??"",N=n=>[...n.holds??[],...n.waits??[]].map(p=>p.name),h=s.sessions.filter(n=>C(m,n.id,n.application,n.address??"",n.user??"",...N(n),...n.reads??[],...n.ephemerals)),y=h.some(n=>U(n).length>0),_=["application","connected",...v?["user"]:[],"holds","waits","reads",...y?["ephemerals"]:[],"timeout"],B=n=>E(c.includes(n)?c.filter(p=>p!==n):[...c,n]),Q=n=>{i(""),r(n)},L=(n,p=!1)=>e`<${hs} key=${n.id} session=${n} signIn=${v} nodes=${y} part=${p} onEnd=${F&&Q} />`,j=()=>[...new Set(h.map(n=>M(n.application)))].sort().map(n=>{const p=h.filter(u=>M(u.application)===n);return m||!n||p.length===1?p.map(u=>L(u)):e`<${ps} key=${n} name=${n} sessions=${p} signIn=${v} nodes=${y} open=${c.includes(n)} onFlip=${()=>B(n)} />
+      ${c.includes(n)&&p.map(u=>L(u,!0))}`}),z=async()=>{await ss(o.id,$),ts(a("sessions.ended"))};return e`<div class="page">
     <div class="heading"><h1>${a("nav.sessions")} <span class="quiet">${d(s.total)}</span></h1>
       <input type="search" size="32" placeholder=${a("sessions.filter")} aria-label=${a("sessions.filter")} value=${m}
         onInput=${n=>V({filter:n.target.value},!0)} /></div>
@@ -48,13 +48,13 @@ import{html as e,useState as f}from"../vendor/ui.js";import{c as k,bI as x,bE as
       ${s.sessions.length===0&&e`<p class="empty">${a("sessions.none")}</p>`}
       ${s.sessions.length>0&&!h.length&&e`<p class="empty">${a("sessions.filter.none")}</p>`}
       ${h.length>0&&e`<table id="sessions">
-        <thead><tr>${B.map(n=>e`<th scope="col">${a(`sessions.${n}`)}</th>`)}<th scope="col"><span class="unseen">${a("locks.actions")}</span></th></tr></thead>
-        <tbody>${z()}</tbody>
+        <thead><tr>${_.map(n=>e`<th scope="col">${a(`sessions.${n}`)}</th>`)}<th scope="col"><span class="unseen">${a("locks.actions")}</span></th></tr></thead>
+        <tbody>${j()}</tbody>
       </table>`}
       ${s.sessions.length<s.total&&e`<p class="quiet">${a("locks.cut",{shown:d(s.sessions.length),total:d(s.total)})}</p>`}
     </section>
     ${o&&e`<${R} danger title=${a("sessions.end.title",{name:Z(void 0,o)})} text=${a("sessions.end.text")} go=${a("sessions.end")}
-      act=${Q} onClose=${()=>r(null)} onDone=${()=>{r(null),l()}}>
+      act=${z} onClose=${()=>r(null)} onDone=${()=>{r(null),l()}}>
       <label class="field"><span>${a("locks.take.reason")}</span>
         <input name="reason" maxlength="500" value=${$} onInput=${n=>i(n.target.value)} /></label>
     </${R}>`}

@@ -1,4 +1,4 @@
-import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.js";import{O as D,c as p,bn as $e,t as o,h as j,bo as f,bp as U,bq as de,b9 as W,D as C,_ as R,j as g,g as x,n as w,l as v,br as ue,bs as O,b8 as me,b7 as ke,az as pe,aJ as z,bt as he,V as be,bu as fe,X as ge,Y as B,a as m,bv as we,bw as b,a1 as ve,bx as Me,by as ye,bz as M,bA as N,bB as Se,bC as qe,m as Le,C as He,s as Te,k as Ee,bD as De,bE as Ce,bF as Re,L as G,bG as xe,bH as Oe}from"./app.js";const Ne=10;function K(){const e=D("read","server").allowed,{answer:s}=p(e?$e:null,Ne,[e]);return ce(()=>new Map((s?.sessions??[]).map(a=>[a.id,a])),[s])}const Ae=4e3,_e=.4;function Ie(e,s,a){const n=e.flatMap(r=>[r.startMs??r.requestedMs,r.endMs??s]).concat(a?[a.from,Math.min(s,a.to)]:[]),l=Math.max(...n);return{from:Math.min(...n,l-Ae),to:l}}function V(e,s,a){if(a<e.from||s>e.to)return null;const[n,l]=[s,a].map(i=>100*Math.min(1,Math.max(0,(i-e.from)/(e.to-e.from)))),r=Math.max(_e,l-n);return{x:`${Math.min(n,100-r)}%`,width:`${r}%`}}function Fe(e,s,a){const n=[...new Set(e.map(s))],l=(n.length>a?n.slice(0,a-1):n).sort(),r=e.filter(i=>!l.includes(s(i)));return[...l.map(i=>({label:i,holds:e.filter(c=>s(c)===i)})),...r.length?[{label:null,holds:r}]:[]]}const Pe=10,je=[0,.25,.5,.75,1],A=e=>e.owner||e.session;function Y(e){return e.lost?"lost":e.durationMs===null?"uncertain":"held"}function S({span:e,from:s,to:a,kind:n,title:l="",y:r=0,height:i=24}){const c=V(e,s,a);return c&&t`<rect class=${`hold-${n}`} ...${c} y=${r} height=${i} rx=${r?2:0}>${l&&t`<title>${l}</title>`}</rect>`}const Ue=e=>[e.name,A(e),e.startMs!==null&&f(e.startMs),e.durationMs!==null&&U(e.durationMs),o(`holds.outcome.${e.outcome}`)].filter(Boolean).join(" · ");function We({history:e,span:s,selected:a,labelOf:n}){const l=i=>t`<svg width="100%" height="24">
+import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.js";import{O as D,c as p,bo as $e,t as o,h as j,bp as f,bq as U,br as de,ba as W,D as C,_ as R,j as g,g as x,n as w,l as v,bs as ue,bt as O,b9 as me,b8 as ke,az as pe,aK as z,bu as he,V as be,bv as fe,X as ge,Y as B,a as m,bw as we,bx as b,a1 as ve,by as Me,bz as ye,bA as M,bB as N,bC as Se,bD as qe,m as Le,C as He,s as Te,k as Ee,bE as De,bF as Ce,bG as Re,L as G,bH as xe,bI as Oe}from"./app.js";const Ne=10;function K(){const e=D("read","server").allowed,{answer:s}=p(e?$e:null,Ne,[e]);return ce(()=>new Map((s?.sessions??[]).map(a=>[a.id,a])),[s])}const Ae=4e3,_e=.4;function Ie(e,s,a){const n=e.flatMap(r=>[r.startMs??r.requestedMs,r.endMs??s]).concat(a?[a.from,Math.min(s,a.to)]:[]),l=Math.max(...n);return{from:Math.min(...n,l-Ae),to:l}}function V(e,s,a){if(a<e.from||s>e.to)return null;const[n,l]=[s,a].map(i=>100*Math.min(1,Math.max(0,(i-e.from)/(e.to-e.from)))),r=Math.max(_e,l-n);return{x:`${Math.min(n,100-r)}%`,width:`${r}%`}}function Fe(e,s,a){const n=[...new Set(e.map(s))],l=(n.length>a?n.slice(0,a-1):n).sort(),r=e.filter(i=>!l.includes(s(i)));return[...l.map(i=>({label:i,holds:e.filter(c=>s(c)===i)})),...r.length?[{label:null,holds:r}]:[]]}const Pe=10,je=[0,.25,.5,.75,1],A=e=>e.owner||e.session;function Y(e){return e.lost?"lost":e.durationMs===null?"uncertain":"held"}function S({span:e,from:s,to:a,kind:n,title:l="",y:r=0,height:i=24}){const c=V(e,s,a);return c&&t`<rect class=${`hold-${n}`} ...${c} y=${r} height=${i} rx=${r?2:0}>${l&&t`<title>${l}</title>`}</rect>`}const Ue=e=>[e.name,A(e),e.startMs!==null&&f(e.startMs),e.durationMs!==null&&U(e.durationMs),o(`holds.outcome.${e.outcome}`)].filter(Boolean).join(" · ");function We({history:e,span:s,selected:a,labelOf:n}){const l=i=>t`<svg width="100%" height="24">
     ${e.gaps.map(c=>t`<${S} span=${s} from=${c.fromMs} to=${c.toMs} kind="gap" title=${o(`holds.gap.${c.reason}`)} />`)}
     ${a&&t`<${S} span=${s} ...${a} kind="selected" />`}
     ${i.filter(c=>c.waitMs).map(c=>t`<${S} span=${s} from=${c.requestedMs} to=${c.startMs} kind="waiting" y=${11} height=${2} />`)}
@@ -10,15 +10,15 @@ import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.j
     <div class="hold-legend">${["held","lost","waiting","uncertain","gap","selected"].filter(i=>r.has(i)).map(i=>t`<span class=${`hold-${i}`}>${o(`holds.legend.${i}`)}</span>`)}</div>
   </div>`}const _=({lock:e})=>e.kind==="ELECTION"?t` <span class="badge flat">${o("locks.election")}</span>`:e.kind==="OTHER"?t` <span class="badge flat">${o("locks.other")}</span>`:null,y=({names:e,last:s})=>t`<thead><tr>
   ${e.map(a=>t`<th scope="col">${o(`locks.${a}`)}</th>`)}
-  ${s&&t`<th scope="col"><span class="unseen">${s}</span></th>`}</tr></thead>`;function J({entry:e,answer:s,at:a}){return e.heldSinceMs?t`<${C} ms=${e.heldSinceMs} now=${s.nowMs} at=${a} />`:s.knownSinceMs?t`<span class="whole">${o("locks.before",{time:j(s.knownSinceMs)})}</span>`:"–"}function Q({entry:e,answer:s,at:a}){const n=e.minHoldUntilMs?e.minHoldUntilMs-s.nowMs-Math.max(0,de.value-a):0;return n>0?t` <span class="badge flat">${o("locks.minHold",{time:W(n)})}</span>`:null}const q=({token:e})=>t`<td class="mono" data-label=${o("locks.token")} title=${e&&`0x${BigInt(e).toString(16)}`}>${e}</td>`,I=6e4,L={minute:0,hour:60*I,day:1440*I},F=3,X=e=>e===null?"–":U(e);function ze({hold:e,named:s}){const a=e.lost?"bad":{HELD:"ok",UNKNOWN:"warn"}[e.outcome]??"flat";return t`<tr>
+  ${s&&t`<th scope="col"><span class="unseen">${s}</span></th>`}</tr></thead>`;function Q({entry:e,answer:s,at:a}){return e.heldSinceMs?t`<${C} ms=${e.heldSinceMs} now=${s.nowMs} at=${a} />`:s.knownSinceMs?t`<span class="whole">${o("locks.before",{time:j(s.knownSinceMs)})}</span>`:"–"}function X({entry:e,answer:s,at:a}){const n=e.minHoldUntilMs?e.minHoldUntilMs-s.nowMs-Math.max(0,de.value-a):0;return n>0?t` <span class="badge flat">${o("locks.minHold",{time:W(n)})}</span>`:null}const q=({token:e})=>t`<td class="mono" data-label=${o("locks.token")} title=${e&&`0x${BigInt(e).toString(16)}`}>${e}</td>`,I=6e4,L={minute:0,hour:60*I,day:1440*I},F=3,Z=e=>e===null?"–":U(e);function ze({hold:e,named:s}){const a=e.lost?"bad":{HELD:"ok",UNKNOWN:"warn"}[e.outcome]??"flat";return t`<tr>
     ${s&&t`<td class="long"><a class="mono" href=${v("locks",e.path)}>${e.name}</a><${_} lock=${e} /></td>`}
     <th scope="row" class="long" title=${`${o("locks.session")} ${e.session}`}><bdi>${A(e)}</bdi>${e.mode==="READER"&&t` <span class="badge flat">${o("locks.mode.READER")}</span>`}</th>
     <td>${e.startMs===null?o("holds.after",{time:f(e.requestedMs)}):f(e.startMs)}</td>
-    <td data-label=${o("locks.duration")}>${X(e.durationMs)}</td>
-    <td data-label=${o("locks.wait")}>${X(e.waitMs)}</td>
+    <td data-label=${o("locks.duration")}>${Z(e.durationMs)}</td>
+    <td data-label=${o("locks.wait")}>${Z(e.waitMs)}</td>
     <${q} token=${e.token} />
     <td><span class=${`badge ${a}`}>${o(`holds.outcome.${e.outcome}`)}</span></td>
-  </tr>`}const Z=({holds:e,named:s,label:a})=>t`<div class="scroll" role="group" tabindex="0" aria-label=${a}><table class="stacked">
+  </tr>`}const J=({holds:e,named:s,label:a})=>t`<div class="scroll" role="group" tabindex="0" aria-label=${a}><table class="stacked">
   <${y} names=${[...s?["name"]:[],"holder","granted.long","duration","wait","token","outcome"]} />
   <tbody>${e.map(n=>t`<${ze} key=${n.token+n.path} hold=${n} named=${s} />`)}</tbody>
 </table></div>`;function Be({history:{gaps:e,servers:s}}){const a=n=>t`<p>${o(n.fromMs?"holds.missing":"holds.missing.before",{from:f(n.fromMs),to:f(n.toMs),reason:o(`holds.gap.${n.reason}`)})}</p>`;return e.length>0&&t`<div class="banner warn" id="history-gaps"><div>
@@ -40,7 +40,7 @@ import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.j
     ${i?.preceding&&t`<p class="banner plain" role="status">${o("holds.preceding")}</p>`}
     ${i?.holds.length>0&&t`
       <${We} history=${i} span=${Ie(i.holds,i.nowMs,l)} selected=${l} labelOf=${e?A:d=>d.name} />
-      <${Z} holds=${i.holds} named=${!e} label=${o("holds.title")} />`}
+      <${J} holds=${i.holds} named=${!e} label=${o("holds.title")} />`}
     <div class="row">
       ${r.before&&t`<button type="button" onClick=${()=>w({before:""})}>${o("holds.newest")}</button>`}
       ${i?.next&&t`<button type="button" onClick=${()=>w({before:i.next})}>${o("holds.older")}</button>`}
@@ -66,21 +66,21 @@ import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.j
         <button class="danger" type="submit" disabled=${h}>${o(`locks.${c}`)}</button>
       </div>
     </form>
-  </${B}>`}function Je({lock:e,holders:s,now:a}){if(e.held>1)return o("locks.told.several",{n:m(e.held)});const[n]=s;if(!n)return o("locks.told.nobody");if(n.mode==="DELAY")return o(n.minHoldUntilMs?"locks.told.minHold":"locks.told.lost",{owner:n.owner});const l={owner:n.owner.split(" · ")[0],time:n.heldSinceMs?W(a-n.heldSinceMs):""};return l.time?o("locks.told.since",l):o("locks.told.has",l)}const Qe=({lock:e,holders:s,now:a})=>t`<h2 id="told" class="verdict">${o(e.waiting?"locks.told.waiting":"locks.told.alone",{who:Je({lock:e,holders:s,now:a}),n:m(e.waiting)})}</h2>`,Xe=({names:e})=>t`<h2>${e.length===2?o("deadlock.two",{one:e[0],two:e[1]}):o("deadlock.circle",{names:[...e,e[0]].join(" → ")})}</h2>`;function Ze({place:e,entry:s,session:a,held:n,answer:l,at:r,onTake:i}){return t`<tr>
+  </${B}>`}function Qe({lock:e,holders:s,now:a}){if(e.held>1)return o("locks.told.several",{n:m(e.held)});const[n]=s;if(!n)return o("locks.told.nobody");if(n.mode==="DELAY")return o(n.minHoldUntilMs?"locks.told.minHold":"locks.told.lost",{owner:n.owner});const l={owner:n.owner.split(" · ")[0],time:n.heldSinceMs?W(a-n.heldSinceMs):""};return l.time?o("locks.told.since",l):o("locks.told.has",l)}const Xe=({lock:e,holders:s,now:a})=>t`<h2 id="told" class="verdict">${o(e.waiting?"locks.told.waiting":"locks.told.alone",{who:Qe({lock:e,holders:s,now:a}),n:m(e.waiting)})}</h2>`,Ze=({names:e})=>t`<h2>${e.length===2?o("deadlock.two",{one:e[0],two:e[1]}):o("deadlock.circle",{names:[...e,e[0]].join(" → ")})}</h2>`;function Je({place:e,entry:s,session:a,held:n,answer:l,at:r,onTake:i}){return t`<tr>
     <td>${e}</td>
-    <td>${o(`locks.mode.${s.mode==="DELAY"&&s.minHoldUntilMs?"MIN_HOLD":s.mode}`)}<${Q} entry=${s} answer=${l} at=${r} /></td>
+    <td>${o(`locks.mode.${s.mode==="DELAY"&&s.minHoldUntilMs?"MIN_HOLD":s.mode}`)}<${X} entry=${s} answer=${l} at=${r} /></td>
     <th scope="row">${s.owner||"–"}</th>
     <td class="mono" data-label=${o("locks.session")}>${a?t`<a href=${`${v("sessions")}?filter=${a.id}`}>${a.id}</a><${Me} session=${a} />`:s.session}</td>
     <${q} token=${s.token} />
     <td data-label=${o("locks.since.long")}><${C} ms=${s.sinceMs} now=${l.nowMs} at=${r} /></td>
-    <td data-label=${o("locks.granted.long")}>${n?t`<${J} entry=${s} answer=${l} at=${r} />`:"–"}</td>
+    <td data-label=${o("locks.granted.long")}>${n?t`<${Q} entry=${s} answer=${l} at=${r} />`:"–"}</td>
     <td class="row-actions">${i&&t`<button type="button" class=${n?"plain danger":"plain"} onClick=${i}
       aria-label=${o(n?"locks.take.of":"locks.dequeue.of",{owner:s.owner||s.session})}>${o(n?"locks.take":"locks.dequeue")}…</button>`}</td>
-  </tr>`}function es({path:e}){const[s,a]=E(null),n=D("administer",`path:${e}`).allowed,{answer:l,at:r,error:i,refresh:c}=p(()=>we(e),1,[e]),d=K(),$=l?.locks[0],h=g.value.query.get("take")&&n&&$?.holders[0];if(re(()=>{h&&(a({lock:$,entry:b([h],d)[0],held:!0}),w({take:""},!0))},[!!h]),R($?.name??e,o("locks.title")),!l)return t`<${ve} title=${e} error=${i} />`;const u=(k,T,P)=>t`<${Ze} key=${k.entry} place=${T} entry=${k} session=${d.get(k.session)} held=${P} answer=${l} at=${r}
+  </tr>`}function es({path:e}){const[s,a]=E(null),n=D("administer",`path:${e}`).allowed,{answer:l,at:r,error:i,refresh:c}=p(()=>we(e),1,[e]),d=K(),$=l?.locks[0],h=g.value.query.get("take")&&n&&$?.holders[0];if(re(()=>{h&&(a({lock:$,entry:b([h],d)[0],held:!0}),w({take:""},!0))},[!!h]),R($?.name??e,o("locks.title")),!l)return t`<${ve} title=${e} error=${i} />`;const u=(k,T,P)=>t`<${Je} key=${k.entry} place=${T} entry=${k} session=${d.get(k.session)} held=${P} answer=${l} at=${r}
     onTake=${n&&(()=>a({lock:$,entry:k,held:P}))} />`;return t`<div class="page">
     <p><a href="#/locks">${o("locks.back")}</a></p>
     <h1><span class="mono">${$?$.name:e}</span>${$&&t`<${_} lock=${$} />`}</h1>
-    ${$&&t`<${Qe} lock=${$} holders=${b($.holders,d)} now=${l.nowMs} />`}
+    ${$&&t`<${Xe} lock=${$} holders=${b($.holders,d)} now=${l.nowMs} />`}
     ${i&&t`<div class="banner bad" role="alert">${i.message}</div>`}
     <section class="panel scroll" tabindex="0" aria-label=${o("locks.title")}>
       ${!$&&t`<p class="empty">${o("locks.unused")}</p>`}
@@ -104,7 +104,7 @@ import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.j
     <td>${o("deadlock.frees",{owner:a,waiter:s,name:e.holds.name})}</td>
     <td class="row-actions">${r&&i.entry&&t`<button type="button" class="danger" onClick=${c}
       aria-label=${`${o("locks.dequeue")} ${oe(e)}`}>${o("locks.dequeue")}…</button>`}</td></tr>`}function os({certain:e,sessions:s,answer:a,at:n,onTake:l}){const r=a.deadlocks.filter(c=>!!c.certain===e).map(c=>b(c.cycle,s));if(r.length===0)return null;const i=m(r.length);return t`${e?t`<div class="banner bad" role="alert">${o("locks.deadlocks.long",{n:i})}</div>`:t`<div class="banner warn" role="status">${o("locks.deadlocks.possible",{n:i})}</div>`}
-    ${r.map(c=>t`<${Xe} names=${M(c)} /><div class="part" key=${c[0].waitsFor.token}><${ss} cycle=${c} /><table class="stacked">
+    ${r.map(c=>t`<${Ze} names=${M(c)} /><div class="part" key=${c[0].waitsFor.token}><${ss} cycle=${c} /><table class="stacked">
       <${y} names=${["owner","deadlocks.holds","deadlocks.waits","since.held","deadlocks.frees"]} last=${o("locks.actions")} />
       <tbody>${c.map((d,$)=>t`<${ts} one=${d} name=${M(c)[$]} next=${M(c).at($-1)} answer=${a} at=${n} onTake=${l} />`)}</tbody>
     </table></div>`)}`}function as({sessions:e,onTake:s}){const{answer:a,at:n}=p(ye,1);return!a||a.deadlocks.length===0?null:t`<section class="panel scroll" id="deadlocks" tabindex="0" aria-label=${o("locks.deadlocks")}>
@@ -113,7 +113,7 @@ import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.j
   <span class="quiet small"> ${M(e.queue).join(", ")}</span>`;function ds({lock:e,answer:s,at:a,onTake:n}){const[l]=e.holders;return t`<tr>
     <th scope="row" class="long"><a class="mono" href=${v("locks",e.path)}>${e.name}</a><${_} lock=${e} /></th>
     <td data-label=${o("locks.holder")}>${l?l.owner||t`<span class="mono">${l.session}</span>`:"–"}${e.held>1&&t` <span class="quiet">+${m(e.held-1)}</span>`}</td>
-    <td>${l&&t`<${J} entry=${l} answer=${s} at=${a} /><${Q} entry=${l} answer=${s} at=${a} />`}</td>
+    <td>${l&&t`<${Q} entry=${l} answer=${s} at=${a} /><${X} entry=${l} answer=${s} at=${a} />`}</td>
     <td data-label=${o("locks.waiting")}><${$s} lock=${e} /></td>
     <${q} token=${l?.token} />
     <td class="row-actions">${l&&n&&t`<button type="button" class="plain danger" aria-label=${`${o("locks.release")} ${e.name}`}
@@ -139,7 +139,7 @@ import{useMemo as ce,html as t,useState as E,useEffect as re}from"../vendor/ui.j
     ${e.locks.length<e.total&&t`<p class="quiet">${o(a?"locks.searched":"locks.cut",{shown:m(e.locks.length),total:m(e.total)})}</p>`}
   </section>`}function ps({answer:e,at:s}){const a=cs(e.nowMs-s),n=!e.locks.length;return a?a.length?t`${n&&t`<p class="quiet">${o("locks.none")}</p>`}
     <section class="panel" id="latest-holds"><h2>${o("holds.latest")}</h2>
-      <${Z} holds=${a} named label=${o("holds.latest")} />
+      <${J} holds=${a} named label=${o("holds.latest")} />
       <details><summary>${o("locks.example")}</summary><${G} /></details>
     </section>`:n&&t`<section class="panel"><div class="empty"><p>${o("locks.none")}</p><${G} /></div></section>`:t`<${x} />`}function hs(){const{answer:e}=p(Le,10);if(!e?.waiting.some(a=>a>0))return null;const s=e.waiting.length;return t`<${He} title=${o("figure.waiting")} times=${Te(e,s)} values=${e.waiting} span=${Ee(e,s,rs)} />`}function bs(){R(o("locks.title"));const e=g.value.query.get("order")??"waiting",s=g.value.query.get("filter")??"",a=s.trim()!=="",[n,l]=E(null),r=D("administer","lock:").some,{answer:i,at:c,error:d,refresh:$}=p(()=>a?Se(N(s),e,ie.locks,ie.places):qe(e,H,le),a?5:2,[e,a,N(s)]),h=K();return t`<div class="page">
     <div class="heading"><h1>${o("locks.title")}${i&&t` <span class="quiet">${m(i.total)}</span>`}</h1>

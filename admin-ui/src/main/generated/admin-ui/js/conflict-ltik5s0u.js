@@ -1,4 +1,4 @@
-import{html as s}from"../vendor/ui.js";import{Y as $,aB as b,t,aC as c,aW as r,cI as p,cJ as k,cK as v,X as g}from"./app.js";function y({ns:f,name:l,draft:o,theirs:n,onDecided:a,onClose:i}){const u=()=>{const m={theirs:c(n),mine:t("conflict.mine")},e=v(o,n,m);e.conflicts&&g(t("conflict.marked",{n:e.conflicts}),"bad"),a(e.draft,e.conflicts===0)};return s`<${$} title=${t("publish.title",{name:`${f}/${l}`})} onClose=${i}><div class="conflict">
+import{html as s}from"../vendor/ui.js";import{Y as $,aB as b,t,aC as c,aX as r,cJ as p,cK as k,cL as v,X as g}from"./app.js";function y({ns:f,name:l,draft:o,theirs:n,onDecided:a,onClose:i}){const u=()=>{const m={theirs:c(n),mine:t("conflict.mine")},e=v(o,n,m);e.conflicts&&g(t("conflict.marked",{n:e.conflicts}),"bad"),a(e.draft,e.conflicts===0)};return s`<${$} title=${t("publish.title",{name:`${f}/${l}`})} onClose=${i}><div class="conflict">
     <div class="banner warn" role="alert">${n.version?t("conflict.text",{n:n.version,author:n.author||"–"}):t("conflict.deleted")}</div>
     <h3>${t("conflict.they")}</h3>
     <${b} name=${l} before=${o.base} after=${n} labels=${[c(o.base),c(n)]} />
