@@ -240,21 +240,43 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
 
         /**
          * @param authorities the trusted CAs
-         * @throws IOException if a file contains no CRL, or a CRL that the trusted CA of that name did not sign
+         * @throws IOException if a file contains no CRL, or a trusted CA has signed none of the CRLs in its name
          */
         static RevocationLists of(Path location, Map<Path, byte[]> contents, X509Certificate[] authorities)
                 throws IOException {
             List<SignedCrl> lists = new ArrayList<>();
             for (Map.Entry<Path, byte[]> file : contents.entrySet()) {
                 for (X509CRL list : read(file.getKey(), file.getValue())) {
-                    SignedCrl signed = new SignedCrl(file.getKey(), list);
-                    if (signed.isOfOneOf(authorities) && !signed.isSignedByOneOf(authorities)) {
-                        throw new IOException(signed + " is not signed by that CA");
-                    }
-                    lists.add(signed);
+                    lists.add(new SignedCrl(file.getKey(), list));
                 }
             }
-            return new RevocationLists(location, List.copyOf(lists));
+            RevocationLists all = new RevocationLists(location, List.copyOf(lists));
+            try {
+                for (X509Certificate authority : authorities) {
+                    all.signedBy(authority.getSubjectX500Principal(), new X509Certificate[0], authorities);
+                }
+            } catch (CertificateException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+            return all;
+        }
+
+        /**
+         * Returns the issuer's CRLs. A new CA often has the subject of the CA that it replaces, whose CRL is skipped.
+         *
+         * @throws CertificateException if there are CRLs in the issuer's name, but it has signed none of them
+         */
+        private List<SignedCrl> signedBy(X500Principal issuer, X509Certificate[] chain, X509Certificate[] authorities)
+                throws CertificateException {
+            List<SignedCrl> named =
+                    lists.stream().filter(list -> list.isOf(issuer)).toList();
+            List<SignedCrl> signed = named.stream()
+                    .filter(list -> list.isSignedByOneOf(authorities) || list.isSignedByOneOf(chain))
+                    .toList();
+            if (signed.isEmpty() && !named.isEmpty()) {
+                throw new CertificateException(named.get(0) + " is not signed by that CA");
+            }
+            return signed;
         }
 
         private static List<X509CRL> read(Path file, byte[] bytes) throws IOException {
@@ -278,22 +300,13 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
          */
         void check(X509Certificate[] chain, X509Certificate[] authorities) throws CertificateException {
             for (X509Certificate shown : chain) {
-                for (SignedCrl list : lists) {
-                    if (list.isOf(shown.getIssuerX500Principal())) {
-                        check(shown, list, chain, authorities);
+                for (SignedCrl list : signedBy(shown.getIssuerX500Principal(), chain, authorities)) {
+                    if (list.crl.isRevoked(shown)) {
+                        throw new CertificateException(
+                                "the certificate of " + shown.getSubjectX500Principal() + " with serial number "
+                                        + shown.getSerialNumber().toString(16) + " is revoked");
                     }
                 }
-            }
-        }
-
-        private static void check(
-                X509Certificate shown, SignedCrl list, X509Certificate[] chain, X509Certificate[] authorities)
-                throws CertificateException {
-            if (!list.isSignedByOneOf(authorities) && !list.isSignedByOneOf(chain)) {
-                throw new CertificateException(list + " is not signed by that CA");
-            } else if (list.crl.isRevoked(shown)) {
-                throw new CertificateException("the certificate of " + shown.getSubjectX500Principal()
-                        + " with serial number " + shown.getSerialNumber().toString(16) + " is revoked");
             }
         }
 
@@ -308,7 +321,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             for (X509Certificate shown : chain) {
                 X500Principal signer = shown.getIssuerX500Principal();
                 if (!List.of(authorities).contains(shown)
-                        && lists.stream().noneMatch(list -> list.isOf(signer) && !list.isOverdue(now))) {
+                        && signedBy(signer, chain, authorities).stream().allMatch(list -> list.isOverdue(now))) {
                     throw new CertificateException(
                             "cannot determine whether the certificate of " + shown.getSubjectX500Principal()
                                     + " is revoked: " + location + " has no current CRL from " + signer);
@@ -351,10 +364,6 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
 
             boolean isOf(X500Principal authority) {
                 return crl.getIssuerX500Principal().equals(authority);
-            }
-
-            boolean isOfOneOf(X509Certificate[] authorities) {
-                return Stream.of(authorities).anyMatch(one -> isOf(one.getSubjectX500Principal()));
             }
 
             boolean isSignedByOneOf(X509Certificate[] authorities) {

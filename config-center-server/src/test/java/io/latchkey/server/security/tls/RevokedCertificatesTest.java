@@ -162,6 +162,44 @@ class RevokedCertificatesTest {
                 .hasMessageContaining("no current CRL");
     }
 
+    @Test
+    void crl_of_a_removed_ca_does_not_affect_its_successor_with_the_same_subject(@TempDir Path files) throws Exception {
+        Path authorities = Files.writeString(
+                files.resolve("ca.crt"),
+                Files.readString(sameSubject.certificate()) + Files.readString(robot.certificate()));
+        Path lists = Files.createDirectory(files.resolve("crl"));
+        Files.write(lists.resolve("removed.crl"), TestRevocations.of(sameSubject, TOMORROW, robot));
+        Path current = Files.write(lists.resolve("successor.crl"), TestRevocations.of(robot, TOMORROW));
+        KeyStoreSource source = new KeyStoreSource(authorities);
+        RevocationCheck check = new RevocationCheck(lists, false);
+        CertificateTrustStore running = CertificateTrustStore.of(source, check);
+        X509Certificate[] chain = {robot.x509()};
+
+        Files.writeString(authorities, Files.readString(robot.certificate()));
+        running.refresh();
+
+        running.checkRevoked(chain);
+        CertificateTrustStore restarted = CertificateTrustStore.of(source, check);
+        restarted.checkRevoked(chain);
+        Files.write(current, TestRevocations.of(robot, TOMORROW, robot));
+        restarted.refreshCrls();
+        assertThatThrownBy(() -> restarted.checkRevoked(chain)).hasMessageContaining("is revoked");
+    }
+
+    @Test
+    void crl_of_a_removed_ca_is_not_a_current_crl_of_its_successor() throws Exception {
+        Map<Path, byte[]> files = Map.of(
+                Path.of("removed.crl"), TestRevocations.of(sameSubject, TOMORROW.plus(1, ChronoUnit.DAYS)),
+                Path.of("successor.crl"), TestRevocations.of(robot, TOMORROW));
+        X509Certificate[] chain = {robot.x509()};
+        X509Certificate[] trusted = {other.x509()};
+        CertificateTrustStore.RevocationLists lists = CertificateTrustStore.RevocationLists.of(dir, files, trusted);
+
+        assertThatThrownBy(() -> lists.requireCurrent(chain, trusted, TOMORROW.plusSeconds(1)))
+                .isInstanceOf(CertificateException.class)
+                .hasMessageContaining("no current CRL");
+    }
+
     private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
         Path file = Path.of("some.crl");
         return CertificateTrustStore.RevocationLists.of(file, Map.of(file, list), new X509Certificate[0]);
