@@ -61,9 +61,11 @@ final class FrameEncoder {
     }
 
     private void writeSigned(ByteBuf out, byte[] frame, int length, boolean isStatus) {
+        // Sign first: if the buffer cannot grow, the peer then detects the gap and closes the link.
+        byte[] signature = mac.sign(frame, length, isStatus);
         out.writeInt(header(length + mac.bytes(), isStatus))
                 .writeBytes(frame, 0, length)
-                .writeBytes(mac.sign(frame, length, isStatus));
+                .writeBytes(signature);
     }
 
     private static int header(int length, boolean isStatus) {

@@ -126,6 +126,15 @@ class FrameEncoderTest {
     }
 
     @Test
+    void frame_that_failed_to_encode_is_not_completed_by_the_next() {
+        ByteBuf tooSmall = Unpooled.buffer(0, 100);
+        assertThatThrownBy(() -> encoder.append(tooSmall, new byte[BATCH + 1], false))
+                .isInstanceOf(IndexOutOfBoundsException.class);
+        assertRejected(encode(new byte[BATCH]));
+        assertThat(delivered).isEmpty();
+    }
+
+    @Test
     void limits_apply_to_batches_and_to_their_frames() {
         assertRejected(ByteBufUtil.getBytes(Unpooled.copyInt(BATCH + 17)));
         assertRejected(encode(new byte[FRAME_MAX + 1]));
