@@ -30,6 +30,11 @@ class TutorialsIT {
         server = workstation.startServer();
     }
 
+    private static void publishWorkers(int workers) {
+        CommandResult put = workstation.runInProcess("put", "orders/workers", String.valueOf(workers));
+        assertThat(put.exitCode()).as(put.output()).isZero();
+    }
+
     @Test
     @Order(1)
     void each_quick_start_program_holds_the_lock_and_receives_updates() throws Exception {
@@ -41,12 +46,12 @@ class TutorialsIT {
         assertThat(programs).hasSize(4);
         int workers = 2;
         for (String program : programs) {
-            workstation.runInProcess("put", "orders/workers", String.valueOf(workers));
+            publishWorkers(workers);
             // Either port of the server is enough: clients discover the other one.
             try (Program running = workstation.start("unset LATCHKEY_API\n" + program)) {
                 running.awaitOutput("workers: " + workers++);
                 assertThat(workstation.runInProcess("locks", "report").output()).contains("holds");
-                workstation.runInProcess("put", "orders/workers", String.valueOf(workers));
+                publishWorkers(workers);
                 running.awaitOutput("workers: " + workers++);
                 assertThat(running.awaitExit()).isZero();
             }
