@@ -194,7 +194,7 @@ final class NodeComponentFactory {
     List<WriteRule> writeRules(ClusterCapacity capacity, FeatureLevels features) {
         ClusterMembers members = membership();
         UndoRetention undoRetention = UndoRetention.whileMemoryIsFree(
-                tree -> features.supports(Feature.UNDO_RETENTION, members.of(tree)),
+                tree -> !features.hasOlderMember(Feature.UNDO_RETENTION, members.of(tree)),
                 tree -> capacity.bytesMax(members.of(tree)));
         return List.of(
                 new ClientPortAuthorizer(),
@@ -299,7 +299,7 @@ final class NodeComponentFactory {
     /** Returns whether all members of a tree's cluster support session bindings. */
     Predicate<DataTree> bindsSessions(FeatureLevels features) {
         ClusterMembers members = membership();
-        return tree -> features.supports(Feature.SESSION_BINDING, members.of(tree));
+        return tree -> !features.hasOlderMember(Feature.SESSION_BINDING, members.of(tree));
     }
 
     /** Returns the line to log once all ports are open. */

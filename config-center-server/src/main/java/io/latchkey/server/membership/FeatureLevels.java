@@ -2,22 +2,14 @@ package io.latchkey.server.membership;
 
 import io.latchkey.zab.core.QuorumConfig;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster's feature level: the lowest level that any member has last reported. A member whose level is unknown counts
- * as 0, except for safeguards. The level is derived instead of stored, so that a server can be rolled back. Thread-safe.
+ * as 0. The level is derived instead of stored, so that a server can be rolled back. Thread-safe.
  */
 public final class FeatureLevels {
-    /**
-     * The features that protect locks and data without being requested. No error would report their absence, so a member
-     * that has not started, or has failed before this server joined, must not disable them.
-     */
-    private static final Set<Feature> SAFEGUARDS =
-            Set.of(Feature.UNDO_RETENTION, Feature.DRAFT_VERSIONS, Feature.SESSION_BINDING, Feature.RANKED_CAMPAIGNS);
-
     private final int self;
     private final MemberReportedValues reported = new MemberReportedValues();
 
@@ -38,22 +30,24 @@ public final class FeatureLevels {
     }
 
     public boolean supports(Feature feature, QuorumConfig members) {
-        return members.ids().stream().noneMatch(id -> lacks(id, feature));
+        return level(members) >= feature.level;
     }
 
-    private boolean lacks(int server, Feature feature) {
-        return server != self && reported.get(server, SAFEGUARDS.contains(feature) ? feature.level : 0) < feature.level;
-    }
-
-    /** Returns whether a member has reported a lower level than the feature's. Ignores members that have never reported. */
+    /**
+     * Returns whether a member has reported a lower level than the feature's. Use it instead of {@link #supports} if no
+     * error would report the feature's absence: a member that has not started, or has failed before this server joined,
+     * must not silently disable a safeguard.
+     */
     public boolean hasOlderMember(Feature feature, QuorumConfig members) {
         return members.ids().stream().anyMatch(id -> id != self && reported.get(id, feature.level) < feature.level);
     }
 
     /** Returns the error message for a feature that is not available, or null if it is available. */
     public @Nullable String unsupportedReason(Feature feature, QuorumConfig members) {
-        List<Integer> lagging =
-                members.ids().stream().filter(id -> lacks(id, feature)).sorted().toList();
+        List<Integer> lagging = members.ids().stream()
+                .filter(id -> levelOf(id) < feature.level)
+                .sorted()
+                .toList();
         return lagging.isEmpty()
                 ? null
                 : feature.description + " requires feature level " + feature.level + ", but the cluster is at level "

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class FeatureLevelsTest {
     private static final QuorumConfig THREE = QuorumConfig.majorityOf(1, 2, 3);
@@ -50,16 +49,13 @@ class FeatureLevelsTest {
         assertThat(features.supports(Feature.UNDO_RETENTION, THREE)).isFalse();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"UNDO_RETENTION", "DRAFT_VERSIONS", "SESSION_BINDING", "RANKED_CAMPAIGNS"})
-    void only_a_member_that_reports_an_older_level_disables_a_safeguard(Feature safeguard) {
-        assertThat(features.supports(safeguard, THREE)).isTrue();
-        assertThat(features.unsupportedReason(safeguard, THREE)).isNull();
+    @Test
+    void a_member_is_older_only_if_it_has_reported_a_lower_level() {
+        assertThat(features.hasOlderMember(Feature.SESSION_BINDING, THREE)).isFalse();
 
-        features.reported().put(2, safeguard.level - 1);
+        features.reported().put(2, Feature.SESSION_BINDING.level - 1);
 
-        assertThat(features.supports(safeguard, THREE)).isFalse();
-        assertThat(features.unsupportedReason(safeguard, THREE)).endsWith("server 2");
+        assertThat(features.hasOlderMember(Feature.SESSION_BINDING, THREE)).isTrue();
     }
 
     @Test

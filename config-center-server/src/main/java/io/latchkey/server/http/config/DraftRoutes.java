@@ -183,7 +183,7 @@ public record DraftRoutes(HttpLoopContext loop, DraftPlans plans) {
     }
 
     private boolean hasUniqueVersions() {
-        return loop.unsupportedReason(Feature.DRAFT_VERSIONS) == null;
+        return !loop.hasOlderMember(Feature.DRAFT_VERSIONS);
     }
 
     private static Draft.Author author(ApiRequest request, Note note) {

@@ -70,7 +70,7 @@ record LeaseSessions(HttpLoopContext loop, AuthenticatedCaller caller) {
     Future<Boolean> bind(Session session) {
         SessionBinding binding = binding(session, loop.view().tree());
         boolean needed = binding == null
-                ? caller.isAuthenticated() && loop.unsupportedReason(Feature.SESSION_BINDING) == null
+                ? caller.isAuthenticated() && !loop.hasOlderMember(Feature.SESSION_BINDING)
                 : binding.credentials().stream().anyMatch(caller.authentication()::supersedes);
         if (!needed) {
             return Future.succeededFuture(true);

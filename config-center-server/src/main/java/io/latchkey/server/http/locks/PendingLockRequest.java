@@ -194,7 +194,7 @@ public final class PendingLockRequest {
     private void rankEntry(Session session, DataTree tree) {
         String prefix = CuratorLatches.withFirstRank(newEntry.prefix());
         var ranked = new Request.NewEntry(newEntry.queue(), newEntry.containers(), prefix, newEntry.data());
-        if (loop.unsupportedReason(Feature.RANKED_CAMPAIGNS) == null || ranked.findEntry(tree, session.id()) != null) {
+        if (!loop.hasOlderMember(Feature.RANKED_CAMPAIGNS) || ranked.findEntry(tree, session.id()) != null) {
             newEntry = ranked;
         }
     }

@@ -69,6 +69,14 @@ public record HttpLoopContext(
                 .unsupportedReason(feature, cluster().membership().of(latest()));
     }
 
+    /** Returns whether a member has reported a lower level than the feature's. Ignores members that have never reported. */
+    public boolean hasOlderMember(Feature feature) {
+        return cluster()
+                .status()
+                .features()
+                .hasOlderMember(feature, cluster().membership().of(latest()));
+    }
+
     /** Returns the pipeline for configuration changes. */
     public ConfigWriter writer() {
         return new ConfigWriter(view, dependencies.pending(), expansions(), this::wallClockMs);
