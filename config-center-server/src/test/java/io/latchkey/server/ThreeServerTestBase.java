@@ -54,6 +54,10 @@ public abstract class ThreeServerTestBase {
         return Map.of();
     }
 
+    protected NodeEnvironment environment() {
+        return NodeEnvironment.local();
+    }
+
     @BeforeAll
     void startAll(@TempDir Path directory) throws Exception {
         dir = directory;
@@ -85,7 +89,7 @@ public abstract class ThreeServerTestBase {
 
     /** Starts a server, on the same ports if it is a restart. */
     protected final void start(int id) throws Exception {
-        nodes.start(id, dir.resolve("node-" + id), settings.get(id));
+        nodes.start(id, nodes.config(id, dir.resolve("node-" + id), settings.get(id)), environment());
     }
 
     protected final void stop(int id) throws Exception {

@@ -315,7 +315,7 @@ public sealed interface RolloutWrite extends ConfigWrite {
      * Applies a user's action to the latest state of a rollout.
      *
      * @param seen the event count that the user saw, or -1 for any
-     * @param mayExcuse whether every server supports unverified rollouts
+     * @param mayExcuse false if a server has reported that it does not support unverified rollouts
      */
     record Control(String namespace, int number, UserAction action, int seen, long nowMs, boolean mayExcuse)
             implements RolloutWrite {

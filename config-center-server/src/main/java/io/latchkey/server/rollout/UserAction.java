@@ -27,7 +27,7 @@ public enum UserAction {
      * Returns the rollout after this action, or null if it is already in the requested state.
      *
      * @param mayAccept whether a resume may pass a step without evidence. Otherwise it only excuses the suspects
-     * @param mayExcuse whether every server supports unverified rollouts
+     * @param mayExcuse false if a server has reported that it does not support unverified rollouts
      * @throws ConfigWriteException if its state does not allow the action
      */
     @Nullable

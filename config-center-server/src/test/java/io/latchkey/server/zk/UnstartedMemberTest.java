@@ -8,13 +8,24 @@ import io.latchkey.client.LockLease;
 import io.latchkey.client.testing.FaultProxy;
 import io.latchkey.client.testing.Waiting;
 import io.latchkey.protocol.OpCode;
+import io.latchkey.server.NodeEnvironment;
 import io.latchkey.server.ThreeServerTestBase;
+import io.latchkey.server.common.ServerClock;
+import io.latchkey.server.settings.Setting;
+import io.latchkey.server.settings.Settings;
+import io.latchkey.zab.storage.DiskConfig;
+import io.latchkey.zab.storage.MemoryStorage;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
@@ -32,18 +43,75 @@ class UnstartedMemberTest extends ThreeServerTestBase {
     private static final int SHORT_MS = 4_000;
     private static final int LONG_MS = 40_000;
 
+    private final StoppedClock clock = new StoppedClock();
     private FaultProxy observer;
+
+    /** Starts without a jump, which would delay schedules. */
+    private static final class StoppedClock implements ServerClock {
+        private final long originMs = SYSTEM.wallMs();
+        private volatile long startedMs = Long.MAX_VALUE;
+
+        void start() {
+            startedMs = SYSTEM.monotonicMs();
+        }
+
+        @Override
+        public long wallMs() {
+            return originMs + monotonicMs();
+        }
+
+        @Override
+        public long monotonicMs() {
+            long nowMs = SYSTEM.monotonicMs();
+            return nowMs - Math.min(nowMs, startedMs);
+        }
+
+        @Override
+        public void every(Vertx vertx, long periodMs, Supplier<Future<?>> task) {
+            SYSTEM.every(vertx, periodMs, task);
+        }
+    }
+
+    @Override
+    protected NodeEnvironment environment() {
+        return new NodeEnvironment() {
+            @Override
+            public MemoryStorage open(DiskConfig config) {
+                return MemoryStorage.empty();
+            }
+
+            @Override
+            public ServerClock clock() {
+                return clock;
+            }
+        };
+    }
+
+    @Override
+    protected Map<Setting<?>, String> settings(int id, Path directory) {
+        return Map.of(Settings.CLIENT_ROLLOUT_GRACE_MS, "100");
+    }
 
     @BeforeAll
     void addObserver() throws Exception {
-        JsonArray changes = JsonArray.of(JsonObject.of("key", "scheduled", "value", "1"));
-        String at = Instant.now().plusSeconds(15).toString();
-        post("namespaces/orders/rollouts", JsonObject.of("changes", changes, "at", at), basic("ann", PASSWORD));
+        createRollout(
+                "scheduled", "at", Instant.ofEpochMilli(clock.wallMs() + 1).toString());
+        createRollout("unobserved", "steps", JsonArray.of("all"));
         observer = new FaultProxy(clientPort(1));
         observer.refuse();
         JsonObject member = JsonObject.of("address", observer.address(), "kind", "OBSERVER");
         HttpResponse<String> added = put(1, "/api/v1/cluster/members/4", member, ADMIN_KEY_HEADER);
         assertThat(added.statusCode()).as(added.body()).isEqualTo(200);
+        for (int id : ALL) {
+            sync(id);
+        }
+        assertThat(status(1, "GET", KEYS + "scheduled", ADMIN_KEY_HEADER)).isEqualTo(404);
+        clock.start();
+    }
+
+    private void createRollout(String key, String option, Object value) {
+        JsonArray changes = JsonArray.of(JsonObject.of("key", key, "value", "1"));
+        post("namespaces/orders/rollouts", JsonObject.of("changes", changes, option, value), basic("ann", PASSWORD));
     }
 
     @AfterAll
@@ -115,6 +183,35 @@ class UnstartedMemberTest extends ThreeServerTestBase {
     @Test
     void scheduled_release_is_published() throws Exception {
         until("the key exists", () -> status(1, "GET", KEYS + "scheduled", ADMIN_KEY_HEADER) == 200);
+    }
+
+    @Test
+    void resume_without_evidence_marks_the_rollout_as_unverified() throws Exception {
+        String rollout = "namespaces/orders/rollouts/2";
+        until(
+                "the rollout has paused",
+                () -> json(get(1, "/api/v1/" + rollout, ADMIN_KEY_HEADER))
+                        .getString("state")
+                        .equals("paused"));
+
+        JsonObject resumed = post(rollout + "/resume", new JsonObject(), basic("ann", PASSWORD));
+
+        assertThat(resumed.getBoolean("unverified")).isTrue();
+    }
+
+    @Test
+    void draft_version_is_not_reused() {
+        JsonObject save = JsonObject.of("changes", JsonArray.of(JsonObject.of("key", "draft", "value", "1")));
+        String ann = basic("ann", PASSWORD);
+        post("namespaces/orders/drafts", save, ann);
+        assertThat(status(1, "DELETE", "/api/v1/namespaces/orders/drafts/draft", ann))
+                .isEqualTo(204);
+
+        JsonObject second = post("namespaces/orders/drafts", save, ann)
+                .getJsonArray("drafts")
+                .getJsonObject(0);
+
+        assertThat(second.getInteger("version")).isGreaterThan(1);
     }
 
     @Test

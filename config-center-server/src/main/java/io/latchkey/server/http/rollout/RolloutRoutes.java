@@ -219,7 +219,7 @@ public record RolloutRoutes(HttpLoopContext loop) {
                 action,
                 BodyFields.expectedVersion(body),
                 loop.wallClockMs(),
-                loop.unsupportedReason(Feature.UNVERIFIED_ROLLOUTS) == null);
+                !loop.hasOlderMember(Feature.UNVERIFIED_ROLLOUTS));
         new ConfigWriteService(loop)
                 .applyAndRespond(
                         request,
