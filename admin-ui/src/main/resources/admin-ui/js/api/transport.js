@@ -79,7 +79,7 @@ export const READ_TIMEOUT_MS = 30_000;
 /** Like `fetch`, but with a timeout that excludes the transfer of the body, which can be slow. @param {number} ms 0 for none */
 function fetchWithin(ms, url, { signal, ...request }) {
   const timeout = new AbortController();
-  const timer = ms && setTimeout(() => timeout.abort(new NetworkError(t('timedOut', { n: ms / 1000 }))), ms);
+  const timer = ms && setTimeout(() => timeout.abort(new NetworkError(t('request.timeout', { n: ms / 1000 }))), ms);
   // A browser without AbortSignal.any must still be able to cancel a long poll.
   const either = signal ? AbortSignal.any?.([signal, timeout.signal]) ?? signal : timeout.signal;
   return fetch(url, { ...request, signal: either }).finally(() => clearTimeout(timer));
