@@ -85,11 +85,11 @@ class SignInTest extends AuthenticatedServerTestBase {
         List<Integer> statuses = IntStream.range(0, 200)
                 .mapToObj(i -> guess("una", "horse " + i, "192.0.2.66"))
                 .toList();
-        assertThat(statuses).startsWith(401).endsWith(429);
+        // A delay can elapse before any guess, so FailedSignInTest checks individual attempts at a fixed time.
+        assertThat(statuses).startsWith(401).contains(429);
         assertThat(statuses.stream().filter(status -> status == 401))
                 .as("passwords that were verified")
                 .hasSizeLessThan(20);
-        assertThat(guess("una", PASSWORD, "192.0.2.66")).isEqualTo(429);
         assertThat(guess("una", PASSWORD, "192.0.2.1"))
                 .as("from the user's usual address")
                 .isEqualTo(200);
