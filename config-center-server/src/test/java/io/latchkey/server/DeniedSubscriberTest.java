@@ -180,6 +180,45 @@ class DeniedSubscriberTest extends HeldValuesTestBase {
     }
 
     @Test
+    void rule_that_hides_a_key_with_a_gray_deletion_changes_nothing() throws Exception {
+        ConfigView view = ready();
+        startGray(JsonObject.of("key", "limit", "delete", true));
+        awaitLive(view, Map.of("db/url", "prod"));
+        rule("read shop/db/");
+        publish("db/url", "next");
+        awaitLive(view, Map.of("db/url", "next"));
+    }
+
+    @Test
+    void acl_that_hides_a_key_with_a_gray_deletion_changes_nothing() throws Exception {
+        admin.ok("DELETE", "access/roles/anonymous", "");
+        ConfigView view = ready();
+        startGray(JsonObject.of("key", "limit", "delete", true));
+        awaitLive(view, Map.of("db/url", "prod"));
+        setAcl("limit", ZooDefs.Perms.ADMIN);
+        publish("db/url", "next");
+        awaitLive(view, Map.of("db/url", "next"));
+    }
+
+    @Test
+    void rule_that_hides_a_key_of_a_gray_release_makes_the_view_stale() throws Exception {
+        ConfigView view = ready();
+        Map<String, String> gray = Map.of("limit", "500", "db/url", "prod", "new", "1");
+        startGray(JsonObject.of("key", "new", "value", "1"));
+        awaitLive(view, gray);
+        admin.ok("PUT", ROLE, "{\"rules\":[\"read shop/db/\",\"read shop/limit\"]}");
+        awaitCause(view, DENIED);
+        assertThat(view.snapshot()).isEqualTo(gray);
+        rule("read shop/");
+        awaitLive(view, gray);
+    }
+
+    private void startGray(JsonObject change) {
+        JsonObject gray = JsonObject.of("addresses", JsonArray.of("127.0.0.1"), "changes", JsonArray.of(change));
+        admin.ok("POST", SHOP + "/gray", gray.encode());
+    }
+
+    @Test
     void denial_does_not_reveal_whether_a_key_exists() {
         rule("read shop/db/");
         assertThat(poll("", "limit").body())

@@ -13,13 +13,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** Tracks one client's gray values: those it should have and those it has been sent. Confined to one thread. */
 public final class GrayOverlay {
     private final GrayReleaseStore releases;
     private final ConfigSubscriber subscriber;
-    /** The keys for which the client has a gray value, with the zxid of each. */
-    private final Map<String, Long> sent = new HashMap<>();
+    /** The gray changes that the client has, by key. */
+    private final Map<String, Sent> sent = new HashMap<>();
+
+    private record Sent(long zxid, boolean isDeletion) {
+        static Sent of(KeyChange change) {
+            return new Sent(change.revision().zxid(), change.isDeletion());
+        }
+    }
 
     public GrayOverlay(GrayReleaseStore releases, ConfigSubscriber subscriber) {
         this.releases = releases;
@@ -61,7 +68,7 @@ public final class GrayOverlay {
         }
         List<KeyChange> changes = new ArrayList<>();
         now.forEach((key, value) -> {
-            if (!Long.valueOf(value.revision().zxid()).equals(sent.get(key))) {
+            if (!Sent.of(value).equals(sent.get(key))) {
                 changes.add(value);
             }
         });
@@ -87,6 +94,20 @@ public final class GrayOverlay {
     /** Records that the client has exactly these gray values. */
     public void markSent(Map<String, KeyChange> values) {
         sent.clear();
-        values.forEach((key, value) -> sent.put(key, value.revision().zxid()));
+        values.forEach((key, value) -> sent.put(key, Sent.of(value)));
+    }
+
+    /** Returns whether the client has received a gray deletion of the key. */
+    public boolean isDeleted(String key) {
+        Sent change = sent.get(key);
+        return change != null && change.isDeletion();
+    }
+
+    /** Returns a sample of the matching keys that have a published or gray value on the client. */
+    public HeldKeys heldKeys(DataTree tree, Predicate<String> matches) {
+        Predicate<String> held = key -> !isDeleted(key) && matches.test(key);
+        return HeldKeys.matching(tree, subscriber.namespace(), held)
+                .and(HeldKeys.of(sent.keySet().stream().filter(held).toList()))
+                .sample();
     }
 }

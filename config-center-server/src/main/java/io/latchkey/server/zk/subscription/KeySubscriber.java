@@ -107,8 +107,8 @@ final class KeySubscriber implements ChangeSubscriber {
         confirmsDeletions = request.heldKeys() != null;
         paced = request.cursor() != null;
         resumePoint = new ResumePoint(request, subscriber, loop.deliveries);
-        access = new SubscriptionAccess(subscriber, request, connection.readFilter(), loop.view.tree());
         overlay = new GrayOverlay(loop.grayReleases, subscriber);
+        access = new SubscriptionAccess(subscriber, overlay, request, connection.readFilter(), loop.view.tree());
         feed = new ChangeSubscription(loop.dispatcher, subscriber.namespace(), this, resumePoint.zxid());
     }
 

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.latchkey.server.config.ConfigKey;
 import io.latchkey.server.config.ConfigTree;
 import io.latchkey.server.delivery.ConfigSubscriber;
+import io.latchkey.server.delivery.GrayOverlay;
 import io.latchkey.server.delivery.HeldKeys;
 import io.latchkey.server.delivery.SubscriptionCursor;
 import io.latchkey.server.delivery.Withheld;
@@ -36,6 +37,7 @@ final class SubscriptionAccess {
             .build();
 
     private final ConfigSubscriber subscriber;
+    private final GrayOverlay overlay;
     private final String path;
     private ClientReadFilter filter;
     private long rulesZxid;
@@ -47,8 +49,13 @@ final class SubscriptionAccess {
     private boolean delivered;
 
     SubscriptionAccess(
-            ConfigSubscriber subscriber, ClientRequest.Subscribe request, ClientReadFilter filter, DataTree tree) {
+            ConfigSubscriber subscriber,
+            GrayOverlay overlay,
+            ClientRequest.Subscribe request,
+            ClientReadFilter filter,
+            DataTree tree) {
         this.subscriber = subscriber;
+        this.overlay = overlay;
         this.path = request.path();
         this.filter = filter;
         this.rulesZxid = rulesZxid(tree, filter);
@@ -137,9 +144,8 @@ final class SubscriptionAccess {
             return false;
         }
         if (delivered) {
-            hide(HeldKeys.matching(
+            hide(overlay.heldKeys(
                     tree,
-                    subscriber.namespace(),
                     name -> subscriber.subscribesTo(name)
                             && mayRead(before, key(name), tree)
                             && !mayRead(key(name), tree)));
@@ -152,7 +158,7 @@ final class SubscriptionAccess {
         if (!subscriber.subscribesTo(key.key()) || mayRead(key, before) == mayRead(key, after)) {
             return false;
         }
-        if (!mayRead(key, after)) {
+        if (!mayRead(key, after) && !overlay.isDeleted(key.key())) {
             hide(HeldKeys.of(List.of(key.key())));
         }
         return true;
