@@ -1,5 +1,6 @@
 package io.latchkey.testing.model;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,8 @@ final class Explorer {
 
     static final String UNEXPECTED = "the step failed with ";
     private static final int SHRINK_RUNS_MAX = 300;
+    /** A violation that is detected by a timeout takes minutes in every run. */
+    private static final Duration SHRINK_TIME_MAX = Duration.ofMinutes(10);
 
     /** @param steps the steps up to and including the one that failed */
     record Failure(Violation violation, List<Run.Step> steps, List<String> trace) {}
@@ -82,10 +85,14 @@ final class Explorer {
     static Failure shrink(Failure failure) {
         Failure smallest = failure;
         int runs = 0;
+        long deadline = System.nanoTime() + SHRINK_TIME_MAX.toNanos();
         for (int size = failure.steps().size() / 2;
                 size > 0;
                 size = Math.min(size / 2, smallest.steps().size() / 2)) {
             for (int from = 0; from + size < smallest.steps().size() && runs++ < SHRINK_RUNS_MAX; ) {
+                if (System.nanoTime() - deadline > 0) {
+                    return smallest;
+                }
                 List<Run.Step> fewer = new ArrayList<>(smallest.steps());
                 fewer.subList(from, from + size).clear();
                 Failure again = run(fewer, new HashSet<>());
