@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedClientsTest {
     private static final Path CLIENTS = Path.of("target", "generated-clients");
 
-    /** A program that uses the generated Java client. */
+    /** Uses the generated Java client. It names its arguments, so that a new optional parameter does not affect it. */
     private static final String PROGRAM = """
             import client.ApiClient;
             import client.ApiException;
@@ -54,17 +54,24 @@ class GeneratedClientsTest {
                 }
 
                 private static String configuration(ConfigurationApi api) throws ApiException {
-                    api.putKey("app", "a b/c+d", "one", null, "*", "ann", null, null);
-                    api.putValue("app", "a b/c+d", "two", "\\"1\\"", null, "ann", null, null);
-                    return api.getKey("app", "a b/c+d", null, null, null, null).getValue()
-                            + api.getValue("app", "a b/c+d", null, null, null, null).getVersion();
+                    String key = "a b/c+d";
+                    api.putKey(ConfigurationApi.APIPutKeyRequest.newBuilder()
+                            .namespace("app").key(key).body("one").ifNoneMatch("*").latchkeyAuthor("ann").build());
+                    api.putValue(ConfigurationApi.APIPutValueRequest.newBuilder()
+                            .namespace("app").key(key).body("two").ifMatch("\\"1\\"").latchkeyAuthor("ann").build());
+                    var byKey = ConfigurationApi.APIGetKeyRequest.newBuilder().namespace("app").key(key).build();
+                    var byValue = ConfigurationApi.APIGetValueRequest.newBuilder().namespace("app").key(key).build();
+                    return api.getKey(byKey).getValue() + api.getValue(byValue).getVersion();
                 }
 
                 private static Boolean lock(LocksApi api) throws ApiException {
-                    String lease = api.openLease(new OpenLeaseRequest().ttlMs(20_000)).getLease();
-                    LockHold hold = api.acquireLock("orders/42", new AcquireLockRequest().lease(lease));
+                    String lease = api.openLease(LocksApi.APIOpenLeaseRequest.newBuilder()
+                            .openLeaseRequest(new OpenLeaseRequest().ttlMs(20_000)).build()).getLease();
+                    LockHold hold = api.acquireLock(LocksApi.APIAcquireLockRequest.newBuilder()
+                            .lock("orders/42").acquireLockRequest(new AcquireLockRequest().lease(lease)).build());
                     ReleaseLockRequest release = new ReleaseLockRequest().lease(lease).token(hold.getToken());
-                    return api.releaseLock("orders/42", release).getReleased();
+                    return api.releaseLock(LocksApi.APIReleaseLockRequest.newBuilder()
+                            .lock("orders/42").releaseLockRequest(release).build()).getReleased();
                 }
             }
             """;
