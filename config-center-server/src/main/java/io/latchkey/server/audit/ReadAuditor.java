@@ -119,17 +119,12 @@ public final class ReadAuditor {
         return audited(tree).contains(namespace);
     }
 
-    /** Returns whether any namespace audits reads. */
-    public boolean isEnabled(DataTree tree) {
-        return !audited(tree).isEmpty();
-    }
-
     /**
-     * The history and drafts of a deleted namespace stay readable, even if it
+     * Returns the namespaces that audit reads. The history and drafts of a deleted namespace stay readable, even if it
      * is created again, so its setting applies for as long as it is archived.
      */
     @SuppressWarnings("ReferenceEquality") // An unchanged subtree is the same object.
-    private Set<String> audited(DataTree tree) {
+    public Set<String> audited(DataTree tree) {
         ZNode settings = tree.node(NamespaceSettings.ROOT);
         ZNode archive = tree.node(NamespaceMetadataWrite.ROOT);
         AuditedNamespaces last = marked;

@@ -117,6 +117,34 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
     void client_port_reads_are_audited() throws Exception {
         createUserWithRules("tom", "read orders/pool.max");
         put("/api/v1/namespaces/orders/settings", new JsonObject().put("auditReads", true), admin);
+        try (ZooKeeper client = connectToClientPort("tom")) {
+            assertThat(client.getData("/config/orders/pool.max", false, null)).isNotEmpty();
+            assertThatThrownBy(() -> client.getData("/config/orders/db/url", false, null))
+                    .isInstanceOf(KeeperException.NoAuthException.class);
+        }
+        assertThat(reads("tom"))
+                .containsExactlyInAnyOrder(
+                        "client port config:orders/pool.max done", "client port config:orders/db/url refused");
+    }
+
+    @Test
+    void client_port_read_is_audited_although_it_was_also_made_before_auditing_was_enabled() throws Exception {
+        createUserWithRules("uma", "read payroll/");
+        call(HttpMethod.PUT, "/api/v1/namespaces/payroll/keys/pin", "1234", "Authorization", admin);
+        JsonObject audited = new JsonObject().put("auditReads", true);
+        put("/api/v1/namespaces/orders/settings", audited, admin); // Otherwise the port ignores all reads.
+        try (ZooKeeper client = connectToClientPort("uma")) {
+            client.getData("/config/payroll/pin", false, null);
+            assertThat(reads("uma")).isEmpty();
+
+            put("/api/v1/namespaces/payroll/settings", audited, admin);
+            client.sync("/config");
+            client.getData("/config/payroll/pin", false, null);
+        }
+        assertThat(reads("uma")).containsExactly("client port config:payroll/pin done");
+    }
+
+    private ZooKeeper connectToClientPort(String user) throws Exception {
         put("/api/v1/access/roles/anonymous", new JsonObject().put("rules", List.of()), admin);
         ZkServer clients = HttpTestClient.join(ZkServer.start(
                 http.vertx(),
@@ -126,14 +154,8 @@ class ReadAuditorTest extends AuthenticatedServerTestBase {
                 server.engine(),
                 new ClusterMembers(QuorumConfig.majorityOf(1)),
                 new DeliveryTable(System::currentTimeMillis)));
-        try (ZooKeeper client = new ZooKeeper("127.0.0.1:" + clients.port(), 40_000, event -> {})) {
-            client.addAuthInfo("digest", ("tom:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
-            assertThat(client.getData("/config/orders/pool.max", false, null)).isNotEmpty();
-            assertThatThrownBy(() -> client.getData("/config/orders/db/url", false, null))
-                    .isInstanceOf(KeeperException.NoAuthException.class);
-        }
-        assertThat(reads("tom"))
-                .containsExactlyInAnyOrder(
-                        "client port config:orders/pool.max done", "client port config:orders/db/url refused");
+        ZooKeeper client = new ZooKeeper("127.0.0.1:" + clients.port(), 40_000, event -> {});
+        client.addAuthInfo("digest", (user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+        return client;
     }
 }

@@ -21,8 +21,8 @@ public final class ReadAuditCache {
     private final Set<ReportedRead> reported = new HashSet<>();
     private long hour;
     private @Nullable DataTree tree;
-    /** Whether that tree has any audited namespace. */
-    private boolean enabled;
+    /** The audited namespaces of that tree. */
+    private Set<String> namespaces = Set.of();
 
     /** @param signIns null if authentication is disabled, in which case no reader is known */
     public ReadAuditCache(@Nullable PasswordChecker signIns) {
@@ -49,9 +49,13 @@ public final class ReadAuditCache {
             return;
         } else if (now != tree) {
             tree = now;
-            enabled = reads.isEnabled(now);
+            Set<String> audited = reads.audited(now);
+            if (!audited.equals(namespaces)) {
+                reported.clear(); // The auditor has ignored the reads of other namespaces.
+            }
+            namespaces = audited;
         }
-        if (enabled && (path.startsWith("/config/") || path.startsWith("/latchkey/"))) {
+        if (!namespaces.isEmpty() && (path.startsWith("/config/") || path.startsWith("/latchkey/"))) {
             audit(reads, now, path, allowed, caller);
         }
     }
