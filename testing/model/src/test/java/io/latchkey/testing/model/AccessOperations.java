@@ -176,9 +176,15 @@ final class AccessOperations {
     }
 
     static String openLease(Run run, Actor actor) {
-        return run.send(actor, "POST", "/api/v1/leases", JSON, "{\"ttlMs\":40000}")
+        boolean ignoresToken = run.writesToFollowerWithoutUsers();
+        String lease = run.send(actor, "POST", "/api/v1/leases", JSON, "{\"ttlMs\":40000}")
                 .json()
                 .getString("lease");
+        if (ignoresToken && lease != null) {
+            // Like a lease that predates the first user, this one is bound to a credential by its first use.
+            Invariant.OUTCOMES.check(renews(run, run.accounts.get(actor), lease), () -> "a new lease was not renewed");
+        }
+        return lease;
     }
 
     private static boolean renews(Run run, Account account, String lease) {
