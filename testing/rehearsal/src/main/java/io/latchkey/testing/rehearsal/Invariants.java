@@ -22,6 +22,15 @@ final class Invariants {
 
     private record Step(Operation operation, long start, long end, Set<String> deployed) {}
 
+    private record EarlierReleaseStop(long start, long end, List<String> distant) {
+        boolean explains(Observation failure) {
+            return failure.subject().equals(Workload.PUBLISH)
+                    && distant.contains(failure.application())
+                    && failure.start() <= end
+                    && failure.end() >= start;
+        }
+    }
+
     /** The two invariants that {@link Fleet} checks during the run, because the operator waits for them. */
     final CheckResult reporting = new CheckResult("stale is reported");
 
@@ -32,6 +41,7 @@ final class Invariants {
 
     private final List<Publication> publications = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
+    private final List<EarlierReleaseStop> earlierReleaseStops = new ArrayList<>();
     private final Duration interruptionMax;
 
     Invariants(Duration interruptionMax) {
@@ -46,6 +56,14 @@ final class Invariants {
     /** @param deployed the applications that the operation restarted */
     void performed(Operation operation, long start, long end, Set<String> deployed) {
         steps.add(new Step(operation, start, end, deployed));
+    }
+
+    /**
+     * Allows a publish of the distant applications to fail while a server of the earlier release stops. That release
+     * waits only 250 ms for the first request of a new connection, which is less than their TLS handshake takes.
+     */
+    void stoppedEarlierRelease(long start, long end, List<String> distant) {
+        earlierReleaseStops.add(new EarlierReleaseStop(start, end, distant));
     }
 
     Analysis check(List<Observation> observations, List<String> problems) {
@@ -161,9 +179,9 @@ final class Invariants {
                         && step.end() >= from);
     }
 
-    private static boolean isAllowed(Observation failure, Impact impact) {
+    private boolean isAllowed(Observation failure, Impact impact) {
         return switch (impact) {
-            case NONE -> false;
+            case NONE -> earlierReleaseStops.stream().anyMatch(stop -> stop.explains(failure));
             case UNANSWERED_PUBLISH -> failure.subject().equals(Workload.PUBLISH);
             case INTERRUPTION -> failure.kind() == Kind.FAILED;
             case OUTAGE -> true;

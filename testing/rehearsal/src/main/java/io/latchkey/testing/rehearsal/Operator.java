@@ -147,8 +147,16 @@ final class Operator {
     private void upgrade(List<Integer> servers) throws IOException, InterruptedException {
         cluster.run("latchkey backup backups --keep 14 && latchkey leader transfer --to " + servers.get(2));
         cluster.install(latest);
+        List<String> distant = fleet.applications.stream()
+                .filter(application -> application.route == Route.DISTANT)
+                .map(application -> application.name)
+                .toList();
         for (int id : servers) {
-            restart(List.of(id));
+            long stopping = transcript.now();
+            cluster.stop(id, false);
+            invariants.stoppedEarlierRelease(stopping, transcript.now(), distant);
+            cluster.start(List.of(id));
+            cluster.until("latchkey status");
             verify();
         }
         for (Application application : fleet.applications) {

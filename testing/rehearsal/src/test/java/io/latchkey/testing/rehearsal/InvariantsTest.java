@@ -49,6 +49,26 @@ class InvariantsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "distant, FAILED 5 15 publish error, VALID",
+        "direct, FAILED 5 15 publish error, INVALID",
+        "distant, FAILED 5 15 dispatcher error, INVALID",
+        "distant, FAILED 5 9 publish error, INVALID",
+        "distant, FAILED 21 25 publish error, INVALID"
+    })
+    void a_stop_of_the_earlier_release_excuses_only_a_concurrent_distant_publish(
+            String application, String line, Verdict verdict) {
+        invariants.stoppedEarlierRelease(10, 20, List.of("distant"));
+        invariants.performed(Operation.UPGRADE, 0, 100, Set.of());
+        List<Observation> observations = List.of(Observation.parse(application, "@ " + line, 0));
+
+        assertThat(invariants.check(observations, List.of()).results())
+                .filteredOn(result -> result.name().equals("availability"))
+                .extracting(CheckResult::verdict)
+                .containsExactly(verdict);
+    }
+
+    @ParameterizedTest
     @CsvSource({"7, 1000, 2000, VALID", "8, 1000, 2000, INVALID", "7, 1500, 2000, INVALID", "7, 1000, 1500, INVALID"})
     void history_must_cover_each_observed_hold(int token, int startMs, int endMs, Verdict verdict) throws Exception {
         Observation held = Observation.parse("java", "@ HELD 1000000000 2000000000 job 7", 0);
