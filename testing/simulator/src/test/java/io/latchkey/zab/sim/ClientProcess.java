@@ -46,6 +46,7 @@ final class ClientProcess implements Network {
     private @Nullable ClientSocket socket;
     private @Nullable Throwable failure;
     private Supplier<String> addresses = () -> SimConnection.LOOPBACK;
+    private Consumer<String> onAddressUsed = address -> {};
     private @Nullable SlowLink link;
     private Runnable afterEachTurn = () -> {};
     private boolean running;
@@ -142,9 +143,19 @@ final class ClientProcess implements Network {
         }));
     }
 
-    /** Sets the source of the address of each connection. */
-    void setAddresses(Supplier<String> source) {
+    /**
+     * Sets the source of the address of each connection.
+     *
+     * @param used receives the address of each request. It need not be the newest, because a session that is about to
+     *     expire opens additional connections
+     */
+    void setAddresses(Supplier<String> source, Consumer<String> used) {
         addresses = source;
+        onAddressUsed = used;
+    }
+
+    void onRequest(SimConnection connection) {
+        onAddressUsed.accept(connection.clientAddress());
     }
 
     void setLink(@Nullable SlowLink slow) {

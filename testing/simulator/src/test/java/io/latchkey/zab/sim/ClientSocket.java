@@ -107,6 +107,7 @@ final class ClientSocket implements Connection, SimConnection.Client {
         if (xid >= 0) {
             Op op = RequestFrames.decode(in, sessionId, process.sim().clients().completed());
             outstanding.add(new Outstanding(xid, op));
+            process.onRequest(connection);
             process.lockCoverage().onRequest(op, process.turn(), process.turn() == attachedTurn);
         }
     }

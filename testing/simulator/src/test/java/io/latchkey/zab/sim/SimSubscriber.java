@@ -41,7 +41,7 @@ final class SimSubscriber {
         random = process.simRandom();
         verdict = new Verdict(process.sim().clock());
         zone = random.between(1, 2);
-        process.setAddresses(this::nextAddress);
+        process.setAddresses(this::nextAddress, used -> address = used);
     }
 
     String name() {
@@ -51,9 +51,9 @@ final class SimSubscriber {
     private String nextAddress() {
         zone = random.oneIn(4) ? 3 - zone : zone;
         int number = appliedAtConnect.size();
-        address = "10." + zone + "." + number / 256 + "." + number % 256;
-        appliedAtConnect.put(address, Math.max(0, applied.size() - 1));
-        return address;
+        String next = "10." + zone + "." + number / 256 + "." + number % 256;
+        appliedAtConnect.put(next, Math.max(0, applied.size() - 1));
+        return next;
     }
 
     void start(int sessionTimeoutMs) {
