@@ -13,7 +13,9 @@ import io.latchkey.zab.tree.Result;
 import io.latchkey.zab.tree.Session;
 import io.latchkey.zab.tree.Txn;
 import io.latchkey.zab.tree.Txn.TxnRecord;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Checks that a leader expires each session neither before nor long after its timeout. */
@@ -28,6 +30,8 @@ final class SessionTimeouts implements ZabServer.Subscriber {
     private final Map<Long, Long> heartbeatMs = new HashMap<>();
     /** An upper bound for the tick of each session's last heartbeat. Ticks stop while the process is paused. */
     private final Map<Long, Long> heartbeatTick = new HashMap<>();
+    /** The sessions whose local renewals wait for the end of the turn. */
+    private final List<Long> queuedRenewals = new ArrayList<>();
 
     private DataTree tree = DataTree.empty();
     private boolean leading;
@@ -72,7 +76,20 @@ final class SessionTimeouts implements ZabServer.Subscriber {
         }
     }
 
-    void onHeartbeat(long session) {
+    /**
+     * A renewal reaches the leader at the end of its turn, after the tick. If that tick expires the session, the renewal
+     * is too late, and {@link LeaseDeadlines} checks that it is not acknowledged.
+     */
+    void onRenewalQueued(long session) {
+        queuedRenewals.add(session);
+    }
+
+    void onRenewalsSent() {
+        queuedRenewals.forEach(this::onHeartbeat);
+        queuedRenewals.clear();
+    }
+
+    private void onHeartbeat(long session) {
         heartbeatMs.put(session, sim.clock().nowMs());
         heartbeatTick.put(session, ticks);
     }

@@ -148,7 +148,7 @@ final class SimEngine implements ZabServer {
             }
         }
         timeouts.onTouched(input.touches);
-        input.syncs.forEach(sync -> timeouts.onHeartbeat(sync.sessionId()));
+        input.syncs.forEach(sync -> timeouts.onRenewalQueued(sync.sessionId()));
         replica.route(input, budget);
     }
 
@@ -161,6 +161,12 @@ final class SimEngine implements ZabServer {
         zab.limitHistory(node.config().diffBytesMax());
         timeouts.check(replica::onTick);
         staleReads.afterTick(replica.state().serving());
+    }
+
+    /** Sends what has waited for the end of the turn, which includes the heartbeats of renewals. */
+    void sendWaiting() {
+        timeouts.onRenewalsSent();
+        replica.sendWaiting();
     }
 
     void onPeerFrame() {

@@ -340,7 +340,7 @@ final class SimNode implements Effects, SimNetwork.End, SimDisk.Listener {
                 return;
             }
             sim.checkers().onDrained(this);
-            replica.sendWaiting();
+            engine().sendWaiting();
         } while (!zab.outbox().isEmpty());
         replica.endTurn();
         links.flush();
