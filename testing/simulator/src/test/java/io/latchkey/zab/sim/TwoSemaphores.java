@@ -3,6 +3,7 @@ package io.latchkey.zab.sim;
 import io.latchkey.client.AcquireOptions;
 import io.latchkey.client.LockClient;
 import io.latchkey.client.LockLease;
+import io.latchkey.client.internal.session.ResultCode;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -80,16 +81,19 @@ final class TwoSemaphores implements Workload {
             throw new IllegalStateException("the client waits before it is connected");
         }
         int[] missing = {SEMAPHORES.size()};
+        Runnable finished = () -> {
+            if (--missing[0] == 0) {
+                holder.later(random.between(1, 100), this::begin);
+            }
+        };
         for (String name : SEMAPHORES) {
-            acquire(
-                    waiter,
-                    open,
-                    name,
-                    lease -> waiter.await(lease.releaseAsync(), (done, failure) -> {
-                        if (--missing[0] == 0) {
-                            holder.later(random.between(1, 100), this::begin);
-                        }
-                    }));
+            acquire(waiter, open, name, lease -> {
+                if (lease == null) {
+                    finished.run();
+                } else {
+                    waiter.await(lease.releaseAsync(), (done, failure) -> finished.run());
+                }
+            });
         }
     }
 
@@ -101,15 +105,21 @@ final class TwoSemaphores implements Workload {
         }
     }
 
-    private void acquire(ClientProcess process, LockClient client, String name, Consumer<LockLease> then) {
+    /** @param then receives the lease, or null if the data limit has rejected the request after {@link #finish} */
+    private void acquire(ClientProcess process, LockClient client, String name, Consumer<@Nullable LockLease> then) {
         process.await(
                 client.semaphore(name, PERMITS).acquireAsync(1, AcquireOptions.waitForever()), (lease, failure) -> {
-                    if (lease == null) {
-                        acquire(process, client, name, then); // its session has ended
+                    if (lease == null && (working || !isAtDataLimit(failure))) {
+                        acquire(process, client, name, then); // for example, its session has ended
                     } else {
                         then.accept(lease);
                     }
                 });
+    }
+
+    /** The other clients may never free memory, so no retry has to succeed. {@link DataLimitChecks} checks the rejection. */
+    private static boolean isAtDataLimit(@Nullable Throwable failure) {
+        return String.valueOf(failure).contains(ResultCode.QUOTA_EXCEEDED.description());
     }
 
     @Override
@@ -133,6 +143,7 @@ final class TwoSemaphores implements Workload {
 
     @Override
     public String toString() {
-        return "who waits for two semaphores of one session, in session " + Long.toHexString(waiter.session());
+        return "a round with two semaphores has not completed: the holder has session "
+                + Long.toHexString(holder.session()) + ", and the waiter " + Long.toHexString(waiter.session());
     }
 }
