@@ -192,7 +192,7 @@ public final class SchemaValidator {
         return value == null || value instanceof Number || value instanceof Boolean ? value : value.toString();
     }
 
-    /** The library compares all pairs of elements for {@code uniqueItems}, without calling back. */
+    /** For {@code uniqueItems}, the library compares all elements with equal hash codes, without calling back. */
     private final class MeteredList extends AbstractList<@Nullable Object> {
         private final List<@Nullable Object> elements;
 

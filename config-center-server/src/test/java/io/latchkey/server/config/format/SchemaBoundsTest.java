@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Each of these validations would not finish in years, or would overflow the stack, without its bound. */
 @Tag("e2e")
@@ -58,9 +59,14 @@ class SchemaBoundsTest {
     }
 
     @Test
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // The whole comparison takes minutes.
     void comparison_of_unique_items_stops_at_the_cpu_time_limit() {
-        List<Integer> items = IntStream.range(0, 140_000).boxed().toList();
-        assertThat(error(new JsonObject().put("uniqueItems", true), items, SHORT))
+        // "Aa" and "BB" have the same hash code, and arrays have no order, so the library compares all pairs.
+        List<List<String>> items = IntStream.range(1 << 16, 1 << 17)
+                .mapToObj(i ->
+                        List.of(Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB")))
+                .toList();
+        assertThat(error(new JsonObject().put("uniqueItems", true), items, Duration.ofSeconds(1)))
                 .contains("CPU time");
     }
 
