@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Each of these validations would not finish in years, or would overflow the stack, without its bound. */
+/** Each of these validations would take minutes or longer, or overflow the stack, without its bound. */
 @Tag("e2e")
 class SchemaBoundsTest {
     private static final String HOST = "^([a-z0-9]+\\.?){1,20}$";
@@ -61,7 +61,7 @@ class SchemaBoundsTest {
     @Test
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // The whole comparison takes minutes.
     void comparison_of_unique_items_stops_at_the_cpu_time_limit() {
-        // "Aa" and "BB" have the same hash code, and arrays have no order, so the library compares all pairs.
+        // "Aa" and "BB" have the same hash code, and arrays are not Comparable, so all pairs are compared.
         List<List<String>> items = IntStream.range(1 << 16, 1 << 17)
                 .mapToObj(i ->
                         List.of(Integer.toBinaryString(i).replace("0", "Aa").replace("1", "BB")))
