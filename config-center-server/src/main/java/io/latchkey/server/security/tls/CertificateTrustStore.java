@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
@@ -321,7 +322,8 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             for (X509Certificate shown : chain) {
                 X500Principal signer = shown.getIssuerX500Principal();
                 if (!List.of(authorities).contains(shown)
-                        && signedBy(signer, chain, authorities).stream().allMatch(list -> list.isOverdue(now))) {
+                        && signedBy(signer, chain, authorities).stream()
+                                .noneMatch(list -> !list.isOverdue(now) && list.covers(shown))) {
                     throw new CertificateException(
                             "cannot determine whether the certificate of " + shown.getSubjectX500Principal()
                                     + " is revoked: " + location + " has no current CRL from " + signer);
@@ -373,6 +375,16 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
                     }
                 }
                 return false;
+            }
+
+            /** Returns whether the key that has verified this CRL also signed the certificate. */
+            boolean covers(X509Certificate certificate) {
+                try {
+                    certificate.verify(Objects.requireNonNull(signer));
+                    return true;
+                } catch (GeneralSecurityException e) {
+                    return false;
+                }
             }
 
             private boolean isSignedBy(PublicKey key) {

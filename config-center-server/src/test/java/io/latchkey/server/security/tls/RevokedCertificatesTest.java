@@ -200,6 +200,17 @@ class RevokedCertificatesTest {
                 .hasMessageContaining("no current CRL");
     }
 
+    @Test
+    void crl_of_a_trusted_ca_does_not_cover_another_ca_with_the_same_subject() throws Exception {
+        X509Certificate[] chain = {robot.x509()};
+        X509Certificate[] trusted = {sameSubject.x509()};
+        CertificateTrustStore.RevocationLists lists = lists(TestRevocations.of(sameSubject, TOMORROW));
+
+        assertThatThrownBy(() -> lists.requireCurrent(chain, trusted, Instant.now()))
+                .isInstanceOf(CertificateException.class)
+                .hasMessageContaining("no current CRL");
+    }
+
     private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
         Path file = Path.of("some.crl");
         return CertificateTrustStore.RevocationLists.of(file, Map.of(file, list), new X509Certificate[0]);
