@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -40,6 +41,9 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
     private final @Nullable RevocationCheck revoked;
     private volatile LoadedAuthorities loaded;
     private volatile LoadedCrls lists = LoadedCrls.NOTHING;
+
+    /** The last CRLs of removed CAs, because a connection outlives the CA of its certificate. */
+    private final List<RevocationLists.SignedCrl> retired = new CopyOnWriteArrayList<>();
 
     private record LoadedAuthorities(X509ExtendedTrustManager trust, Map<Path, String> contents) {}
 
@@ -75,7 +79,15 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         if (contents.equals(loaded.contents())) {
             return false;
         }
-        loaded = load(file, contents);
+        LoadedAuthorities next = load(file, contents);
+        RevocationLists known = lists.lists();
+        if (known != null) {
+            known.lists().stream()
+                    .filter(list -> list.isSignedByOneOf(getAcceptedIssuers())
+                            && !list.isSignedByOneOf(next.trust().getAcceptedIssuers()))
+                    .forEach(retired::add);
+        }
+        loaded = next;
         return true;
     }
 
@@ -120,10 +132,20 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
         if (known != null) {
             X509Certificate[] authorities = getAcceptedIssuers();
             known.check(chain, authorities);
+            for (X509Certificate shown : chain) {
+                if (retired.stream().anyMatch(list -> list.crl.isRevoked(shown) && list.covers(shown))) {
+                    throw revocationOf(shown);
+                }
+            }
             if (revoked != null && revoked.strict()) {
                 known.requireCurrent(chain, authorities, Instant.ofEpochMilli(WallClock.nowMs()));
             }
         }
+    }
+
+    private static CertificateException revocationOf(X509Certificate shown) {
+        return new CertificateException("the certificate of " + shown.getSubjectX500Principal() + " with serial number "
+                + shown.getSerialNumber().toString(16) + " is revoked");
     }
 
     private static LoadedAuthorities load(KeyStoreSource file, Map<Path, String> contents) throws IOException {
@@ -303,9 +325,7 @@ final class CertificateTrustStore extends X509ExtendedTrustManager {
             for (X509Certificate shown : chain) {
                 for (SignedCrl list : signedBy(shown.getIssuerX500Principal(), chain, authorities)) {
                     if (list.crl.isRevoked(shown)) {
-                        throw new CertificateException(
-                                "the certificate of " + shown.getSubjectX500Principal() + " with serial number "
-                                        + shown.getSerialNumber().toString(16) + " is revoked");
+                        throw revocationOf(shown);
                     }
                 }
             }

@@ -211,6 +211,26 @@ class RevokedCertificatesTest {
                 .hasMessageContaining("no current CRL");
     }
 
+    @Test
+    void certificate_of_an_open_connection_stays_revoked_after_its_ca_is_removed(@TempDir Path files) throws Exception {
+        Path authorities = Files.writeString(
+                files.resolve("ca.crt"),
+                Files.readString(robot.certificate()) + Files.readString(sameSubject.certificate()));
+        Path lists = Files.createDirectory(files.resolve("crl"));
+        Path removed = Files.write(lists.resolve("removed.crl"), TestRevocations.of(robot, TOMORROW, robot));
+        Files.write(lists.resolve("successor.crl"), TestRevocations.of(sameSubject, TOMORROW));
+        CertificateTrustStore trust =
+                CertificateTrustStore.of(new KeyStoreSource(authorities), new RevocationCheck(lists, false));
+
+        Files.writeString(authorities, Files.readString(sameSubject.certificate()));
+        Files.delete(removed);
+        trust.refresh();
+        trust.refreshCrls();
+
+        assertThatThrownBy(() -> trust.checkRevoked(new X509Certificate[] {robot.x509()}))
+                .hasMessageContaining("is revoked");
+    }
+
     private static CertificateTrustStore.RevocationLists lists(byte[] list) throws Exception {
         Path file = Path.of("some.crl");
         return CertificateTrustStore.RevocationLists.of(file, Map.of(file, list), new X509Certificate[0]);
