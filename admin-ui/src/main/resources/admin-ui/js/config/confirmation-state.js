@@ -100,7 +100,7 @@ export function useConfirmation(change, onResult) {
     // Under review, the server never publishes a part of a request.
     const direct = !fromDraft || (splits && policy?.review);
     if (!asDraft && direct)
-      return restore ? restore(signed, chosen) : publish(ns, signed, chosen, { first, plan, attempts });
+      return restore ? restore(signed, chosen) : publish(ns, signed, chosen, { first, plan, attempts, user: intent.user });
     const saved = await saveDrafts(ns, signed, chosen, { first, plan, replaced }).finally(refresh);
     if (asDraft) return saved;
     // The server publishes and removes a draft in one transaction, which is why the edits were saved to it.

@@ -10,6 +10,7 @@ import { stepOf } from '../logic/plan.js';
 /** @import { Signed } from './change.js' */
 /** @typedef {Audience & {priority?: number}} Targets */
 /** The gray releases that existed before a dialog's first attempt. @typedef {{earlier?: number[]}} Attempts */
+/** @typedef {{user: string, targets: Targets, steps: Step[]}} Wanted */
 
 /** @param {Targets} targets */
 const canonical = ({ percent = 100, labels = {}, addresses = [], instances = [], priority = 0 }) =>
@@ -34,13 +35,15 @@ async function hasValues(ns, number, steps) {
 }
 
 /**
- * Returns the numbers of the gray releases that have these targets and values.
- * @param {string} ns @param {Targets} targets @param {Step[]} steps @param {number[]} ignored
+ * Returns the numbers of the user's gray releases that have these targets and values.
+ * @param {string} ns @param {Wanted} wanted @param {number[]} ignored
  */
-async function copiesOf(ns, targets, steps, ignored) {
+async function copiesOf(ns, { user, targets, steps }, ignored) {
   const copies = [];
   for (const release of await list(ns)) {
-    const similar = !ignored.includes(release.number) && canonical(release) === canonical(targets);
+    // The server records an access token as "AUTHOR (IDENTITY)".
+    const own = release.author === user || release.author.endsWith(` (${user})`);
+    const similar = own && !ignored.includes(release.number) && canonical(release) === canonical(targets);
     if (similar && (await hasValues(ns, release.number, steps))) copies.push(release.number);
   }
   return copies;
@@ -59,16 +62,17 @@ async function abortLater(ns, copies, author) {
 
 /**
  * Returns the number of the gray release.
- * @param {string} ns @param {Signed} signed @param {Step[]} steps @param {Targets} targets @param {Attempts} attempts
+ * @param {string} ns @param {Signed} signed @param {Wanted} wanted @param {Attempts} attempts
  */
-export async function startGray(ns, signed, steps, targets, attempts) {
-  const started = attempts.earlier ? await copiesOf(ns, targets, steps, attempts.earlier) : [];
+export async function startGray(ns, signed, wanted, attempts) {
+  const { targets, steps } = wanted;
+  const started = attempts.earlier ? await copiesOf(ns, wanted, attempts.earlier) : [];
   if (started.length) return abortLater(ns, started, signed.author);
   attempts.earlier ??= (await list(ns)).map(release => release.number);
   /** @type {{number: number}} */
   const { number } = await api.startGray(ns, { ...targets, ...signed, changes: api.toChanges(steps) });
   try {
-    const resent = await copiesOf(ns, targets, steps, [...attempts.earlier, number]);
+    const resent = await copiesOf(ns, wanted, [...attempts.earlier, number]);
     return await abortLater(ns, [...resent, number], signed.author);
   } catch (e) {
     throw new api.NetworkError(String(e)); // the dialog then reports that the change may have been applied

@@ -32,9 +32,9 @@ export const saveDrafts = (ns, { author, comment }, steps, { first, plan, replac
 }));
 
 /** @return {Promise<Result>} */
-export async function publish(ns, signed, steps, { first, plan, attempts }) {
+export async function publish(ns, signed, steps, { first, plan, attempts, user }) {
   if (plan) return { rollout: (await api.startRollout(ns, { ...plan, ...signed, changes: api.toChanges(steps) })).number };
-  if (first) return { gray: await startGray(ns, signed, steps, first, attempts) };
+  if (first) return { gray: await startGray(ns, signed, { user, targets: first, steps }, attempts) };
   const parts = splitIntoReleases(steps);
   if (parts.length > 1) await api.preflight(ns, parts);
   return inParts(steps, part => api.publishRelease(ns, { ...signed, changes: api.toChanges(part) }));

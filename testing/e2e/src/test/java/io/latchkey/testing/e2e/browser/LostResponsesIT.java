@@ -112,6 +112,20 @@ class LostResponsesIT extends BrowserTestBase {
         browser.see("#arriving", "Gray release 2");
     }
 
+    @Test
+    void a_retry_does_not_abort_an_identical_gray_release_of_another_user() throws Exception {
+        prepareGrayRelease("shared");
+        publishAndLoseResponse();
+        browser.see("dialog .banner.bad", "may have been applied");
+        others.send(
+                "POST",
+                "namespaces/shared/gray",
+                "{'author': 'Ben', 'percent': 10, 'changes': [{'key': 'pool', 'value': 'one two'}]}");
+        browser.click("#publish-now");
+        browser.see("#arriving", "Gray release 2");
+        assertThat(grayReleases("shared")).containsExactlyInAnyOrder(1, 2, 3);
+    }
+
     /** Chromium resends even a POST if a reused connection closes before the response. */
     @Test
     void only_the_first_gray_release_remains_if_the_browser_resends_the_request() throws Exception {
