@@ -1,5 +1,5 @@
 // The Znodes page: the tree as ZooKeeper clients see it. Changes require edit mode.
-import { html, useState } from '../../vendor/ui.js';
+import { html, useEffect, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { Skeleton } from '../components/skeleton.js';
 import { usePermission } from '../hooks/permission.js';
@@ -63,11 +63,13 @@ function Watches({ path }) {
 export function ZnodesPage() {
   const path = route.value.query.get('path') || '/';
   useTitle(nameLabel(path), t('nav.tree'));
-  const { answer, error, refresh } = usePolled(() => api.znode(path), 3, [path]);
+  const { answer: last, error, refresh } = usePolled(() => api.znode(path), 3, [path]);
+  const answer = error?.status === 404 ? null : last;
   const mayWrite = usePermission('write', `path:${path}`).allowed;
   const [editing, setEditing] = useState(false);
   const [dialog, setDialog] = useState(/** @type {'new'|'copy'|'remove'|null} */ (null));
   const close = () => setDialog(null);
+  useEffect(() => { if (!answer && dialog !== 'new') close(); }, [Boolean(answer)]); // it must not reopen for another znode
   return html`<div class="page">
     <div class="row"><h1 class="unseen">${t('nav.tree')}</h1><${Crumbs} path=${path} /><span class="spacer"></span>
       ${editing && html`<button type="button" id="new-znode" onClick=${() => setDialog('new')}>${t('tree.new')}</button>
@@ -94,8 +96,8 @@ export function ZnodesPage() {
         <${Watches} path=${path} />
       </div></div>`}
     ${dialog === 'new' && html`<${NewZnodeDialog} parent=${path} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
-    ${dialog === 'copy' && html`<${CopyZnodeDialog} path=${path} below=${answer.below} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
-    ${dialog === 'remove' && html`<${DeleteZnodeDialog} path=${path} stat=${answer.stat} below=${answer.below} onClose=${close}
+    ${dialog === 'copy' && answer && html`<${CopyZnodeDialog} path=${path} below=${answer.below} onClose=${close} onDone=${made => { close(); location.hash = at(made); }} />`}
+    ${dialog === 'remove' && answer && html`<${DeleteZnodeDialog} path=${path} stat=${answer.stat} below=${answer.below} onClose=${close}
       onDone=${() => { close(); location.hash = at(path.slice(0, path.lastIndexOf('/')) || '/'); }} />`}
   </div>`;
 }

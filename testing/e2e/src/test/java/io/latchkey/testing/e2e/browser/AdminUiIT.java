@@ -240,6 +240,39 @@ class AdminUiIT extends BrowserTestBase {
     }
 
     @Test
+    void the_page_of_a_deleted_znode_no_longer_shows_its_data() throws Exception {
+        others.send("PUT", "tree?path=/departing", "alive");
+        open("tree?path=/departing");
+        browser.see("main pre", "alive");
+        others.send("DELETE", "tree?path=/departing&version=0", "");
+        browser.see("main .banner.bad", "/departing");
+        browser.awaitAbsent("main pre", "");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 404"));
+    }
+
+    @Test
+    void the_znode_editor_follows_new_versions_until_it_has_edits() throws Exception {
+        others.send("PUT", "tree?path=/edited", "zero");
+        open("tree?path=/edited");
+        browser.see("main pre", "zero");
+        browser.click("#edit");
+        for (int version = 1; version <= 2; version++) {
+            browser.fill("main textarea", "mine " + version);
+            browser.click("main form .primary");
+            browser.see("#stat summary", "Version " + version);
+        }
+        others.send("PUT", "tree?path=/edited&version=2", "theirs");
+        browser.await("return document.querySelector('main textarea').value === 'theirs';");
+
+        browser.fill("main textarea", "late");
+        others.send("PUT", "tree?path=/edited&version=3", "theirs again");
+        browser.see("#stat summary", "Version 4");
+        browser.click("main form .primary");
+        browser.see("main .banner.bad", "modified concurrently");
+    }
+
+    @Test
     void a_deadlock_is_shown_until_it_resolves() throws Exception {
         try (LockClient one = TolerantClients.lockClient(cluster.server(1));
                 LockClient two = TolerantClients.lockClient(cluster.server(2));
