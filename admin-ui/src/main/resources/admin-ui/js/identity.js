@@ -53,14 +53,16 @@ export async function signOut() {
   location.reload();
 }
 
-/** Runs before a rejected request is retried. A write is never retried as a different user. */
-api.authPrompts.toSignIn = async method => {
-  const before = me.value?.name;
+/** Waits until a user is signed in. @param {string|null} [expected] fails if a different user is signed in */
+export async function awaitSignIn(expected) {
   await pendingSignIn;
   await refreshIdentity();
   if (signInNeeded.value) await new Promise(go => { waiting.push(() => go(null)); });
-  if (method !== 'GET' && before && before !== me.value?.name) throw new Error(t('signin.other', { name: me.value?.name }));
-};
+  if (expected && expected !== me.value?.name) throw new Error(t('signin.other', { name: me.value?.name }));
+}
+
+/** Runs before a rejected request is retried. A write is never retried as a different user. */
+api.authPrompts.toSignIn = method => awaitSignIn(method === 'GET' ? null : me.value?.name);
 
 // another tab may have signed in or out
-addEventListener('visibilitychange', () => { if (!document.hidden && signInNeeded.value) refreshIdentity().catch(() => {}); });
+addEventListener('visibilitychange', () => { if (!document.hidden) refreshIdentity().catch(() => {}); });

@@ -3,7 +3,7 @@ import { useMemo, useState } from '../../vendor/ui.js';
 import * as api from '../api.js';
 import { usePolled, useSubmit } from '../hooks/requests.js';
 import { formatNumber, t } from '../i18n.js';
-import { me } from '../identity.js';
+import { awaitSignIn, me } from '../identity.js';
 import { affectedWork, hasUnseen } from '../logic/affected-work.js';
 import { decide, policyOf, routeOf } from '../logic/confirmation.js';
 import { ABSENT } from '../logic/draft.js';
@@ -100,7 +100,9 @@ export function useConfirmation(change, onResult) {
     // Under review, the server never publishes a part of a request.
     const direct = !fromDraft || (splits && policy?.review);
     if (!asDraft && direct)
-      return restore ? restore(signed, chosen) : publish(ns, signed, chosen, { first, plan, attempts, user: intent.user });
+      return restore
+        ? restore(signed, chosen)
+        : publish(ns, signed, chosen, { first, plan, attempts, user: intent.user });
     const saved = await saveDrafts(ns, signed, chosen, { first, plan, replaced }).finally(refresh);
     if (asDraft) return saved;
     // The server publishes and removes a draft in one transaction, which is why the edits were saved to it.
@@ -127,7 +129,11 @@ export function useConfirmation(change, onResult) {
   /** Returns null if the dialog has something new to confirm. @param {SubmitEvent} event */
   const send = async event => {
     const asDraft = action === 'propose' || event.submitter?.getAttribute('name') === 'draft';
-    if (hasUnseen(affectedWork(await loadPending(ns), intent).warnings, warnings)) {
+    const confirmedBy = me.value?.name;
+    const pending = await loadPending(ns);
+    // Another user may have signed in, in another tab or while the read was waiting.
+    if (confirmedBy) await awaitSignIn(confirmedBy);
+    if (hasUnseen(affectedWork(pending, intent).warnings, warnings)) {
       refresh();
       return null;
     }

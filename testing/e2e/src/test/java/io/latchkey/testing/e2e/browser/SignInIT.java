@@ -492,6 +492,45 @@ class SignInIT extends BrowserTestBase {
         browser.see("main", "by ann");
     }
 
+    /** Replaces the cookie, as a sign-in in another tab does. */
+    private void signInElsewhere(String name) {
+        browser.run("""
+                await fetch('api/v1/access/sign-in', {
+                  method: 'POST',
+                  headers: { 'Content-Type': 'application/json' },
+                  body: JSON.stringify({ user: args[0], password: args[1] }),
+                });
+                """, name, PASSWORD);
+    }
+
+    @Test
+    void a_change_is_not_published_as_a_user_other_than_the_confirmed_author() throws Exception {
+        putUser("uma", PASSWORD, "editor");
+        ConcurrentEditor ann = others.as("ann", PASSWORD);
+        ann.publish("authors", "pool", "one");
+        openAs("uma", PASSWORD, "config/authors/pool");
+        browser.see("#publish");
+        browser.write("two");
+        browser.click("#publish");
+        browser.see("dialog output", "uma");
+        signInElsewhere("ann");
+        browser.click("#publish-now");
+        browser.see("dialog .banner.bad", "now signed in as ann");
+        assertThat(ann.text("authors", "pool")).isEqualTo("one");
+        browser.see("dialog output", "ann");
+        browser.click("#publish-now");
+        browser.see("#meta", "Version 2");
+    }
+
+    @Test
+    void a_tab_shows_the_current_user_when_it_becomes_visible() throws Exception {
+        putUser("val", PASSWORD, "viewer");
+        openAs("val", PASSWORD, "config/orders");
+        signInElsewhere("ann");
+        browser.run("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));");
+        browser.see("#account", "ann");
+    }
+
     @Test
     @Tag("long")
     void a_removed_user_can_download_unpublished_edits() throws Exception {
