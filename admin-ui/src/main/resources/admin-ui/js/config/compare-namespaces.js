@@ -17,6 +17,7 @@ import { route, setQuery } from '../state.js';
 import { confirmChange } from './change.js';
 import { copyDescriptions } from './descriptions.js';
 import { colorOf, NamespaceLink, namespaces, namespaceUrl, remoteClusters } from './namespaces.js';
+import { PartialReadWarning } from './partial-read.js';
 import { RemoteClusters } from './remote-clusters.js';
 import { ValueCells } from './value-cells.js';
 
@@ -142,6 +143,7 @@ export function CompareNamespaces({ ns }) {
       <select id="with" value=${asked || (family.length ? '' : names[1] ?? '')} onChange=${e => setQuery({ with: e.target.value }, true)}>
         ${(family.length > 0 || !names.length) && html`<option value="">${family.length ? t('sides.family', { names: family.filter(name => name !== ns).join(', ') }) : t('sides.which')}</option>`}
         ${others.map(name => html`<option value=${name}><span class="ns" data-color=${colorOf(name)}>${name}</span></option>`)}</select></label><${RemoteClusters} /></div>
+    ${names.filter(name => !name.includes('/')).map(name => html`<${PartialReadWarning} key=${name} ns=${name} />`)}
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     ${rows ? html`<${Table} key=${names.join('/')} names=${names} rows=${rows} onCopied=${refresh} />` : names.length > 0 && !error && html`<${Skeleton} />`}`;
 }

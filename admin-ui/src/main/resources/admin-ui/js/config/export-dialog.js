@@ -6,6 +6,7 @@ import { saveFile } from '../components/file-buttons.js';
 import { useSubmit } from '../hooks/requests.js';
 import { t } from '../i18n.js';
 import { toBase64, toBytes } from '../logic/content.js';
+import { PartialReadWarning } from './partial-read.js';
 
 /** @import { Schema } from '../api/types.js' */
 /** @typedef {Schema<'FileFormat'>|'zip'} Format */
@@ -52,6 +53,7 @@ export function ExportDialog({ ns, onClose }) {
   );
   return html`<${Dialog} small title=${t('export.title', { ns })} onClose=${onClose}><form onSubmit=${submit}>
     ${choices}
+    <${PartialReadWarning} ns=${ns} />
     ${warnings.map(warning => html`<div class="banner warn" role="alert">${warning}</div>`)}
     ${error && html`<div class="banner bad" role="alert">${error.message}</div>`}
     <div class="actions">

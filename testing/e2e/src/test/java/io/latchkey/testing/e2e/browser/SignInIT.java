@@ -532,6 +532,23 @@ class SignInIT extends BrowserTestBase {
     }
 
     @Test
+    void export_and_comparison_warn_that_they_omit_unreadable_keys() throws Exception {
+        ConcurrentEditor ann = others.as("ann", PASSWORD);
+        for (String namespace : List.of("web-dev", "web-prod")) {
+            ann.publishTogether(namespace, List.of("ui/theme", "db/url"));
+        }
+        ann.send("PUT", "access/roles/web", "{'rules': ['read web-dev/', 'read web-prod/ui/']}");
+        putUser("wes", PASSWORD, "web");
+        openAs("wes", PASSWORD, "config/web-prod?tab=compare");
+        browser.see("#panel-compare .banner.warn", "only part of web-prod");
+        browser.click("#export");
+        browser.see("dialog .banner.warn", "only part of web-prod");
+        browser.awaitAbsent(".banner.warn", "web-dev");
+        browser.openUntouched("about:blank");
+        assertThat(browser.consoleErrors()).allMatch(error -> error.contains("status of 403"));
+    }
+
+    @Test
     @Tag("long")
     void a_removed_user_can_download_unpublished_edits() throws Exception {
         putUser("tom", PASSWORD, "editor");
