@@ -104,7 +104,7 @@ final class SyncLoop {
             if (subscription.isNamespaceMissing()) {
                 throw new CliException("namespace '" + target.from().namespace() + "' not found");
             }
-            changes.apply(target.open(client, subscription), target.values(subscription), subscription::reportStopping);
+            changes.apply(target.open(), target.values(subscription), subscription::reportStopping);
             InstanceSubscription.Status status = changes.status(target.from().key(), HOOK_WAIT);
             while (status.pending()) {
                 subscription.reportStopping();
@@ -129,7 +129,14 @@ final class SyncLoop {
         while (true) {
             long pauseSeconds = PAUSE_SECONDS;
             try {
-                MirroredFiles mirror = target.open(client, subscription);
+                while (!target.resolve(client, subscription)) {
+                    if (once) {
+                        throw notFound();
+                    }
+                    printOnce(true, false);
+                    TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+                }
+                MirroredFiles mirror = target.open();
                 subscription.inherit(
                         mirror.keys().stream().map(target.from().key()::concat).toList());
                 ChangeApplier applier = applier(mirror);
@@ -231,10 +238,14 @@ final class SyncLoop {
                     "namespace '" + target.from().namespace() + "' not found; the files are unchanged");
         } else if (target.values(subscription).isEmpty()
                 && !KeyName.parsePrefix(target.source()).key().isEmpty()) {
-            throw new CliException(ExitCode.NOT_FOUND, target.source() + " not found; the files are unchanged");
+            throw notFound();
         }
         applier.apply(mirror, target.values(subscription), () -> {});
         return applier.awaitExitCode();
+    }
+
+    private CliException notFound() {
+        return new CliException(ExitCode.NOT_FOUND, target.source() + " not found; the files are unchanged");
     }
 
     private void apply(ApiClient client, MirroredFiles mirror, ChangeApplier applier)

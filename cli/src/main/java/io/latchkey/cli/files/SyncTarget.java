@@ -68,14 +68,33 @@ final class SyncTarget implements AutoCloseable {
         return DirectoryMirror.exists(dir) || Files.isRegularFile(singleFile());
     }
 
-    MirroredFiles open(ApiClient client, InstanceSubscription subscription) throws IOException, InterruptedException {
+    /**
+     * Determines whether the source is a key or a folder. If the server lists neither, the existing files decide.
+     *
+     * @return false if it can still become either, so that opening would leave a directory where a key's file belongs
+     */
+    boolean resolve(ApiClient client, InstanceSubscription subscription) throws InterruptedException {
         KeyName name = KeyName.parsePrefix(source);
         String key = lastSegment();
-        if (single == null && !key.isEmpty() && isKey(client, name, subscription)) {
+        if (single != null || key.isEmpty()) {
+            return true;
+        }
+        Set<String> suffixes = RemoteValues.read(client, name).byKey().keySet();
+        if (suffixes.stream().anyMatch(suffix -> suffix.startsWith("/"))) {
+            return true;
+        } else if (!suffixes.contains("") && !hasFiles()) {
+            subscription.confirmAbsence(client); // Fails if the key is merely hidden.
+            return false;
+        } else if (suffixes.contains("") || !DirectoryMirror.exists(dir)) {
             from = new KeyName(
                     name.namespace(), name.key().substring(0, name.key().length() - key.length()));
             single = new FileMirror(singleFile().toAbsolutePath(), key);
         }
+        return true;
+    }
+
+    /** Requires that {@link #resolve} has returned true. */
+    MirroredFiles open() throws IOException {
         if (single != null) { // Also applies if the key has been deleted.
             return single;
         }
@@ -85,21 +104,6 @@ final class SyncTarget implements AutoCloseable {
                 : dir; // Java cannot create a directory where a link to one exists.
         lock = lock == null ? FolderLock.acquire(dir, notes) : lock;
         return DirectoryMirror.open(dir, from.toString(), overwrite, notes);
-    }
-
-    /** Returns whether the name is a key rather than a folder. If the server lists neither, the existing files decide. */
-    private boolean isKey(ApiClient client, KeyName name, InstanceSubscription subscription)
-            throws InterruptedException {
-        Set<String> suffixes = RemoteValues.read(client, name).byKey().keySet();
-        if (suffixes.stream().anyMatch(suffix -> suffix.startsWith("/"))) {
-            return false;
-        } else if (suffixes.contains("")) {
-            return true;
-        } else if (hasFiles()) {
-            return !DirectoryMirror.exists(dir);
-        }
-        subscription.confirmAbsence(client); // A hidden key must not leave a directory where its file belongs.
-        return false;
     }
 
     /** Returns the marker file for a pending command. */

@@ -4,6 +4,7 @@ import static io.latchkey.cli.CliRun.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.latchkey.cli.BackgroundCommand;
 import io.latchkey.cli.CliRun;
 import io.latchkey.cli.EmbeddedServer;
 import io.latchkey.cli.support.CliException;
@@ -410,6 +411,38 @@ class SyncCommandTest {
             assertThat(conf.resolve("site.conf")).content().isEqualTo("one");
         } finally {
             background.shutdownNow();
+        }
+    }
+
+    @Test
+    void sync_that_starts_before_its_source_is_published_writes_to_the_same_place() throws Exception {
+        Path once = dir.resolve("once.yaml");
+        Path file = dir.resolve("app.yaml");
+        Path tls = dir.resolve("tls");
+        try (EmbeddedServer server = new EmbeddedServer(dir.resolve("data"))) {
+            server.runOk("put", "web/other", "1");
+            String[] syncOnce = {"sync", "web/app.yaml", once.toString(), "--once"};
+            assertFails(server.run(syncOnce), ExitCode.NOT_FOUND, "web/app.yaml");
+            List<BackgroundCommand> running = List.of(
+                    new BackgroundCommand("sync", "web/app.yaml", file.toString(), "--api", server.api()),
+                    new BackgroundCommand("sync", "web/tls", tls.toString(), "--api", server.api()));
+            try {
+                for (BackgroundCommand sync : running) {
+                    sync.awaitOutput("has no keys yet");
+                }
+                server.runOk("put", "web/app.yaml", "a: 1");
+                server.runOk("put", "web/tls/crt", "pem");
+
+                server.runOk(syncOnce);
+                assertThat(once).hasContent("a: 1");
+                Waiting.until(
+                        "the files exist", () -> Files.isRegularFile(file) && Files.isRegularFile(tls.resolve("crt")));
+                assertThat(file).hasContent("a: 1");
+            } finally {
+                for (BackgroundCommand sync : running) {
+                    sync.stop();
+                }
+            }
         }
     }
 
