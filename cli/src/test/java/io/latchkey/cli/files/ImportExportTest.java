@@ -30,6 +30,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests exporting keys to files and importing files as keys, against a server. */
 class ImportExportTest {
@@ -173,6 +175,16 @@ class ImportExportTest {
                 .contains("\"items\" : 8", "\"keys\" : 8");
         CliRun directory = server.run("export", "odd", dir.resolve("odd").toString());
         assertThat(directory.err()).contains("will skip .git/config, Thumbs.db, notes~");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slash/db", "slash/db/url"})
+    void export_writes_no_archive_that_cannot_be_imported(String source) {
+        server.runOk("put", "slash/db/url", "jdbc:a");
+        Path zip = dir.resolve("slash.zip");
+
+        assertFails(server.run("export", source, zip.toString()), ExitCode.USAGE, source + "/");
+        assertThat(zip).doesNotExist();
     }
 
     @Test
